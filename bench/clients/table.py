@@ -148,7 +148,7 @@ def targets(sections, figures, decoder, replayed):
                     written(ratio(of[OURS], of[JAVA], "p50_us")),
                 )
             )
-        else:
+        elif section.kind == "async":
             lines.append(
                 (
                     f"{section}: messages per second, sidestep / Java: at least 2",

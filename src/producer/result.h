@@ -78,7 +78,7 @@ struct TimeSpent {
 /// handed to the socket.
 struct SendResult {
   std::optional<SendError> error{};
-  /// After an error: an attempt reached a broker and got no valid answer [PR-31].
+  /// After an error: an attempt reached a broker and got no valid answer, or the code 1 [PR-31].
   bool may_be_stored = false;
   /// After an error: the message of the call, or those of its batch, for another send [PR-68].
   std::vector<Message> messages{};

@@ -52,7 +52,7 @@ struct Settings {
   /// Further attempts of a blocking send. Attempts that reach no broker do not count.
   std::int32_t retries = 2;
   /// The same for an async send. Absent: 2, and with `strict` the send also waits for busy brokers
-  /// until its timeout [PR-71].
+  /// and for a writable queue, until its timeout [PR-71] [PR-72].
   std::optional<std::int32_t> async_retries{};
   /// Also retry if the broker has stored the message, but not as safely as wanted.
   bool retry_not_ok = false;
@@ -84,6 +84,7 @@ struct Settings {
   /// The queue is also full if their bodies, tags, keys and properties take so much memory.
   std::size_t max_bytes_in_flight = 268435456;
   /// So many async sends to one topic are sent before an answer comes. The others wait [PR-55].
+  /// The window is also full at 8 MiB of bodies, or at 8 KiB for each send if that is more.
   std::size_t window = 1024;
   /// If the queue is full, an async send blocks its caller, for at most two thirds of its timeout.
   /// It never blocks the producer's thread [PR-62].

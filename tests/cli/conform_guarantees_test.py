@@ -57,7 +57,12 @@ CLASSIC = [
     *BUGS["last-resort"],
 ]
 # Java 4.2.0 looks for the last broker in a retry.
-CLASSIC_RETRY = [(FIRST_PASS, "(last in (None, b) if self.enabled else b != last) and now >= self.isolated_until[b]")]
+CLASSIC_RETRY = [
+    (
+        FIRST_PASS,
+        "(last in (None, b) if self.enabled else b != last) and now >= self.isolated_until[b]",
+    )
+]
 REAL_CLOCK = [
     ("import sys", "import os, sys, time"),
     ('== "1", now)', '== "1", now + time.time() * 1000)'),
@@ -128,7 +133,8 @@ class Findings(Ports):
         self.assertEqual(findings(out), ["moves-on", "last-resort"], out)
         self.assertRegex(
             out,
-            r"alternative exists\n(    sendLatencyFaultEnable is off\n)?    topic T has 1 queue on \w, 1 on \w\n"
+            r"alternative exists\n(    sendLatencyFaultEnable is off\n)?    topic T has 1 queue on"
+            r" \w, 1 on \w\n"
             r"    (2 times: )?retry after \w in T -> .*\n    \^ the retry stays on \w, and ",
         )
 

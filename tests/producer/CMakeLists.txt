@@ -20,6 +20,7 @@ add_executable(producer_test
   inconsistent_name_servers_test.cpp
   java_rule_test.cpp
   java_troubles_test.cpp
+  large_bodies_test.cpp
   late_timers_test.cpp
   limits_test.cpp
   linger_test.cpp
@@ -29,6 +30,7 @@ add_executable(producer_test
   overload_test.cpp
   producer_test.cpp
   refused_messages_test.cpp
+  restarts_test.cpp
   retries_test.cpp
   route_updates_test.cpp
   routes_test.cpp

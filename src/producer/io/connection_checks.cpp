@@ -62,7 +62,7 @@ bool ConnectionChecks::begin(const std::shared_ptr<Connection>& connection, Mill
   check.began = environment_.now();
   check.patience = patience;
   check.answers = connection->answers();
-  ask(*connection, {});
+  ask(*connection, connections_.next_opaque(), {});
   check.timer = environment_.after(patience, [this, &check] { step(check); });
   return true;
 }
@@ -91,8 +91,8 @@ void ConnectionChecks::step(Check& check) {
   check.timer = environment_.after(kCheckStep, [this, &check] { step(check); });
 }
 
-void ConnectionChecks::ask(Connection& connection, RequestCallbacks request) {
-  heartbeat_.opaque = connections_.next_opaque();
+void ConnectionChecks::ask(Connection& connection, std::int32_t opaque, RequestCallbacks request) {
+  heartbeat_.opaque = opaque;
   connection.send(heartbeat_, heartbeat_body_, std::move(request));
 }
 
@@ -104,9 +104,11 @@ void ConnectionChecks::ask_on_second_connection(Check& check) {
   check.second->get(check.connection->peer(), [this, &check](const ConnectionOrError& result) {
     const auto* opened = std::get_if<OpenConnection>(&result);
     if (opened == nullptr) return;
-    ask(*opened->connection, {.done = [this, &check](const ResponseOrError& reply) {
-      if (std::holds_alternative<protocol::Command>(reply)) check.answered_at = environment_.now();
-    }});
+    ask(*opened->connection, connections_.next_opaque(),
+        {.done = [this, &check](const ResponseOrError& reply) {
+          if (std::holds_alternative<protocol::Command>(reply))
+            check.answered_at = environment_.now();
+        }});
   });
 }
 

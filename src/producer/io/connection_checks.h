@@ -23,6 +23,8 @@ class ConnectionChecks {
   void send_heartbeat(const std::shared_ptr<Connection>& connection);
   /// [PR-64] Reports a oneway request, which would get no answer on a dead connection either.
   void note_oneway(const std::shared_ptr<Connection>& connection);
+  /// Sends a heartbeat with this request id, and starts no check.
+  void ask(Connection& connection, std::int32_t opaque, RequestCallbacks request);
   void stop();
 
  private:
@@ -31,7 +33,6 @@ class ConnectionChecks {
   /// `patience`: ms until the first step.
   bool begin(const std::shared_ptr<Connection>& connection, Millis patience);
   void step(Check& check);
-  void ask(Connection& connection, RequestCallbacks request);
   void ask_on_second_connection(Check& check);
 
   Environment& environment_;

@@ -150,6 +150,12 @@ bool Routes::has_queues(const std::string& topic) const {
   return queues && *queues && !(*queues)->empty();
 }
 
+bool Routes::is_unwritable(const std::string& topic) const {
+  const auto found = topics_.find(topic);
+  return found != topics_.end() && found->second.polled && !found->second.fallback &&
+         !has_queues(topic);
+}
+
 bool Routes::is_awaited(const std::string& topic) const {
   const auto found = topics_.find(topic);
   return found != topics_.end() && !found->second.waiting.empty() && !has_queues(topic);

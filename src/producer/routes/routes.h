@@ -62,6 +62,8 @@ class Routes {
   /// The callers get their results in the order of their calls [PR-43].
   void queues(const std::string& topic, QueuesCallback done);
   bool has_queues(const std::string& topic) const;
+  /// [PR-72] Whether the topic has a route of its own, but no writable queue there.
+  bool is_unwritable(const std::string& topic) const;
   /// Whether sends wait for the first route of this topic.
   bool is_awaited(const std::string& topic) const;
   /// Polls a topic that uses the template's route, because a broker will soon create the topic.

@@ -122,10 +122,12 @@ SendError error_of_ending(Send& send, const core::Finished& finished,
 }  // namespace
 
 /// A broker that was connected may have received the whole request, even if the producer does not
-/// know it.
+/// know it. A DLedger group answers the code 1 if its followers do not confirm in time, and keeps
+/// the message.
 bool may_have_stored(const AttemptRecord& attempt) {
   switch (attempt.observation) {
     using enum core::ObservationKind;
+    case broker_error: return attempt.code == core::kSystemError;
     case silent:
     case send_failed:
     case undecodable:

@@ -30,7 +30,7 @@ std::string explain_proxy(const std::string& remark);
 /// Completes the user's result after the rule has finished the send.
 void settle(Send& send, const core::Finished& finished, const Routes& routes);
 
-/// [PR-31] Whether the attempt has ended without an answer, although its broker may have the
+/// [PR-31] Whether the attempt has failed, although its broker may have the
 /// message.
 bool may_have_stored(const AttemptRecord& attempt);
 

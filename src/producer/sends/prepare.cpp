@@ -191,6 +191,10 @@ void compress(Send& send, const Settings& settings) {
   const auto size = static_cast<std::int64_t>(body.size());
   // validation refuses larger messages later
   if (size <= settings.compress_above || size > settings.max_message_size) return;
+  // [PR-63] A compressed message goes alone, and each key has only one request at a time.
+  const bool keeps_an_order = settings.linger > 0 && (send.options.selector || send.options.queue);
+  if (keeps_an_order && send.mode == core::Mode::async && body.size() <= settings.batch_size / 2)
+    return;
   auto compressed = protocol::compress(body, settings.compression_level);
   // a larger result might exceed the broker's limit
   if (!compressed || compressed->size() >= body.size()) return;

@@ -21,6 +21,20 @@ bool is_passing(const SendError& error) {
          error.code == core::kFlowControl || error.kind == SendErrorKind::connection_lost;
 }
 
+/// [PR-72] Whether the lack of a writable queue may have caused the error. The error is that of the
+/// last attempt, if there was one.
+bool may_be_due_to_the_route(const SendError& error) {
+  using enum SendErrorKind;
+  return error.kind == no_route || error.kind == connect_failed || error.kind == no_address ||
+         error.kind == no_answer || error.code == core::kNoPermission ||
+         error.code == core::kTopicNotExist;
+}
+
+bool was_closed(const AttemptRecord& attempt) {
+  return attempt.observation == ObservationKind::closed_fresh ||
+         attempt.observation == ObservationKind::closed_reused;
+}
+
 /// Wraps a callback, which is ignored once the route query has ended.
 template <class F>
 auto during_route_query(Send& send, F act) {
@@ -110,8 +124,12 @@ void Sends::on_queues(Send& send, const QueuesResult* found) {
   const auto* queues = found != nullptr ? std::get_if<SharedQueues>(found) : nullptr;
   // a queue that the user named need not be in the list [ST-17]
   if (!selector && queues) return enqueue(send);
-  if (auto error = no_queues(found, routes_.name_server_status()))
-    return give_up(send, std::move(*error));
+  if (auto error = no_queues(found, routes_.name_server_status())) {
+    // [PR-72] All waiting sends ask again, in their order.
+    const bool waits = has_rounds(send) && routes_.is_unwritable(send.topic()) &&
+                       has_time_for_a_round(send, now());
+    return waits ? find_queue(send) : give_up(send, std::move(*error));
+  }
   if (!send.run_on_caller || selector.target<KeySelector>())
     return selected(send, call_selector(selector, **queues));
   send.stage = Stage::selecting;
@@ -258,6 +276,9 @@ void Sends::start_attempt(Send& send, const core::Attempt& next) {
 /// The callbacks may refer to the attempt, because end_attempt() cancels the request.
 void Sends::send_request(OpenAttempt& attempt, OpenConnection opened) {
   Send& send = attempt.send;
+  if (opened.connection->answers() == 0 && opened.connection->is_open() && has_rounds(send) &&
+      std::ranges::any_of(send.result.attempts, was_closed))
+    return send_heartbeat_first(attempt, std::move(opened));
   AttemptRecord& record = send.result.attempts[attempt.index];
   record.connected = opened.fresh ? now() - send.began : record.started;
   attempt.connection = std::move(opened.connection);
@@ -278,6 +299,19 @@ void Sends::send_request(OpenAttempt& attempt, OpenConnection opened) {
   attempt.connection->send({std::move(head), attempt.opaque, oneway},
                            Bytes(send.shared_from_this(), &send.body), std::move(callbacks));
   if (oneway) checks_.note_oneway(attempt.connection);
+}
+
+/// [PR-73] A forwarder accepts connections while its broker is down, and closes them. Each message
+/// on such a connection would count as a possible copy.
+void Sends::send_heartbeat_first(OpenAttempt& attempt, OpenConnection opened) {
+  attempt.connection = std::move(opened.connection);
+  attempt.opaque = connections_.next_opaque();
+  const auto go_on = [this, &attempt, fresh = opened.fresh](const ResponseOrError& reply) {
+    if (const auto* lost = std::get_if<RequestError>(&reply))
+      return fail(attempt, ObservationKind::connect_refused, describe(*lost, *attempt.connection));
+    send_request(attempt, {attempt.connection, fresh});
+  };
+  checks_.ask(*attempt.connection, attempt.opaque, {.done = go_on});
 }
 
 void Sends::handed_over(OpenAttempt& attempt) {
@@ -387,20 +421,29 @@ std::int32_t Sends::retries_left(const Send& send) const {
   return settings_.async_retries.value_or(kAsyncRetries) - static_cast<std::int32_t>(copies);
 }
 
+bool Sends::has_rounds(const Send& send) const {
+  return send.mode == core::Mode::async && !settings_.async_retries && !rule_.is_java();
+}
+
+/// A round without time for its answers would hide the cause, and might store the message.
+bool Sends::has_time_for_a_round(const Send& send, Millis start) const {
+  return start + cap_of(settings_, send.mode, send.timeout) <= send.deadline();
+}
+
 /// The rule goes from one busy broker to the next without a pause, so its retries are gone long
 /// before the timeout. A resting send holds a place in its window, so that it is not replaced by
 /// one more send that the brokers would refuse.
 bool Sends::rest(Send& send) {
-  if (!send.result.error || !is_passing(*send.result.error)) return false;
-  const bool has_rounds =
-      send.mode == core::Mode::async && !settings_.async_retries && !rule_.is_java();
-  if (!has_rounds || retries_left(send) < 0) return false;
+  const std::optional<SendError>& error = send.result.error;
+  if (!error || !has_rounds(send) || retries_left(send) < 0) return false;
+  if (!is_passing(*error) &&
+      !(may_be_due_to_the_route(*error) && routes_.is_unwritable(send.topic())))
+    return false;
   send.rest = std::clamp(2 * send.rest, core::kFirstPause, core::kLongestPause);
   // Sends that were refused together must not return together.
   const Millis jitter = static_cast<std::uint32_t>(environment_.random_number()) % (send.rest / 2);
   const Millis due = now() + send.rest - jitter;
-  // A round without time for its answers would hide the cause, and might store the message.
-  if (due + cap_of(settings_, send.mode, send.timeout) > send.deadline()) return false;
+  if (!has_time_for_a_round(send, due)) return false;
   send.result.error.reset();
   send.stage = Stage::resting;
   end_route_query(send);

@@ -23,11 +23,20 @@ struct Window {
   bool is_ordered = false;  ///< each key has one request at a time [PR-63]
   /// The sends that have begun, have not ended, and were not overtaken.
   boost::intrusive::list<Send> active;
+  std::size_t active_bytes = 0;  ///< of their bodies
+  std::size_t most_bytes = 0;    ///< no send begins while the active ones have so many
   boost::intrusive::list<Send> waiting;
   std::size_t bytes = 0;        ///< of the waiting sends, as a batch
   Millis due = kNotDue;         ///< from then on, the waiting sends do not wait for a fuller batch
   std::unique_ptr<Timer> next;  ///< begins the next sends …
   Millis next_at = 0;           ///< … at this time
+
+  bool is_full() const { return active.size() >= width || active_bytes >= most_bytes; }
+  void deactivate(Send& send) {
+    send.window = nullptr;
+    active_bytes -= send.body.size();
+    active.erase(active.iterator_to(send));
+  }
 };
 
 /// The other parts of the producer. They must outlive the sends.
@@ -78,6 +87,8 @@ class Sends : SendTools {
 
   /// [PR-71] The rule takes each round for a new send.
   void begin_round(Send& send);
+  bool has_rounds(const Send& send) const;
+  bool has_time_for_a_round(const Send& send, Millis start) const;
   std::int32_t retries_left(const Send& send) const;
   void perform(Send& send, const core::Outcome& outcome);
   void query_route(Send& send, const core::RouteQuery& route_query);
@@ -88,6 +99,7 @@ class Sends : SendTools {
   void end_route_query(Send& send);
   void start_attempt(Send& send, const core::Attempt& next);
   void send_request(OpenAttempt& attempt, OpenConnection opened);
+  void send_heartbeat_first(OpenAttempt& attempt, OpenConnection opened);
   void handed_over(OpenAttempt& attempt);
   void answered(OpenAttempt& attempt, const ResponseOrError& reply);
   void fail(OpenAttempt& attempt, ObservationKind what, const std::string& remark);

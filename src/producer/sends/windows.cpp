@@ -11,6 +11,9 @@ namespace sidestep::producer {
 namespace {
 
 constexpr std::size_t kSendsPerBatch = 32;  ///< a batch takes so many places in a window
+/// A window holds so many bytes for each of its places, and at least those of the default window.
+constexpr std::size_t kBytesPerPlace = 8192, kLeastPlaces = 1024;
+constexpr std::size_t kLargeBody = 65536;  ///< small messages do not wait behind larger ones
 /// After this time, an ordered window no longer waits for a request before it serves other keys.
 constexpr Millis kLongestWave = 1000;
 /// How many sends with busy keys a request may pass over. Without a limit, each request of a burst
@@ -73,7 +76,7 @@ void Sends::enqueue(Send& send) {
   send.may_join = settings_.linger > 0 && left > 0 && suits_batch(send) &&
                   size_in_batch(send) <= largest_batch(settings_);
   Window& window = window_of(send);
-  const bool has_room = window.active.size() < (window.is_ordered ? 1 : window.width);
+  const bool has_room = window.is_ordered ? window.active.empty() : !window.is_full();
   if (!send.may_join && window.waiting.empty() && has_room) {
     occupy(window, send);
     return begin(send);
@@ -100,12 +103,14 @@ void Sends::wait_in(Window& window, Send& send) {
 }
 
 /// With batches, each named queue has a window of its own, in which each key has one request at a
-/// time. So neither a retry nor a broker changes its order. The other messages of a topic have two
-/// windows, so that a message that goes alone cuts no batch short.
+/// time. So neither a retry nor a broker changes its order. The other messages of a topic have
+/// three windows, so that a message that goes alone cuts no batch short, and a large one delays no
+/// other.
 Window& Sends::window_of(const Send& send) {
   const std::optional<core::QueueName>& queue = send.options.queue;
   const bool is_ordered = queue && settings_.linger > 0;
-  const std::int32_t kind = is_ordered ? queue->id : send.may_join ? 1 : 0;
+  const bool is_large = !queue && send.body.size() > kLargeBody;
+  const std::int32_t kind = is_ordered ? queue->id : send.may_join ? 1 : is_large ? 2 : 0;
   const std::tuple target(kind, queue ? std::string_view(queue->broker) : std::string_view(),
                           std::string_view(send.topic()));
   if (const auto known = windows_.find(target); known != windows_.end()) return known->second;
@@ -114,6 +119,7 @@ Window& Sends::window_of(const Send& send) {
   window.is_ordered = is_ordered;
   const std::size_t places = is_ordered || send.may_join ? kSendsPerBatch : 1;
   window.width = std::max<std::size_t>(settings_.window / places, 1);
+  window.most_bytes = kBytesPerPlace * std::max(settings_.window, kLeastPlaces);
   return window;
 }
 
@@ -121,6 +127,7 @@ void Sends::occupy(Window& window, Send& send) {
   send.window = &window;
   send.turn_at = window.is_ordered ? now() : 0;
   window.active.push_back(send);
+  window.active_bytes += send.body.size();
 }
 
 /// A stored message takes the earlier sends out of the window, so that a silent broker does not
@@ -136,11 +143,9 @@ void Sends::leave_window(Send& send, bool is_confirmed) {
     const bool overtakes = is_confirmed && !window.is_ordered;
     for (auto next = window.active.begin(); overtakes && next != place;) {
       Send& earlier = *next++;
-      if (earlier.stage == Stage::resting) continue;
-      earlier.window = nullptr;
-      window.active.erase(window.active.iterator_to(earlier));
+      if (earlier.stage != Stage::resting) window.deactivate(earlier);
     }
-    window.active.erase(place);
+    window.deactivate(send);
   }
   schedule(window);
 }
@@ -168,7 +173,7 @@ void Sends::schedule(Window& window) {
   // key would go at once and alone.
   if (window.is_ordered && !window.active.empty())
     at = std::max(at, window.active.back().turn_at + kLongestWave);
-  if (window.active.size() >= window.width || (window.next && window.next_at <= at)) return;
+  if (window.is_full() || (window.next && window.next_at <= at)) return;
   window.next_at = at;
   window.next =
       environment_.after(std::max<Millis>(at - now(), 0), [this, &window] { fill_window(window); });
@@ -183,7 +188,7 @@ void Sends::fill_window(Window& window) {
     for (const Send& request : window.active) add_keys(request, busy);
   }
   bool is_held_up = false;
-  while (!window.waiting.empty() && window.active.size() < window.width &&
+  while (!window.waiting.empty() && !window.is_full() &&
          (is_due || window.bytes >= largest_batch(settings_))) {
     const SharedSend request = take_next(window, busy);
     is_held_up = !request;

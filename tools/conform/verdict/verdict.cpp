@@ -164,16 +164,19 @@ class Trial {
   /// Whether the story may shrink to a finding of an origin that the guarantee does not have yet.
   /// Java's defect must not hide an own bug that breaks the same guarantee.
   bool may_be_new(const Script& script, Guarantee guarantee) {
-    const bool has_own = has_finding(guarantee, false), has_inherited = has_finding(guarantee, true);
+    const bool has_own = has_finding(guarantee, false),
+               has_inherited = has_finding(guarantee, true);
     if (!has_own && !has_inherited) return true;
-    if ((has_own && has_inherited) || shrinks_in_vain_[guarantee] >= kMostShrinksInVain) return false;
+    if ((has_own && has_inherited) || shrinks_in_vain_[guarantee] >= kMostShrinksInVain)
+      return false;
     const std::size_t starts = has_own ? 1 : kFewStartsOfJava;
     return java_breaks(*options_.release, verdict_.rule, script, guarantee, starts) == has_own;
   }
 
   /// The shrunk story decides the origin. In a long story, Java may break the guarantee with only a
   /// few of its starts.
-  void note_breach(const Story& story, const Script& script, Guarantee guarantee, const std::string& source) {
+  void note_breach(const Story& story, const Script& script, Guarantee guarantee,
+                   const std::string& source) {
     if (!may_be_new(script, guarantee)) return;
     const Search search{player_, verdict_.rule, guarantee};
     const std::optional<Evidence> again = search.in(script, kReplays);
