@@ -45,6 +45,37 @@ class CommandLine(Scratch):
                 self.assertEqual(done.returncode, 2, arguments)
                 self.assertIn("can't be written", done.stderr)
 
+    def test_a_mistyped_verb_gets_a_suggestion(self):
+        for typed, verb in ("confrom", "conform"), ("simulat", "simulate"), ("chek", "check"):
+            code, _, err = run(typed, "--rule", "modern")
+            self.assertEqual(
+                (code, err), (2, f"sidestep: {typed}: no such command; did you mean {verb}?\n")
+            )
+        self.assertIn("see: sidestep --help", run("frobnicate")[2])
+
+    def test_explain_knows_java_names_and_guarantees(self):
+        out = run("explain", "pickOneAtLeast")[1]
+        self.assertRegex(
+            out, r"(?s)^spec/classic.md: pickOneAtLeast\n.*FT-23.*\nspec/modern.md: .*FT-25"
+        )
+        self.assertNotIn("selectOneMessageQueue(", out)
+        self.assertRegex(run("explain", "moves-on")[1], r"^GU-4 ")
+
+    def test_the_demo_isolates_as_long_as_the_rule_says(self):
+        def seconds_without_b(rule):
+            rows = re.findall(
+                r"^(\d+) s .* (\d+) +(\d+) +\d+ +\d+ +0$",
+                run("demo", "--rule", rule)[1],
+                re.MULTILINE,
+            )
+            self.assertEqual(len(rows), 10)
+            return [int(second) for second, to_a, to_b in rows if int(to_b) * 4 < int(to_a)]
+
+        self.assertEqual(seconds_without_b("classic"), [5, 10, 15, 20, 25, 30])
+        self.assertEqual(seconds_without_b("strict")[:2], [5, 10])
+        self.assertLess(len(seconds_without_b("strict")), 6)
+        self.assertEqual(seconds_without_b("classic-off"), [])
+
     def test_invalid_arguments_are_refused(self):
         for arguments, words in [
             (["conform", "--timeout", "nan"], "--timeout"),

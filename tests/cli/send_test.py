@@ -1,4 +1,4 @@
-"""Tests sidestep serve, send, explain and demo together on 127.0.0.1.
+"""Tests sidestep serve, send and explain together on 127.0.0.1.
 
     send_test.py SIDESTEP
 """
@@ -585,28 +585,6 @@ class Control(unittest.TestCase):
         ):
             self.assertIn(words, self.tell(event)["error"])
         self.assertEqual(self.sends()[0], 0, "nothing changed")
-
-
-class Demo(unittest.TestCase):
-    def test_traffic_leaves_the_slow_broker_and_returns(self):
-        code, out, err = run("demo")
-        self.assertEqual(code, 0, err)
-        rows = [
-            re.match(r"(\d+) s +(\D.*?)? +(\d+) +(\d+) +(\d+) +(\d+) +\d+ ms$", line)
-            for line in out.splitlines()
-        ]
-        rows = [
-            (int(row[1]), row[2] or "", [int(row[i]) for i in (3, 4, 5)], int(row[6]))
-            for row in rows
-            if row
-        ]
-        late = next(i for i, row in enumerate(rows) if "late" in row[1])
-        after = next(i for i, row in enumerate(rows) if i > late and row[1])
-        self.assertGreater(rows[late - 1][2][1], 0, out)
-        least = min(row[2][1] for row in rows[late + 1 : after])
-        self.assertLess(least * 4, rows[late - 1][2][1], out)
-        self.assertGreater(rows[-1][2][1] * 2, rows[late - 1][2][1], out)
-        self.assertEqual(sum(row[3] for row in rows), 0, out)
 
 
 if __name__ == "__main__":

@@ -74,7 +74,17 @@ class Simulate(running.Scratch):
         )
         code, out, _ = run(self.file("mine.json", SHORT), "--clients", clients)
         self.assertEqual(code, 0)
-        self.assertRegex(out, r"\nshort .*\ntolerant ")
+        self.assertRegex(out, r"\nclient +short +tolerant\n")
+
+    def test_fits_80_columns(self):
+        clients = [
+            f"--rule={name}"
+            for name in "strict round-robin kafka classic classic-off modern modern-off 4.9.8-off".split()
+        ]
+        for arguments in ["storm-one", *clients], ["--random", "3", "--rule", "round-robin"]:
+            code, out, _ = run(*arguments)
+            self.assertEqual(code, 0)
+            self.assertLessEqual(max(map(len, out.splitlines())), 80, out)
 
     def test_sums_up_random_scenarios(self):
         code, out, _ = run(

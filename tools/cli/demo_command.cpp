@@ -1,124 +1,70 @@
-// sidestep demo: traffic leaves a slow broker and returns. Uses the test cluster.
+// sidestep demo: traffic leaves a slow broker and returns. The simulator plays it in virtual time,
+// so a rule can use its real tables.
 #include <CLI/CLI.hpp>
-#include <chrono>
 #include <iostream>
-#include <map>
 #include <memory>
-#include <mutex>
-#include <thread>
 
 #include "cli/commands.h"
-#include "cli/options.h"
-#include "cli/terminal.h"
-#include "producer/producer.h"
+#include "simulator/simulate.h"
 #include "support/text.h"
-#include "test_cluster/cluster.h"
 
 namespace sidestep::cli {
 namespace {
 
-using namespace std::chrono_literals;
-using test_cluster::Reaction;
+constexpr std::size_t kRowSeconds = 5;
+constexpr std::size_t kSlowFrom = 5, kSlowTo = 15, kEnd = 50;  ///< seconds
+constexpr std::int64_t kDelay = 600;                           ///< ms
 
-constexpr int kRate = 100;                            ///< messages a second
-constexpr int kSlowFrom = 2, kSlowTo = 5, kEnd = 11;  ///< seconds
-constexpr producer::Millis kSlow = 250;
-
-/// From now on broker b delays its answers by `delay` ms.
-void slow_down(test_cluster::Cluster& servers, producer::Millis delay) {
-  servers.with([delay](test_cluster::Cluster& s) {
-    s.broker(1).react([delay](const protocol::Command&) {
-      return Reaction{Reaction::Kind::serve, delay};
-    });
-  });
+simulator::Scenario slow_spell() {
+  const simulator::Trouble slow{.kind = simulator::TroubleKind::slow,
+                                .brokers = {"b"},
+                                .from = kSlowFrom * 1000,
+                                .to = kSlowTo * 1000,
+                                .delay = kDelay};
+  return {.about = "the demo", .producers = 1, .load = 8, .end = kEnd * 1000, .troubles = {slow}};
 }
 
-/// Counts messages by the second in which they were sent.
-class CountsBySecond {
- public:
-  void add(int second, const producer::SendResult& result) {
-    const std::lock_guard lock(mutex_);
-    SecondCounts& counts = seconds_[second];
-    if (result.error)
-      ++counts.failed;
-    else
-      ++counts.stored[result.queue.broker];
-    counts.slowest = std::max(counts.slowest, result.time.total);
-  }
-  std::vector<std::string> row(int second, const std::string& what) {
-    const std::lock_guard lock(mutex_);
-    SecondCounts& counts = seconds_[second];
-    std::vector<std::string> cells{std::to_string(second) + " s", what};
-    for (const char* name : {"a", "b", "c"}) cells.push_back(std::to_string(counts.stored[name]));
-    cells.push_back(std::to_string(counts.failed));
-    cells.push_back(std::to_string(counts.slowest) + " ms");
-    return cells;
-  }
-
- private:
-  struct SecondCounts {
-    std::map<std::string, int> stored;
-    int failed = 0;
-    producer::Millis slowest = 0;
-  };
-  std::mutex mutex_;
-  std::map<int, SecondCounts> seconds_;
-};
-
-std::string describe_second(int second) {
-  if (second == kSlowFrom) return "b answers " + std::to_string(kSlow) + " ms late";
-  if (second == kSlowTo) return "b answers promptly again";
-  return "";
+std::string what_happens(std::size_t second) {
+  if (second == kSlowFrom) return "b answers " + std::to_string(kDelay) + " ms late";
+  return second == kSlowTo ? "b answers promptly again" : "";
 }
 
-void send_for_a_second(producer::Producer& producer, CountsBySecond& seconds, int second) {
-  const auto begin = std::chrono::steady_clock::now();
-  for (int i = 0; i < kRate && !interrupted(); ++i) {
-    std::this_thread::sleep_until(begin + i * (1000ms / kRate));
-    producer.async_send(
-        {.topic = "Demo", .body = "hello"}, {},
-        [&seconds, second](const producer::SendResult& result) { seconds.add(second, result); });
+/// Counts the messages of kRowSeconds seconds.
+std::vector<std::string> row(const std::vector<simulator::SecondStats>& seconds, std::size_t from) {
+  std::array<std::int64_t, 3> attempts{};
+  std::size_t slow = 0, failed = 0;
+  for (std::size_t i = from; i < from + kRowSeconds; ++i) {
+    for (std::size_t b = 0; b < attempts.size(); ++b) attempts[b] += seconds[i].attempts[b];
+    for (const simulator::Time time : seconds[i].stored)
+      slow += time >= kDelay * simulator::kMillisecond ? 1U : 0U;
+    failed += seconds[i].failed.size();
   }
-  std::this_thread::sleep_until(begin + 1000ms);
+  std::vector<std::string> cells{std::to_string(from) + " s", what_happens(from)};
+  for (const std::int64_t count : attempts) cells.push_back(std::to_string(count));
+  cells.insert(cells.end(), {std::to_string(slow), std::to_string(failed)});
+  return cells;
 }
 
-int run_demo(producer::Settings settings) {
-  catch_interrupts();
-  test_cluster::Cluster servers(3);
-  servers.with([](test_cluster::Cluster& s) { s.publish("Demo", 2); });
-  settings.name_servers = servers.name_servers();
-  // The isolations of a Java release are shorter than usual here, so that the traffic returns
-  // within the demo.
-  if (!core::find_rule(settings.rule)->strict())
-    settings.latency_table = core::LatencyTable{{100}, {2000}};
-  CountsBySecond seconds;
+void run_demo(const std::string& rule) {
+  const simulator::Statistics statistics =
+      simulator::simulate(slow_spell(), simulator::client_named(rule), 1);
   std::vector<std::vector<std::string>> rows{
-      {"from", "what happens", "a", "b", "c", "failed", "slowest"}};
-  {
-    producer::Producer producer(settings);
-    producer.start();
-    std::cerr << "sending " << kRate << " messages a second to three brokers for " << kEnd
-              << " s\n";
-    for (int second = 0; second < kEnd && !interrupted(); ++second) {
-      if (second == kSlowFrom) slow_down(servers, kSlow);
-      if (second == kSlowTo) slow_down(servers, 0);
-      send_for_a_second(producer, seconds, second);
-    }
-    while (producer.pending() > 0) std::this_thread::sleep_for(10ms);
-  }
-  for (int second = 0; second < kEnd; ++second)
-    rows.push_back(seconds.row(second, describe_second(second)));
-  std::cout << support::table(rows, 2);
-  return kExitSuccess;
+      {"from", "what happens", "to a", "to b", "to c", "slow", "failed"}};
+  for (std::size_t from = 0; from < kEnd; from += kRowSeconds)
+    rows.push_back(row(statistics.seconds(), from));
+  std::cout << "One producer sends to three brokers, in simulated time.\n"
+            << support::table(rows, 2);
 }
 
 }  // namespace
 
-void add_demo(CLI::App& app, int& exit_code) {
+void add_demo(CLI::App& app, int& /*exit_code*/) {
   CLI::App* command = app.add_subcommand("demo", "Watch traffic leave a slow broker and return");
-  const auto settings = std::make_shared<producer::Settings>();
-  add_rule(*command, *settings);
-  command->callback([settings, &exit_code] { exit_code = run_demo(*settings); });
+  const auto rule = std::make_shared<std::string>("strict");
+  command->add_option("--rule", *rule, "see: sidestep list rules")
+      ->capture_default_str()
+      ->type_name("NAME");
+  command->callback([rule] { run_demo(*rule); });
 }
 
 }  // namespace sidestep::cli

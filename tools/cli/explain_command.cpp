@@ -15,6 +15,7 @@
 #include "conform/report/failure.h"
 #include "conform/trace.h"
 #include "core/executor.h"
+#include "proptests/guarantees/judge.h"
 #include "proptests/properties.h"
 #include "simulator/rivals.h"
 #include "spec/format/describe.h"
@@ -175,9 +176,28 @@ std::string rule_text(const std::string& name, const support::NamedRule& named) 
          std::string(rule.validation->name) + ". See spec/releases/rows.md.\n";
 }
 
+/// The sections of spec/classic.md and spec/modern.md on a Java class or method, such as
+/// pickOneAtLeast. A method may have several.
+std::vector<std::string> java_name_texts(const std::string& name) {
+  std::vector<std::string> texts;
+  for (const auto& [file, page] : built_in_pages()) {
+    if (file != "classic.md" && file != "modern.md") continue;
+    for (std::size_t at = page.find("\n##"), end = 0; at != std::string::npos; at = end) {
+      end = page.find("\n##", at + 1);
+      const std::size_t begin = page.find(' ', at) + 1;
+      if (page.substr(begin, page.find_first_of("(\n", begin) - begin) != name) continue;
+      const std::string section = page.substr(begin, end - begin);
+      texts.push_back("spec/" + file + ": " + CLI::detail::trim_copy(section) + "\n");
+    }
+  }
+  return texts;
+}
+
 /// A text for each thing with this id, except vectors.
 std::vector<std::string> texts_about(const std::string& id, std::uint64_t seed) {
-  std::vector<std::string> texts;
+  std::vector<std::string> texts = java_name_texts(id);
+  for (const guarantees::GuaranteeText& guarantee : guarantees::kGuarantees)
+    if (guarantee.name == id) texts.push_back(requirement_text(std::string(guarantee.id)));
   if (std::string text = requirement_text(id); !text.empty()) texts.push_back(std::move(text));
   for (const check::Case& c : check::read_cases(built_in_check_cases()))
     if (c.id == id) texts.push_back(check_case_text(c));
@@ -242,7 +262,10 @@ void add_explain(CLI::App& app, int& exit_code) {
       app.add_subcommand("explain", "Explain an id from a report, a saved case or a trace");
   command->footer(kExplainFooter);
   const auto arguments = std::make_shared<ExplainArguments>();
-  command->add_option("SUBJECT", arguments->subject, "a file, or an id that `sidestep list` shows")
+  command
+      ->add_option("SUBJECT", arguments->subject,
+                   "a file, an id that `sidestep list` shows, a guarantee, or a Java name such as "
+                   "pickOneAtLeast")
       ->required()
       ->type_name("");
   add_repeated(*command, "--rule", arguments->rules,

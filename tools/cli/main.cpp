@@ -1,8 +1,11 @@
 // The command line's entry. Exit codes: commands.h.
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <exception>
 #include <iostream>
+#include <numeric>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "cli/commands.h"
@@ -32,6 +35,30 @@ void refuse_unknown_options(const CLI::App* app, const std::vector<std::string>&
   }
 }
 
+/// How many letters must be inserted, deleted or replaced to turn one word into the other.
+std::size_t edit_distance(std::string_view one, std::string_view other) {
+  std::vector<std::size_t> row(other.size() + 1);
+  std::iota(row.begin(), row.end(), 0);
+  for (const char letter : one) {
+    std::size_t diagonal = row[0]++;
+    for (std::size_t i = 1; i < row.size(); ++i) {
+      const std::size_t replaced = diagonal + (letter == other[i - 1] ? 0 : 1);
+      diagonal = std::exchange(row[i], std::min({replaced, row[i] + 1, row[i - 1] + 1}));
+    }
+  }
+  return row.back();
+}
+
+/// Throws std::invalid_argument with the nearest verb.
+void refuse_unknown_verb(const CLI::App& app, const std::string& word) {
+  if (word.starts_with('-') || subcommand(app, word) != nullptr) return;
+  const auto distance = [&](const CLI::App* verb) { return edit_distance(word, verb->get_name()); };
+  const CLI::App* nearest = std::ranges::min(app.get_subcommands({}), {}, distance);
+  throw std::invalid_argument(word + ": no such command; " +
+                              (distance(nearest) <= 2 ? "did you mean " + nearest->get_name() + "?"
+                                                      : "see: sidestep --help"));
+}
+
 int run(int argc, char** argv) {
   CLI::App app{"How RocketMQ producers choose a queue: the reference, and tests for any client.",
                "sidestep"};
@@ -42,6 +69,7 @@ int run(int argc, char** argv) {
        {add_demo, add_check, add_conform, add_explain, add_list, add_simulate, add_send, add_serve})
     add(app, exit_code);
   try {
+    if (argc > 1) refuse_unknown_verb(app, argv[1]);
     refuse_unknown_options(&app, {argv + 1, argv + argc});
     app.parse(argc, argv);
     if (app.get_subcommands().empty()) std::cout << app.help();

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iomanip>
 #include <sstream>
+#include <utility>
 
 #include "support/text.h"
 
@@ -10,7 +11,8 @@ namespace sidestep::simulator {
 
 namespace {
 
-constexpr std::size_t kMaxBrokerColumns = 8;  ///< brokers that the table shows
+constexpr std::size_t kColumns = 80;  ///< of a terminal
+constexpr std::size_t kShownBrokers = 8;
 
 std::string with_digits(double value, int digits) {
   std::ostringstream text;
@@ -30,16 +32,26 @@ double share(const Summary& summary, std::size_t broker) {
                                      static_cast<double>(summary.attempts);
 }
 
-std::vector<std::string> head(std::size_t brokers) {
-  std::vector<std::string> cells{"client",  "failed %", "attempts",   "p50 ms",
-                                 "p90 ms",  "p99 ms",   "recovery s", "twice %",
-                                 "mean ms", "per s",    "queues %"};
+/// Breaks a text at its blanks, so that it fits a terminal.
+std::string wrapped(const std::string& text, const std::string& indent = "") {
+  std::string lines, line;
+  std::istringstream words(text);
+  for (std::string word; words >> word; line += (line.empty() ? indent : " ") + word)
+    if (!line.empty() && line.size() + 1 + word.size() > kColumns)
+      lines += std::exchange(line, "") + "\n";
+  return lines + line + "\n";
+}
+
+std::vector<std::string> labels(std::size_t brokers) {
+  std::vector<std::string> cells{"client",  "failed %",    "attempts",       "p50 ms",
+                                 "p90 ms",  "p99 ms",      "recovery s",     "stored twice %",
+                                 "mean ms", "sends per s", "queues differ %"};
   for (std::size_t b = 0; b < brokers; ++b)
-    cells.push_back(broker_name(static_cast<std::int64_t>(b)) + " %");
+    cells.push_back("to " + broker_name(static_cast<std::int64_t>(b)) + " %");
   return cells;
 }
 
-std::vector<std::string> row(const SimulationRun& run, std::size_t brokers) {
+std::vector<std::string> figures(const SimulationRun& run, std::size_t brokers) {
   const Summary& summary = run.summary;
   std::vector<std::string> cells{run.client.name,
                                  with_digits(summary.failed_percent(), 2),
@@ -98,36 +110,45 @@ std::string senders(const Scenario& scenario) {
 }
 
 std::string losses_report(const Standing& standing) {
-  const std::string head = standing.client + " fails more messages than " + kJavaDefault +
-                           ", by over " + with_digits(kNoise, 1) + " points, in " +
-                           support::counted(standing.losses.size(), "scenario") + ".\n";
-  if (standing.losses.empty()) return head;
-  std::vector<std::vector<std::string>> rows{
-      {"scenario", "senders", "what happens", "failed %", kJavaDefault}};
+  std::string report = wrapped(standing.client + " fails more messages than " + kJavaDefault +
+                               ", by over " + with_digits(kNoise, 1) + " points, in " +
+                               support::counted(standing.losses.size(), "scenario") + ".");
   for (const Loss& loss : standing.losses) {
     const auto& [name, scenario] = *loss.scenario;
-    rows.push_back({name, senders(scenario), scenario.about, with_digits(loss.failed_percent, 2),
-                    with_digits(loss.java_failed_percent, 2)});
+    report += "\n" + name + ": " + with_digits(loss.failed_percent, 2) + " % fail, and " +
+              with_digits(loss.java_failed_percent, 2) + " % with " + kJavaDefault + "\n" +
+              wrapped(senders(scenario) + ": " + scenario.about, "  ");
   }
-  return head + "\n" + support::table(rows, 3);
+  return report;
 }
 
 }  // namespace
 
 std::string scenario_report(const PlayedScenario& played) {
   const Scenario& scenario = played.scenario;
-  const std::size_t brokers =
-      std::min(kMaxBrokerColumns, static_cast<std::size_t>(scenario.brokers));
-  std::vector<std::vector<std::string>> rows{head(brokers)};
-  for (const SimulationRun& run : played.runs) rows.push_back(row(run, brokers));
-  return played.name + ": " + scenario.about + "\n" + counted(scenario.brokers, "broker") + ", " +
-         senders(scenario) + "\n\n" + support::table(rows, 1);
+  const std::size_t brokers = std::min(kShownBrokers, static_cast<std::size_t>(scenario.brokers));
+  std::string report = wrapped(played.name + ": " + scenario.about) +
+                       counted(scenario.brokers, "broker") + ", " + senders(scenario) + "\n";
+  // Each client has a column. Those that do not fit go to a further table.
+  for (auto run = played.runs.begin(); run != played.runs.end();) {
+    std::vector<std::vector<std::string>> rows;
+    for (const std::string& label : labels(brokers)) rows.push_back({label});
+    std::string table;
+    for (; run != played.runs.end(); ++run) {
+      const std::vector<std::string> column = figures(*run, brokers);
+      for (std::size_t i = 0; i < rows.size(); ++i) rows[i].push_back(column[i]);
+      const std::string wider = support::table(rows, 1);
+      if (!table.empty() && wider.find('\n') > kColumns) break;
+      table = wider;
+    }
+    report += "\n" + table;
+  }
+  return report;
 }
 
 std::string comparison_report(const std::vector<Standing>& standings) {
   std::vector<std::vector<std::string>> rows{
-      {"client", "time x oracle", "failed %", "stored twice %",
-       std::string("fails more than ") + kJavaDefault, "queues differ %"}};
+      {"client", "time x oracle", "failed %", "twice %", "losses", "queues differ %"}};
   for (const Standing& standing : standings) {
     rows.push_back(
         {standing.client, with_digits(standing.time, 2), with_digits(standing.failed_percent, 2),
