@@ -154,7 +154,7 @@ TEST(ClusterEvents, AFailedSendSaysWhetherTheMessageMayBeStored) {
   SimCluster sim(2, 1);
   sim.environment.set_random_numbers({0});
   sim.start({.retries = 1, .async_retries = 1});
-  for (const auto& broker : sim.brokers) broker->react(refuses(kSystemError));
+  for (const auto& broker : sim.brokers) broker->react(refuses(kSystemBusy));
   EXPECT_FALSE(sim.send().may_be_stored);
   sim.broker(0).react(
       [](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::silence}; });
