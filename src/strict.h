@@ -165,6 +165,8 @@ class Send {
     request.retries = options.retries;
     request.timeout = detail::millis(options.timeout, "timeout");
     request.cap = detail::millis(options.attempt_timeout, "attempt_timeout");
+    detail::require(request.cap > 0 || options.attempt_timeout == Duration::zero(),
+                    "attempt_timeout", "is less than 1 ms; give more, or 0 for the default");
     if (blocking_ && request.cap == 0) request.cap = request.timeout;
   }
   Send(Send&&) = delete;

@@ -1,5 +1,8 @@
 (* The invariant of src/core/modern.h: an isolated broker is never chosen while an alternative exists.
-   Names.v has the short names. The functions MQFaultStrategy_… are the translated C++. *)
+   Theorems.v has it as a theorem. The functions MQFaultStrategy_… are the translated C++.
+   `gives call P`: the call ends without undefined behaviour, and its result has the property P.
+   `earns start latency duration`: the two tables give this duration; `levels_ok`: their numbers are in range.
+   `some_queue topic P`: the broker of one of the topic's queues has P. formal/common/Names.v defines the short names. *)
 From Sidestep Require Export Names.
 
 (* A history is a list of calls, the newest first. Each selection may be for another topic or route. The clock may go back. *)

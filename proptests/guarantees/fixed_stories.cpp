@@ -61,6 +61,8 @@ std::vector<NamedStory> situations(const IsolationRule& rule) {
        {true, {kThreeBrokers, fails("a"), fails("b"), retries_after("a")}}},
       {"a quick answer during an isolation",
        {true, {kTwoBrokers, fails("a"), Update{"a", kQuick}, kFirstAttempts}}},
+      {"a slow answer during an isolation",
+       {true, {kTwoBrokers, fails("a"), Update{"a", 550}, half, kFirstAttempts}}},
       {"a second failure during an isolation",
        {true,
         {kTwoBrokers, fails("a"), half, fails("a"), half, kFirstAttempts, half, kFirstAttempts}}},
@@ -72,6 +74,8 @@ std::vector<NamedStory> situations(const IsolationRule& rule) {
        {true,
         {kThreeBrokers, is_down("a"), fails("b"), is_down("c"), kFirstAttempts,
          retries_after("a")}}},
+      {"a broker becomes reachable again",
+       {true, {kTwoBrokers, is_down("a"), is_down("b"), fails("a"), kFirstAttempts}}},
       {"an unreachable broker returns",
        {true, {kTwoBrokers, is_down("a"), kFirstAttempts, whole, kFirstAttempts}}},
       {"an isolation holds for all topics",
@@ -83,6 +87,8 @@ std::vector<NamedStory> situations(const IsolationRule& rule) {
       {"an isolation outlasts a new route",
        {true, {kTwoBrokers, fails("a"), kThreeBrokers, kFirstAttempts}}},
       {"a route shrinks", {true, {kThreeBrokers, kFirstAttempts, kTwoBrokers, kFirstAttempts}}},
+      {"a broker with many queues fails",
+       {true, {Route{"T", {{"a", 40}, {"b", 1}}}, fails("a"), kFirstAttempts}}},
       {"one of twelve brokers is left", only_one_is_left},
   };
 }

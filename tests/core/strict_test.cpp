@@ -211,6 +211,7 @@ TEST(Strict, ABadArgumentIsNamedAndChangesNothing) {
   EXPECT_REFUSED(Send(strategy, "T", {.timeout = -1ms}), "timeout");
   EXPECT_REFUSED(Send(strategy, "T", {.retries = -1}), "retries");
   EXPECT_REFUSED(Send(strategy, "T", {.attempt_timeout = -1ms}), "attempt_timeout");
+  EXPECT_REFUSED(Send(strategy, "T", {.attempt_timeout = 900us}), "attempt_timeout");
   Send send(strategy, "T");
   EXPECT_REFUSED(send.timer({}), "send");
   EXPECT_REFUSED(send.start(Time(-1ms)), "now");
