@@ -26,7 +26,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId><version>3.2.5</version>
         <!-- The client writes its logs to the home folder. -->
-        <configuration><argLine>-XX:TieredStopAtLevel=1 -Duser.home="${project.build.directory}" -Dsidestep.page="${repository.root}/docs/java.md"</argLine></configuration>
+        <configuration><argLine>-XX:TieredStopAtLevel=1 -Duser.home="${project.build.directory}"</argLine></configuration>
       </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId><version>3.4.2</version>

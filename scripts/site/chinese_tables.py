@@ -23,6 +23,8 @@ CELLS = {
     "failed": "失败",
     "messages a second": "每秒消息数",
     "change": "变化",
+    "plain client": "原生客户端",
+    "best settings": "最佳配置",
 }
 PHRASES = {
     r"(\d+) of (\d+) ": r"\1/\2 ",
@@ -40,12 +42,11 @@ PHRASES = {
     r"\basync\b": "异步",
     r"\bsync\b": "同步",
     r"slower than ([\d.]+) s": r"耗时超过 \1 秒",
-    r" with (sendLatencyFaultEnable)": r"，开启 \1",
     " in Spring": "（Spring）",
     r"(\d+) threads?": r"\1 个线程",
     r"(\d+) in flight": r"\1 条在途",
 }
-ENGLISH = re.compile(r"\b[a-z]{2,}\b")
+ENGLISH = re.compile(r"\b(?!sidestep)[a-z]{2,}\b")
 
 
 def translate_cell(cell, warn):

@@ -96,10 +96,10 @@ def judge(port, cases):
     """(the port's line of the table, whether it conforms)"""
     junit, log = port.file("xml"), port.file("txt")
     junit.unlink(missing_ok=True)
-    # The adapter for published clients does not drive the send loop, so it skips those vectors.
+    # The published clients and the Java library have adapters without the send loop.
     is_published = port.rule != "strict"
     options = ["--random", str(cases), "--junit", junit]
-    code = conform(port, log, *options, *(["--allow-skips"] if is_published else []))
+    code = conform(port, log, *options, *([] if port is PYTHON_PORT else ["--allow-skips"]))
     tests = xml.etree.ElementTree.parse(junit).iter("testcase") if junit.exists() else []
     vectors = [test for test in tests if test.get("classname").startswith(port.rule + ".")]
     skipped = [test.get("classname") for test in vectors if test.find("skipped") is not None]
@@ -108,6 +108,8 @@ def judge(port, cases):
         problem = "does not conform" if code == 1 else "did not run"
     elif is_published and set(skipped) - {port.rule + ".send_loop"}:
         problem = "skips more than the send loop"
+    elif {"strict.index", "strict.selection"} & set(skipped):
+        problem = "skips a part of the selection"
     elif is_published and not differs_from_neighbour(port):
         problem = "behaves like " + neighbour(port.rule)
     verdict = f"{problem}; see {log}" if problem else "conforms"

@@ -6,7 +6,8 @@ import org.apache.rocketmq.common.message.Message;
 /** Async sends for `sidestep check`. The client reads NAMESRV_ADDR by itself. */
 public class SendAsync {
     public static void main(String[] arguments) throws Exception {
-        DefaultMQProducer producer = new sidestep.StrictProducer("check");
+        DefaultMQProducer producer = new DefaultMQProducer("check");
+        sidestep.Sidestep.install(producer);
         producer.start();
         for (Scanner in = new Scanner(System.in); in.hasNextLine();) {
             String[] words = in.nextLine().split(" ");

@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>sidestep</groupId><artifactId>sidestep-parent</artifactId><version>0.1.0</version></parent>
   <artifactId>sidestep-rocketmq</artifactId>
-  <description>A DefaultMQProducer that avoids slow and failed brokers</description>
+  <description>Lets a DefaultMQProducer avoid slow and failed brokers</description>
   <properties><module.name>sidestep</module.name></properties>
   <dependencies>
     <!-- The application chooses the release. The jar is compiled with the newest, and also runs with older ones. -->

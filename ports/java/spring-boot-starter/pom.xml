@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>sidestep</groupId><artifactId>sidestep-parent</artifactId><version>0.1.0</version></parent>
   <artifactId>sidestep-spring-boot-starter</artifactId>
-  <description>Gives every RocketMQTemplate a StrictProducer</description>
+  <description>Lets the producers of a Spring application avoid slow and failed brokers</description>
   <properties>
     <module.name>sidestep.spring</module.name>
     <!-- The application chooses both. To test with others: -Dboot.version=3.3.5 -Dstarter.version=2.3.4 -->

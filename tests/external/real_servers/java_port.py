@@ -19,10 +19,11 @@ import tables
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 PAGE, PORT, JARS = ROOT / "docs/java.md", ROOT / "ports/java", ROOT / "build/java/jars"
 BUILD = pathlib.Path(releases.BUILD) / "java-port"
-CLIENTS = ("4.9.3", "4.9.8", "5.1.4", "5.3.2", "5.5.1")
+CLIENTS, TOO_OLD = ("5.1.4", "5.3.2", "5.5.1"), "4.9.8"
 SERVERS, STARTER, BOOT = "5.4.0", "2.3.4", "3.3.5"
 TOPIC = "interop_java_port"
 HEALTHY, FROZEN, KILLED = 5, 15, 10  # s
+MOST_FAILED = 0.005  # the sends that meet the frozen broker before the rule avoids it
 TABLE = re.compile(r"(?:^\|.*\n)+", re.MULTILINE)
 
 
@@ -87,10 +88,9 @@ def install_and_test():
             java(
                 BUILD,
                 with_client(version),
-                f"-Dsidestep.page={PAGE}",
                 "org.junit.runner.JUnitCore",
                 "sidestep.SameBehaviourTest",
-                "sidestep.StrictProducerTest",
+                "sidestep.LearningTest",
             ),
             600,
             f"a test fails with {version}",
@@ -108,6 +108,14 @@ def install_and_test():
         600,
         f"a test of the starter fails with Spring Boot {BOOT}",
     )
+
+
+def check_refusal():
+    """A client that is too old must get a clear error."""
+    program = java(BUILD, with_client(TOO_OLD), PORT / "examples/SendSync.java")
+    errors = subprocess.run(program, input="", capture_output=True, text=True, check=False).stderr
+    if "UnsupportedOperationException: sidestep does not fit" not in errors:
+        raise processes.Failed(f"the library does not refuse the client {TOO_OLD}:\n{errors}")
 
 
 def build_spring_application():
@@ -197,11 +205,11 @@ def measure(release, spring, folder):
 
 
 def complaints_about(trouble, throughput):
-    strict = [row for row in trouble if row[1].startswith("StrictProducer")]
+    strict = [row for row in trouble if row[1].startswith("sidestep")]
     found = [
         f"{name}, {mode}: {failed} of {sent} sends failed"
         for mode, name, sent, failed, _ in strict
-        if int(failed) > 0
+        if int(failed) > MOST_FAILED * int(sent)
     ]
     found += [
         f"{name}, {mode}: no send was slow, so none met the frozen broker"
@@ -216,7 +224,7 @@ def complaints_about(trouble, throughput):
     return found + (
         []
         if len(strict) == 3
-        else [f"StrictProducer has {len(strict)} rows instead of 3. Is the starter used?"]
+        else [f"sidestep has {len(strict)} rows instead of 3. Is the starter used?"]
     )
 
 
@@ -241,6 +249,7 @@ def main():
     release = releases.Release(SERVERS)
     try:
         install_and_test()
+        check_refusal()
         spring = build_spring_application()
         release.prepare()
         with tempfile.TemporaryDirectory(prefix="run-", dir=BUILD) as folder:
@@ -252,7 +261,7 @@ def main():
     made = [
         tables.table(["mode", "producer", "sends", "failed", "slower than 0.5 s"], trouble),
         tables.table(
-            ["messages a second", "DefaultMQProducer", "StrictProducer", "change"],
+            ["messages a second", "plain client", "sidestep", "change"],
             [
                 [title, plain, strict, f"{100 * (int(strict) / int(plain) - 1):+.0f} %"]
                 for title, plain, strict, _ in throughput

@@ -36,8 +36,9 @@ public class Application {
             }
             if (System.nanoTime() - start > 500_000_000) slow++;
         }
-        System.out.println("sync\t" + template.getProducer().getClass().getSimpleName()
-                + " in Spring\t" + sent + "\t" + failed + "\t" + slow);
+        Object strategy = template.getProducer().getDefaultMQProducerImpl().getMqFaultStrategy();
+        String name = strategy.getClass().getName().startsWith("sidestep.") ? "sidestep" : "plain";
+        System.out.println("sync\t" + name + " in Spring\t" + sent + "\t" + failed + "\t" + slow);
         System.exit(0);
     }
 }

@@ -16,7 +16,7 @@ final class FaultItem {
     }
 
     static final long NEVER = -1;
-    static final long MAX_COST = 1_000_000;
+    private static final long MAX_COST = 1_000_000;
     private static final long PENALTY = 500, BUSY_MEMORY = 10_000, MAX_ISOLATION = 30_000,
                               REFUSED_ISOLATION = 2000;
     private static final int MOST_DECLINES = 8;
@@ -76,7 +76,7 @@ final class FaultItem {
         cost = latest = 0;
     }
 
-    boolean confirmed() {
+    private boolean confirmed() {
         return last == Result.STORED || last == Result.UNSAFE;
     }
 
@@ -126,16 +126,5 @@ final class FaultItem {
         long duration = Math.min(Math.max(0, c * (c - threshold) / threshold), longest);
         return attemptedAt != NEVER && span(attemptedAt, now) < duration
                 || selectionCount - selections < duration / 1000;
-    }
-
-    /** Whether a second attempt at this broker is better than waiting for the first one [ST-23]. */
-    boolean muchFaster(FaultItem other, long wait, long patience, long tolerance, long now) {
-        long age = attemptedAt == NEVER ? Long.MAX_VALUE : span(attemptedAt, now);
-        boolean quick = last != null && wait > 2 * expectedCost(now) + tolerance;
-        boolean late = wait / 3 >= patience;
-        boolean otherHangs = !other.confirmed() && other.expectedCost(now) >= 2 * patience;
-        if (!late) return quick && age < 2 * wait && (otherHangs || !wasBusy(now));
-        boolean unknown = !confirmed() && silentSince == NEVER && age >= wait;
-        return quick || unknown;
     }
 }

@@ -9,11 +9,12 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * The counters and the log of a producer. Callers hold the lock of the rule, except for
- * statistics(). Another thread writes the lines, so that a slow log delays no send.
+ * The counters and the log of a producer. Callers hold the lock of the rule. Another thread writes
+ * the lines, so that a slow log delays no send.
  */
 final class Monitor {
     static final Logger LOG = Logger.getLogger("sidestep");
+    private static final Executor WRITER = Clock.thread("log");
     /** At most one failed attempt of a broker in so many ms is a warning. */
     private static final long WARNING_INTERVAL = 10_000;
     /** The rule lifts an isolation for one attempt at a time. Only so many ms count as its end. */
@@ -27,23 +28,19 @@ final class Monitor {
 
     final Statistics counters = new Statistics();
     private final Rule rule;
-    private final Executor writer;
     private final Map<String, Warning> warnings = new HashMap<>();
     /** When each broker that the log calls isolated was last seen isolated or failing. */
     private final Map<String, Long> isolatedAt = new HashMap<>();
     private long nextCheck;
 
-    Monitor(Rule rule, Executor writer) {
+    Monitor(Rule rule) {
         this.rule = rule;
-        this.writer = writer;
     }
 
-    Statistics statistics() {
-        synchronized (rule) {
-            Statistics snapshot = new Statistics(counters);
-            snapshot.brokers.putAll(brokers(Client.now()));
-            return snapshot;
-        }
+    Statistics statistics(long now) {
+        Statistics snapshot = new Statistics(counters);
+        snapshot.brokers.putAll(brokers(now));
+        return snapshot;
     }
 
     /** `why` is an exception or a text. */
@@ -65,7 +62,7 @@ final class Monitor {
         if (!isCalledIsolated) nextCheck = now;
     }
 
-    /** Isolations begin and end with the mere passing of time, so each send looks for that. */
+    /** Isolations begin and end with the mere passing of time, so a timer looks for that. */
     void logIsolations(long now) {
         if (now < nextCheck) return;
         nextCheck = now + CHECK_INTERVAL;
@@ -96,7 +93,7 @@ final class Monitor {
         return all;
     }
 
-    private void write(Level level, String line) {
-        writer.execute(() -> LOG.logp(level, StrictProducer.class.getName(), "send", line));
+    private static void write(Level level, String line) {
+        WRITER.execute(() -> LOG.logp(level, Sidestep.class.getName(), "send", line));
     }
 }

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.IntSupplier;
 
 /**
- * What all sends of a producer share, and the selection. It reads no clock. Callers hold its lock.
+ * What all sends of a producer share, and the selection. It reads no clock, and has no lock.
  * Spec: spec/strict/selection.md.
  */
 final class Rule {
@@ -16,17 +16,9 @@ final class Rule {
     static final long NO_THRESHOLD = Long.MAX_VALUE;
     private static final FaultItem UNKNOWN = new FaultItem();
 
-    /** A selection that changes nothing until it is used. */
-    static final class Choice {
-        Topic.Place place;
-        private int cursor;
-    }
-
     final Map<String, FaultItem> items = new HashMap<>();
     final Map<String, Topic> topics = new HashMap<>();
     long tolerance = 25, selections;
-    /** How long the latest confirmation took, at any broker, in ms [ST-36]. */
-    long usualWait;
     private final IntSupplier random;
 
     Rule(IntSupplier random) {
@@ -80,7 +72,7 @@ final class Rule {
      * Returns null if every broker is excluded. `tried` has the brokers of the send's attempts,
      * the oldest first [ST-14].
      */
-    Choice select(Topic topic, List<String> tried, Collection<String> excluded, long now) {
+    Topic.Place select(Topic topic, List<String> tried, Collection<String> excluded, long now) {
         int size = topic.turn.size();
         if (size == 0) return null;
         // [ST-13]
@@ -88,7 +80,8 @@ final class Rule {
         long threshold = threshold(topic, now), best = Long.MAX_VALUE;
         int start = Math.floorMod(topic.cursor, size);
         boolean passedAlternative = false;
-        Choice choice = new Choice();
+        Topic.Place choice = null;
+        int cursor = start;
         for (int step = 0; step < size && best > 0; step++) {
             Topic.Place place = topic.turn.get((start + step) % size);
             if (excluded.contains(place.broker)) continue;
@@ -104,20 +97,17 @@ final class Rule {
                                             : 1 + item.expectedCost(now));
             if (rank < best) {
                 best = rank;
-                choice.place = place;
+                choice = place;
                 // [ST-15]
                 boolean stays = passedAlternative
                         || !tried.isEmpty() && item.last == FaultItem.Result.UNANSWERED;
-                choice.cursor = stays ? start : (start + step + 1) % size;
+                cursor = stays ? start : (start + step + 1) % size;
             }
             passedAlternative |= age == 0 && !isolated;
         }
-        return choice.place == null ? null : choice;
-    }
-
-    /** [ST-15] */
-    void use(Topic topic, Choice choice) {
-        topic.cursor = choice.cursor;
+        if (choice == null) return null;
+        topic.cursor = cursor; // [ST-15]
         selections++;
+        return choice;
     }
 }

@@ -5,8 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a producer knows about its brokers, and what it has done since its start. It is a snapshot,
- * and counts only the sends whose queue the rule chooses.
+ * What a producer knows about its brokers, and what it has done since its start. It is a snapshot.
  */
 public final class Statistics {
     /** The state of one broker. */
@@ -36,16 +35,14 @@ public final class Statistics {
     }
 
     final Map<String, Broker> brokers = new TreeMap<>();
-    long attempts, retries, secondCopies, failedAttempts, failures;
+    long attempts, retries, failedAttempts;
 
     Statistics() {}
 
     Statistics(Statistics counters) {
         attempts = counters.attempts;
         retries = counters.retries;
-        secondCopies = counters.secondCopies;
         failedAttempts = counters.failedAttempts;
-        failures = counters.failures;
     }
 
     /** The brokers of all topics in use, by name. */
@@ -53,7 +50,9 @@ public final class Statistics {
         return Collections.unmodifiableMap(brokers);
     }
 
-    /** All attempts, retries included. */
+    /**
+     * All attempts, retries included. The retries of an async send to a named queue are missing.
+     */
     public long getAttempts() {
         return attempts;
     }
@@ -63,25 +62,14 @@ public final class Statistics {
         return retries;
     }
 
-    /** The retries that started while an earlier attempt had no answer. Each may be a duplicate. */
-    public long getSecondCopies() {
-        return secondCopies;
-    }
-
-    /** The attempts that got an error, or no answer before their send ended. */
+    /** The attempts that got an error, or no answer in time. */
     public long getFailedAttempts() {
         return failedAttempts;
     }
 
-    /** The sends that ended with an exception. */
-    public long getFailures() {
-        return failures;
-    }
-
     @Override
     public String toString() {
-        return brokers + ", " + attempts + " attempts, " + retries + " retries, " + secondCopies
-                + " second copies, " + failedAttempts + " failed attempts, " + failures
-                + " failures";
+        return brokers + ", " + attempts + " attempts, " + retries + " retries, " + failedAttempts
+                + " failed attempts";
     }
 }

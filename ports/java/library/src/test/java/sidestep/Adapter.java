@@ -42,12 +42,9 @@ public final class Adapter {
                 object("protocol", 1, "name", "sidestep Java library", "version", "1", "rule",
                         "strict", "edition", Rule.EDITION, "exposes",
                         Arrays.asList("queues", "cursor", "items"), "events",
-                        ("clock entropy cursor switch route select observe remove pick detect"
-                                + " begin timer state")
+                        "clock entropy cursor switch route select observe remove pick detect state"
                                 .split(" "),
-                        "lacks",
-                        Arrays.asList("route_conversion", "validation", "named_queue", "handed_off",
-                                "closed_fresh")));
+                        "lacks", Arrays.asList("route_conversion", "validation")));
     }
 
     private static Object batch(JsonObject request) {

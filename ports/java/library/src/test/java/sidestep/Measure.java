@@ -17,6 +17,8 @@ import org.apache.rocketmq.common.message.Message;
  */
 public final class Measure {
     private static final int WINDOW = 256, ROUNDS = 12, WARM_UP_ROUNDS = 2, ROUND_MS = 500;
+    private static final String PLAIN = "plain client", BEST_SETTINGS = "best settings",
+                                WITH_RULE = "sidestep";
     private static String nameServer, topic;
     private static volatile boolean stopped;
 
@@ -31,9 +33,12 @@ public final class Measure {
     private Measure(String name, boolean async) throws Exception {
         this.name = name;
         this.async = async;
-        producer = name.equals("StrictProducer") ? new StrictProducer("measure")
-                                                 : new DefaultMQProducer("measure");
-        producer.setSendLatencyFaultEnable(name.contains("sendLatencyFaultEnable"));
+        producer = new DefaultMQProducer("measure");
+        if (name.equals(WITH_RULE)) Sidestep.install(producer);
+        if (name.equals(BEST_SETTINGS)) {
+            producer.setSendLatencyFaultEnable(true);
+            producer.setSendMsgMaxTimeoutPerRequest(2000);
+        }
         producer.setNamesrvAddr(nameServer);
         producer.start();
         for (int i = 0; i < 24; i++) {
@@ -98,8 +103,7 @@ public final class Measure {
     private static void trouble() throws Exception {
         List<Measure> all = new ArrayList<>();
         for (boolean async : new boolean[] {false, true}) {
-            for (String name : new String[] {"DefaultMQProducer",
-                         "DefaultMQProducer with sendLatencyFaultEnable", "StrictProducer"}) {
+            for (String name : new String[] {PLAIN, BEST_SETTINGS, WITH_RULE}) {
                 all.add(new Measure(name, async));
             }
         }
@@ -116,8 +120,7 @@ public final class Measure {
 
     /** The two producers take short turns, so that other load on the machine affects both. */
     private static void speed(String title, boolean async, int threadCount) throws Exception {
-        Measure[] both = {
-                new Measure("DefaultMQProducer", async), new Measure("StrictProducer", async)};
+        Measure[] both = {new Measure(PLAIN, async), new Measure(WITH_RULE, async)};
         long[] nanos = new long[2];
         for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
             for (int i = 0; i < 2; i++) {

@@ -11,7 +11,6 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -21,9 +20,10 @@ import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.remoting.protocol.route.BrokerData;
 import org.apache.rocketmq.remoting.protocol.route.TopicRouteData;
 import org.apache.rocketmq.remoting.rpc.ClientMetadata;
+import sidestep.FaultItem.Result;
 
 /**
- * Plays the events of one case on Rule and Send. As in the producer, the client 5.x makes the
+ * Plays the events of one case on Rule. As in the producer, the client 5.x makes the
  * queue lists.
  */
 final class Play {
@@ -32,8 +32,6 @@ final class Play {
 
     private final Deque<Integer> randomNumbers = new ArrayDeque<>();
     private final Rule rule = new Rule(() -> randomNumbers.isEmpty() ? 0 : randomNumbers.remove());
-    private final Map<Long, Send> sends = new HashMap<>();
-    private final Map<Long, String> topicOfSend = new HashMap<>();
     private final Map<String, Object> lastRoutes = new HashMap<>();
     private long now;
     private JsonObject event;
@@ -57,7 +55,7 @@ final class Play {
     }
 
     private Object outcome() {
-        if (slot() < 0) return bad("slot");
+        if (number("slot", 0) < 0) return bad("slot");
         switch (text("do")) {
             case "clock":
                 if (!isMoment("now")) return bad("now");
@@ -76,26 +74,16 @@ final class Play {
             case "detect": return object("probed", new String[0], "removed", new String[0]);
             case "route": return route();
             case "select": return select();
-            case "begin": return begin();
-            case "observe": return has("broker") ? observeBroker() : observeAttempt();
-            case "timer":
-                return sends.containsKey(slot()) ? shown(sends.get(slot()).timer(now))
-                                                 : bad("slot");
+            case "observe": return observe();
             case "state": return state();
             default: throw new IllegalArgumentException("there is no event " + text("do"));
         }
     }
 
     private Object route() {
-        Send send = sends.get(slot());
-        boolean forSend = flag("for_send");
-        if (forSend && (send == null || send.routeQuery == null)) return bad("slot");
-        if (forSend && !text("topic").equals(topicOfSend.get(slot()))) return bad("topic");
+        if (flag("for_send")) return bad("slot"); // no send is waiting
         if (has("route") == has("failure")) return bad("route");
-        Object published = has("route") ? publish(text("topic")) : object();
-        return forSend ? shown(send.routeQueryEnded(
-                       has("route") ? null : word(Send.RouteQueryFailure.class, "failure"), now))
-                       : published;
+        return has("route") ? publish(text("topic")) : object();
     }
 
     private Object publish(String name) {
@@ -128,50 +116,39 @@ final class Play {
 
     private Object select() {
         Topic topic = rule.topic(text("topic"));
-        Rule.Choice choice = rule.select(topic, texts("tried"), texts("refused"), now);
-        if (choice == null) return object("none", true);
-        rule.use(topic, choice);
-        return object("queue", shown(choice.place.queue));
+        Topic.Place place = rule.select(topic, texts("tried"), texts("refused"), now);
+        return place == null ? object("none", true) : object("queue", shown(place.queue));
     }
 
-    private Object begin() {
-        if (sends.containsKey(slot())) return bad("slot");
-        for (String member : Arrays.asList("timeout", "cap")) {
-            if (number(member, 0) <= -TIME_LIMIT || number(member, 0) >= TIME_LIMIT)
-                return bad(member);
-        }
-        if (number("retries", 2) > 1000) return bad("retries");
-        Send send = new Send(rule, rule.topic(text("topic")),
-                has("mode") && text("mode").equals("oneway"), now, number("timeout", 3000),
-                (int) number("retries", 2), flag("retry_not_ok"), number("cap", -1));
-        sends.put(slot(), send);
-        topicOfSend.put(slot(), text("topic"));
-        return shown(send.begin(now));
-    }
-
-    private Object observeBroker() {
+    private Object observe() {
+        if (!has("broker")) return bad("slot"); // no send is waiting
         if (!isMoment("sent")) return bad("sent");
+        long sent = number("sent", 0);
         FaultItem item = rule.item(text("broker"));
-        item.start(number("sent", 0), rule.selections);
-        item.expectAnswer(number("sent", 0));
-        item.record(word(Seen.class, "what").result((int) number("code", 0)),
-                FaultItem.span(number("sent", 0), now), now);
+        item.start(sent, rule.selections);
+        item.expectAnswer(sent);
+        if (!text("what").equals("handed_off"))
+            item.record(result(), FaultItem.span(sent, now), now);
         return object();
     }
 
-    private Object observeAttempt() {
-        Send send = sends.get(slot());
-        if (send == null) return bad("slot");
-        Seen seen = word(Seen.class, "what");
-        if (seen == Seen.INTERRUPTED || seen == Seen.CANCELLED)
-            return shown(send.stop(word(Action.Kind.class, "what"), now));
-        for (int i = send.attempts.size(); i > 0; i--) {
-            Send.Attempt attempt = send.attempts.get(i - 1);
-            boolean meant = number("attempt", 0) == 0 || number("attempt", 0) == i;
-            if (attempt.open && meant)
-                return shown(send.observed(attempt, seen, (int) number("code", 0), now));
+    /** [ST-2] */
+    private Result result() {
+        int code = (int) number("code", 0);
+        switch (text("what")) {
+            case "answer": return code == 0 ? Result.STORED : Result.UNSAFE;
+            case "broker_error": return Results.ofErrorCode(code);
+            case "connect_refused": return Result.REFUSED;
+            case "connect_timed_out":
+            case "name_not_resolved":
+            case "send_failed": return Result.UNREACHED;
+            case "undecodable":
+            case "closed_fresh": return Result.FAILED;
+            case "silent":
+            case "interrupted":
+            case "cancelled": return Result.UNANSWERED;
+            default: return Result.NEUTRAL;
         }
-        return bad("slot");
     }
 
     private Object state() {
@@ -196,31 +173,6 @@ final class Play {
 
     // ---- outcomes ----
 
-    private Object shown(Action action) {
-        Send send = sends.get(slot());
-        Map<String, Object> members = object("limit", action.limit, "refresh", action.refresh);
-        if (action.ends()) {
-            sends.remove(slot());
-            members = object("ending", lower(action.kind), "code", action.code, "attempts",
-                    send.tried.size(), "callbacks", 1, "brokers", send.tried, "refresh",
-                    action.refresh);
-            if (send.tried.isEmpty() && send.routeQueryFailure != null)
-                members.put("route_query", lower(send.routeQueryFailure));
-            return object("finish", members);
-        }
-        if (action.kind == Action.Kind.WAIT)
-            return object("wait", true, "limit", action.limit, "refresh", action.refresh);
-        if (action.kind == Action.Kind.ATTEMPT) {
-            members.putAll(object(
-                    "queue", shown(action.attempt.place.queue), "attempt", send.tried.size()));
-            return object("send", members);
-        }
-        boolean template = action.kind == Action.Kind.QUERY_TEMPLATE;
-        return object("route_query",
-                object("topic", template ? "TBW102" : topicOfSend.get(slot()), "template", template,
-                        "limit", action.limit));
-    }
-
     private static Object shown(MessageQueue queue) {
         return Arrays.asList(queue.getBrokerName(), queue.getQueueId());
     }
@@ -231,10 +183,6 @@ final class Play {
 
     private static Object bad(String part) {
         return object("fault", "bad_event", "part", part);
-    }
-
-    private static String lower(Enum<?> word) {
-        return word.name().toLowerCase(Locale.ROOT);
     }
 
     // ---- members of the event ----
@@ -252,20 +200,12 @@ final class Play {
                            : new ArrayList<>();
     }
 
-    private <T extends Enum<T>> T word(Class<T> words, String member) {
-        return Enum.valueOf(words, text(member).toUpperCase(Locale.ROOT));
-    }
-
     private boolean flag(String member) {
         return has(member) && event.get(member).getAsBoolean();
     }
 
     private long number(String member, long otherwise) {
         return has(member) ? event.get(member).getAsLong() : otherwise;
-    }
-
-    private long slot() {
-        return number("slot", 0);
     }
 
     private boolean isMoment(String member) {

@@ -11,21 +11,21 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import org.apache.rocketmq.common.ThreadFactoryImpl;
-import org.apache.rocketmq.spring.core.RocketMQTemplate;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
+import sidestep.Sidestep;
 import sidestep.Statistics;
-import sidestep.StrictProducer;
 
-/** Gives Micrometer the statistics of each template. It starts after all producers are replaced. */
+/**
+ * Gives Micrometer the statistics of each template. It starts after all templates have the rule.
+ */
 final class ProducerMetrics implements SmartLifecycle {
-    private final ListableBeanFactory beans;
+    private final Installer installer;
     private final ObjectProvider<MeterRegistry> registries;
     private volatile ScheduledExecutorService updates;
 
-    ProducerMetrics(ListableBeanFactory beans, ObjectProvider<MeterRegistry> registries) {
-        this.beans = beans;
+    ProducerMetrics(Installer installer, ObjectProvider<MeterRegistry> registries) {
+        this.installer = installer;
         this.registries = registries;
     }
 
@@ -35,11 +35,8 @@ final class ProducerMetrics implements SmartLifecycle {
         if (registry == null) return;
         updates = Executors.newSingleThreadScheduledExecutor(
                 new ThreadFactoryImpl("sidestep-metrics-", true));
-        beans.getBeansOfType(RocketMQTemplate.class).forEach((name, template) -> {
-            if (template.getProducer() instanceof StrictProducer)
-                register((StrictProducer) template.getProducer(), Tags.of("template", name),
-                        registry);
-        });
+        installer.templates.forEach(
+                (name, sidestep) -> register(sidestep, Tags.of("template", name), registry));
     }
 
     @Override
@@ -53,31 +50,29 @@ final class ProducerMetrics implements SmartLifecycle {
         return updates != null;
     }
 
-    private void register(StrictProducer producer, Tags tags, MeterRegistry registry) {
-        count("attempts", Statistics::getAttempts, producer).tags(tags).register(registry);
-        count("retries", Statistics::getRetries, producer).tags(tags).register(registry);
-        count("second.copies", Statistics::getSecondCopies, producer).tags(tags).register(registry);
-        count("failed.attempts", Statistics::getFailedAttempts, producer)
+    private void register(Sidestep sidestep, Tags tags, MeterRegistry registry) {
+        count("attempts", Statistics::getAttempts, sidestep).tags(tags).register(registry);
+        count("retries", Statistics::getRetries, sidestep).tags(tags).register(registry);
+        count("failed.attempts", Statistics::getFailedAttempts, sidestep)
                 .tags(tags)
                 .register(registry);
-        count("failures", Statistics::getFailures, producer).tags(tags).register(registry);
         // Brokers come and go, and Micrometer needs a gauge for each.
         MultiGauge isolated =
                 MultiGauge.builder("sidestep.broker.isolated").tags(tags).register(registry);
         updates.scheduleAtFixedRate(
-                () -> isolated.register(rowsOf(producer)), 0, 1, TimeUnit.SECONDS);
+                () -> isolated.register(rowsOf(sidestep)), 0, 1, TimeUnit.SECONDS);
     }
 
-    private static FunctionCounter.Builder<StrictProducer> count(
-            String name, ToDoubleFunction<Statistics> counter, StrictProducer producer) {
+    private static FunctionCounter.Builder<Sidestep> count(
+            String name, ToDoubleFunction<Statistics> counter, Sidestep sidestep) {
         return FunctionCounter.builder(
-                "sidestep." + name, producer, own -> counter.applyAsDouble(own.statistics()));
+                "sidestep." + name, sidestep, own -> counter.applyAsDouble(own.statistics()));
     }
 
-    private static List<MultiGauge.Row<?>> rowsOf(StrictProducer producer) {
+    private static List<MultiGauge.Row<?>> rowsOf(Sidestep sidestep) {
         List<MultiGauge.Row<?>> rows = new ArrayList<>();
-        for (String name : producer.statistics().getBrokers().keySet()) {
-            rows.add(MultiGauge.Row.of(Tags.of("broker", name), producer, own -> {
+        for (String name : sidestep.statistics().getBrokers().keySet()) {
+            rows.add(MultiGauge.Row.of(Tags.of("broker", name), sidestep, own -> {
                 Statistics.Broker broker = own.statistics().getBrokers().get(name);
                 return broker != null && broker.isIsolated() ? 1 : 0;
             }));
