@@ -1,7 +1,6 @@
 package sidestep;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
@@ -191,7 +190,7 @@ public class LearningTest {
             application.producer.sendOneway(message());
             clock.advance(1000);
         }
-        assertFalse(state(a).isIsolated() || state(b).isIsolated());
+        assertEquals(0, state(a).getCost() + state(b).getCost());
     }
 
     @Test
