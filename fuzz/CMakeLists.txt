@@ -2,25 +2,28 @@
 # .clusterfuzzlite/build.sh does this.
 sidestep_optimize_for_tests(1)
 set(CMAKE_UNITY_BUILD OFF)
-add_library(sidestep_replay_main OBJECT replay_main.cpp)
+add_library(sidestep_replay_main OBJECT replay_main.cpp shrink.cpp)
+target_include_directories(sidestep_replay_main PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(sidestep_replay_main PRIVATE sidestep_warnings)
 
-add_custom_target(sidestep_replays)
-
-# sidestep_fuzz(SUBJECT FAULTS LIBRARY SOURCE…): a harness that can plant FAULTS faults. Its corpus must reveal each of them.
+# sidestep_fuzz(SUBJECT FAULTS LIBRARY SOURCE… [INPUTS FOLDER] [ENVIRONMENT NAME=VALUE]): a harness that can plant FAULTS faults. The tests
+# replay its corpus, or only this folder of the corpus. These inputs must reveal each fault.
 function(sidestep_fuzz subject faults library)
-  set(corpus ${PROJECT_SOURCE_DIR}/fuzz/corpus/${subject})
-  add_library(sidestep_${subject}_harness OBJECT ${ARGN})
+  cmake_parse_arguments(PARSE_ARGV 3 test "" "INPUTS;ENVIRONMENT" "")
+  set(corpus ${PROJECT_SOURCE_DIR}/fuzz/corpus/${subject}/${test_INPUTS})
+  add_library(sidestep_${subject}_harness OBJECT ${test_UNPARSED_ARGUMENTS})
   target_include_directories(sidestep_${subject}_harness PRIVATE ${PROJECT_SOURCE_DIR})
   target_link_libraries(sidestep_${subject}_harness PUBLIC ${library} PRIVATE sidestep_warnings)
 
   add_executable(sidestep_${subject}_replay)
   target_link_libraries(sidestep_${subject}_replay PRIVATE sidestep_replay_main sidestep_${subject}_harness)
-  add_dependencies(sidestep_replays sidestep_${subject}_replay)
   add_test(NAME fuzz.${subject} COMMAND sidestep_${subject}_replay ${corpus})
+  set_property(TEST fuzz.${subject} PROPERTY ENVIRONMENT ${test_ENVIRONMENT})
   foreach(fault RANGE 1 ${faults})
-    add_test(NAME fuzz.${subject}.fault${fault} COMMAND sidestep_${subject}_replay ${corpus})
-    set_tests_properties(fuzz.${subject}.fault${fault} PROPERTIES ENVIRONMENT SIDESTEP_PLANTED=${fault} PASS_REGULAR_EXPRESSION ": found: ")
+    set(test fuzz.${subject}.fault${fault})
+    add_test(NAME ${test} COMMAND sidestep_${subject}_replay ${corpus})
+    set_property(TEST ${test} PROPERTY ENVIRONMENT SIDESTEP_PLANTED=${fault} ${test_ENVIRONMENT})
+    set_property(TEST ${test} PROPERTY PASS_REGULAR_EXPRESSION "found: ")
   endforeach()
 
   set_target_properties(sidestep_${subject}_replay PROPERTIES LINKER_LANGUAGE CXX)
@@ -36,6 +39,7 @@ function(sidestep_fuzz subject faults library)
 endfunction()
 
 sidestep_fuzz(classic 8 sidestep::core classic_fuzz.cpp)
+sidestep_fuzz(classes 6 sidestep_class_calls classes_fuzz.cpp)
 sidestep_fuzz(guarantees 7 sidestep_public_classes guarantees_fuzz.cpp)
 sidestep_fuzz(properties 4 sidestep_properties properties_fuzz.cpp)
 sidestep_fuzz(model 3 sidestep::differential model_fuzz.cpp)
@@ -56,12 +60,12 @@ endfunction()
 # The caller of build.sh may have set it for the whole build.
 if(SIDESTEP_SANITIZE AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
   sidestep_fuzz_options("-fsanitize=fuzzer-no-link;-ffunction-sections"
-    core protocol support producer format properties guarantees public_classes conform classic_harness guarantees_harness properties_harness model_harness
+    core protocol support producer format properties guarantees public_classes class_calls conform classes_harness classic_harness guarantees_harness properties_harness model_harness
       protocol_harness session_harness sockets_harness conform_harness)
 endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang AND (SIDESTEP_SANITIZE OR CMAKE_CXX_FLAGS MATCHES "fuzzer-no-link"))
   sidestep_fuzz_options("-fsanitize-coverage-ignorelist=${CMAKE_CURRENT_SOURCE_DIR}/not_covered.txt"
-    core support producer format properties conform model_harness session_harness sockets_harness)
+    core support producer format properties class_calls conform model_harness session_harness sockets_harness)
   sidestep_fuzz_options("-O2"
     core model properties_harness)
   set_source_files_properties(../proptests/story.cpp TARGET_DIRECTORY sidestep_properties PROPERTIES COMPILE_OPTIONS -O2)
@@ -69,7 +73,7 @@ endif()
 # Comparisons are traced only where inputs have magic words. Tracing costs up to half of the speed.
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang AND NOT MSVC)
   sidestep_fuzz_options("-fno-sanitize-coverage=trace-cmp"
-    core model producer properties_harness model_harness
+    core model producer class_calls properties_harness model_harness
       session_harness sockets_harness)
   set_source_files_properties(../proptests/observer.cpp ../proptests/properties.cpp TARGET_DIRECTORY sidestep_properties
     PROPERTIES COMPILE_OPTIONS -fno-sanitize-coverage=trace-cmp)

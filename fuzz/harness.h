@@ -1,27 +1,38 @@
-// What all harnesses share: how they report a broken property, the planted faults, and the events
-// in a fuzzer's bytes.
+// What all harnesses share: how they report a broken property, where they tell their story, the
+// planted faults, and the events in a fuzzer's bytes.
 #pragma once
 
 #include <cstdlib>
+#include <iosfwd>
+#include <source_location>
 #include <stdexcept>
 #include <string>
 
 #include "proptests/generators/input_reader.h"
+
+/// Each harness defines this function. It runs one input.
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size);
 
 namespace sidestep::fuzz {
 
 /// A property does not hold. The fuzzer reports an exception that nobody catches, and keeps the
 /// input.
 struct PropertyViolation : std::logic_error {
-  explicit PropertyViolation(const std::string& what) : std::logic_error("found: " + what) {}
+  using std::logic_error::logic_error;
 };
 
-inline void require(bool holds, const char* property) {
-  if (!holds) throw PropertyViolation(property);
+inline void require(bool holds, const char* property,
+                    std::source_location place = std::source_location::current()) {
+  if (!holds)
+    throw PropertyViolation(std::string(property) + " (" + place.file_name() + ":" +
+                            std::to_string(place.line()) + ")");
 }
 
+/// Gets the story of an input while it runs. Null while nobody reads it, as in a fuzzer.
+inline std::ostream* story_out = nullptr;
+
 /// The fault that the harness plants between itself and the code: 1, 2 and so on, from
-/// SIDESTEP_PLANTED. 0: none. fuzz/fuzz.py checks that the fuzzer finds each.
+/// SIDESTEP_PLANTED. 0: none. The tests check that the corpus reveals each.
 inline const int planted = [] {
   const char* const number = std::getenv("SIDESTEP_PLANTED");
   return number == nullptr ? 0 : std::atoi(number);

@@ -1,12 +1,12 @@
 // Core against model: both execute the same events, for any rule. Each outcome must be the same,
 // and in the end the whole state. In `strict` no event breaks a property either.
 #include <boost/json/serialize.hpp>
-#include <filesystem>
 
 #include "fuzz/harness.h"
 #include "model/model.h"
-#include "proptests/differential.h"
+#include "proptests/findings.h"
 #include "proptests/generators/fuzz_input.h"
+#include "proptests/narrator.h"
 
 using namespace sidestep;
 using namespace sidestep::fuzz;
@@ -45,27 +45,26 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   proptests::ModelInput input{InputReader(data, size)};
   model::Model model(input.rule, input.settings);
   proptests::CheckedCore checked(input.rule, input.settings);
+  proptests::Narrator narrator(story_out);
+  narrator.say("the rule is ", input.rule.name);
+  narrator.tell(input.settings);
   std::int64_t now = 0;
   for (bool last = false; !last;) {
     last = input.bytes.ended();
     const core::Event event = last ? core::Inspect{} : input.next();
     if (const auto* clock = std::get_if<core::SetClock>(&event)) now = clock->now;
+    narrator.tell(event);
     const core::Outcome of_core =
         planted == 0 ? input.core.step(event) : step_with_fault(input.core, event, now);
+    narrator.tell(of_core);
     const core::Outcome of_model = model.step(event);
     // for a Java release this only shows that the check survives any trace
     if (!last) checked(event);
-    require(!input.rule.strict() || checked.check().first_broken().empty(),
-            checked.check().first_broken().c_str());
+    if (input.rule.strict() && !checked.check().first_broken().empty())
+      throw PropertyViolation(checked.check().first_broken());
     if (of_core == of_model) continue;
-    const std::string why = std::string(input.rule.name) + ": core " +
-                            boost::json::serialize(spec::to_json(of_core)) + ", model " +
-                            boost::json::serialize(spec::to_json(of_model));
-    if (planted != 0) throw PropertyViolation(why);
-    const spec::Case whole = proptests::ModelInput{InputReader(data, size)}.play();
-    throw PropertyViolation(
-        why + "\nsidestep explain " +
-        proptests::write_vector(input.rule, whole, why, std::filesystem::temp_directory_path()));
+    throw PropertyViolation("the core gives " + boost::json::serialize(spec::to_json(of_core)) +
+                            ", but the model " + boost::json::serialize(spec::to_json(of_model)));
   }
   return 0;
 }

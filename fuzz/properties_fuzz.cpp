@@ -1,6 +1,7 @@
 // The properties of proptests/properties.h hold for `strict` in every story.
 #include "fuzz/harness.h"
 #include "proptests/generators/fuzz_input.h"
+#include "proptests/narrator.h"
 #include "proptests/properties.h"
 
 using namespace sidestep;
@@ -32,15 +33,19 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   std::vector<std::string> isolated;
   const bool runs_twice = size > 0 && data[0] == 255;  // for the property that compares two runs
   std::vector<core::Event> events;
+  proptests::Narrator narrator(story_out);
+  narrator.tell(settings);
   const auto step = [&](const core::Event& event) {
+    narrator.tell(event);
     core::Outcome outcome =
         planted == 0 ? core.step(event, &isolated) : core.step(with_fault(event), &isolated);
+    narrator.tell(outcome);
     properties.step(event, outcome, isolated);
+    if (!properties.first_broken().empty()) throw PropertyViolation(properties.first_broken());
     if (runs_twice) events.push_back(event);
     return outcome;
   };
   proptests::play(story, strict, std::ref(step), proptests::fuzzed_limits(story));
-  if (!properties.first_broken().empty()) throw PropertyViolation(properties.first_broken());
   if (!runs_twice) return 0;
   const proptests::Finding finding =
       proptests::properties::names_and_dates_do_not_matter(strict, settings, events);

@@ -9,6 +9,7 @@ add_library(sidestep_properties STATIC
   generators/generate_events.cpp
   generators/generate_route.cpp
   generators/generate_sends.cpp
+  narrator.cpp
   observer.cpp
   properties.cpp
   story.cpp)
@@ -28,6 +29,9 @@ add_library(sidestep_differential STATIC differential.cpp)
 add_library(sidestep::differential ALIAS sidestep_differential)
 target_link_libraries(sidestep_differential PUBLIC sidestep_properties sidestep::model PRIVATE sidestep_warnings)
 
+add_library(sidestep_class_calls STATIC classes/expect.cpp classes/fault_strategy_calls.cpp classes/strict_calls.cpp)
+target_link_libraries(sidestep_class_calls PUBLIC sidestep_properties PRIVATE sidestep::model sidestep_warnings)
+
 if(NOT SIDESTEP_TESTS)
   return()
 endif()
@@ -44,6 +48,9 @@ add_executable(sidestep_proptests
 target_link_libraries(sidestep_proptests PRIVATE sidestep::differential sidestep_stories GTest::gtest_main sidestep_warnings)
 add_test(NAME proptests.properties COMMAND sidestep_proptests --gtest_filter=Property.*)
 add_test(NAME proptests.model COMMAND sidestep_proptests --gtest_filter=-Property.*)
+# A failing test writes its story into this folder.
+file(MAKE_DIRECTORY ${SIDESTEP_REPORT})
+set_tests_properties(proptests.properties proptests.model PROPERTIES WORKING_DIRECTORY ${SIDESTEP_REPORT})
 
 add_executable(sidestep_classic_proptests classic_test.cpp)
 target_include_directories(sidestep_classic_proptests PRIVATE ${PROJECT_SOURCE_DIR})
@@ -53,8 +60,8 @@ add_test(NAME proptests.classic COMMAND sidestep_classic_proptests --gtest_filte
 set_tests_properties(proptests.classic PROPERTIES ENVIRONMENT_MODIFICATION "RC_PARAMS=string_prepend:max_success=10000 ")
 
 # The public headers against the model, the executor and the row of 5.2.0.
-add_executable(sidestep_header_proptests fault_strategy_test.cpp modern_row_test.cpp strict_test.cpp)
-target_link_libraries(sidestep_header_proptests PRIVATE sidestep::model sidestep_stories GTest::gtest_main sidestep_warnings)
+add_executable(sidestep_header_proptests classes/calls_test.cpp modern_row_test.cpp)
+target_link_libraries(sidestep_header_proptests PRIVATE sidestep_class_calls sidestep_stories GTest::gtest_main sidestep_warnings)
 add_test(NAME proptests.fault_strategy COMMAND sidestep_header_proptests --gtest_filter=FaultStrategy.*:StrictHeader.*)
 add_test(NAME proptests.modern_row COMMAND sidestep_header_proptests --gtest_filter=ModernRow.*)
 set_tests_properties(proptests.fault_strategy PROPERTIES ENVIRONMENT_MODIFICATION "RC_PARAMS=string_prepend:max_success=300 ")

@@ -1,9 +1,10 @@
 #include "proptests/findings.h"
 
 #include <algorithm>
+#include <sstream>
 #include <stdexcept>
 
-#include "spec/format/describe.h"
+#include "proptests/narrator.h"
 
 namespace sidestep::proptests {
 
@@ -54,20 +55,14 @@ spec::Case cut_at_break(std::string_view property, const Rule& rule, spec::Case 
 
 std::string in_words(const Rule& rule, const spec::Case& c) {
   Executor core(rule, c.settings);
-  std::string words = c.settings == Settings{} ? "" : spec::describe(c.settings) + "\n";
-  Millis now = 0;
+  std::ostringstream words;
+  Narrator narrator(&words);
+  narrator.tell(c.settings);
   for (const Event& event : c.events) {
-    const Outcome outcome = core.step(event);
-    if (const auto* clock = std::get_if<SetClock>(&event)) {
-      now = clock->now;
-      continue;
-    }
-    const bool says_more =
-        !std::holds_alternative<Done>(outcome) && !std::holds_alternative<Published>(outcome);
-    words += std::to_string(now) + " ms: " + spec::describe(event) +
-             (says_more ? "\n    " + spec::describe(outcome) : "") + "\n";
+    narrator.tell(event);
+    narrator.tell(core.step(event));
   }
-  return words + "In the end " + c.why + ".\n";
+  return words.str() + "In the end " + c.why + ".\n";
 }
 
 }  // namespace sidestep::proptests

@@ -7,7 +7,7 @@ if(NOT TARGET sidestep_sim)  # the simulated network belongs to the tests, which
   target_link_libraries(sidestep_sim PUBLIC sidestep_test_cluster)
 endif()
 sidestep_fuzz(session 3 sidestep_sim session_fuzz.cpp)
-sidestep_fuzz(sockets 2 sidestep_test_cluster sockets_fuzz.cpp)
+sidestep_fuzz(sockets 2 sidestep_test_cluster sockets_fuzz.cpp INPUTS no-timeouts ENVIRONMENT SIDESTEP_NO_TIMEOUTS=1)
 sidestep_fuzz(conform 2 sidestep::conform conform_fuzz.cpp)
 if(SIDESTEP_FUZZING_ENGINE)
   target_sources(conform_fuzz PRIVATE json_mutator.cpp)

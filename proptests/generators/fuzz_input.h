@@ -57,10 +57,11 @@ inline Story story_of(InputReader bytes) {
   return story;
 }
 
-/// A fuzzer finds more with many short runs than with a few long ones. Only one story in eight is
-/// long enough for property 3, which needs 30 messages after a trouble.
+/// A fuzzer finds more with many short runs than with a few long ones. So only one story in eight
+/// is long: property 3 needs 30 messages after a trouble, and a narrow counter needs hundreds.
 inline StoryLimits fuzzed_limits(const Story& story) {
-  return {.events = story.queues >= 224 ? 400U : 32U, .brokers = 4, .queues = 16};
+  const std::size_t events = story.queues >= 240 ? 2000 : story.queues >= 224 ? 400 : 64;
+  return {.events = events, .queues = 68};
 }
 
 }  // namespace sidestep::proptests

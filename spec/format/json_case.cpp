@@ -1,7 +1,7 @@
 // The JSON form of cases and vector files. Spec: spec/adapter.md, "A case in a vector file".
 #include <algorithm>
 #include <boost/json/serialize.hpp>
-#include <fstream>
+#include <sstream>
 
 #include "core/rule.h"
 #include "spec/format/form_case.h"
@@ -91,12 +91,12 @@ std::vector<Case> load_cases(const std::string& file) {
 }
 
 void save_cases(const std::string& file, const std::vector<Case>& cases) {
-  std::ofstream out(file, std::ios::binary);
+  std::ostringstream out;
   out << "{\"version\":" << kVectorVersion << ",\"cases\":[";
   for (const Case& c : cases)
     out << (&c == &cases.front() ? "\n" : ",\n") << json::serialize(to_json(c, true));
   out << "\n]}\n";
-  if (!out.flush()) throw FormError(file + ": can't be written");
+  support::save_file(file, out.str());
 }
 
 }  // namespace sidestep::spec

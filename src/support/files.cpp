@@ -6,6 +6,8 @@
 #include <cstring>
 #include <filesystem>
 #include <fstream>
+#include <iostream>
+#include <random>
 
 namespace sidestep::support {
 
@@ -57,6 +59,28 @@ void write_file(const std::string& file, const std::string& text) {
   std::ofstream out(file, std::ios::binary);
   out << text;
   if (!out.flush()) throw FormError(file + ": can't be written");
+}
+
+void save_file(const std::string& file, const std::string& text) {
+  // No reader looks for this extension, and two runs that share a folder get different names.
+  const std::string draft = file + "." + std::to_string(std::random_device()()) + ".part";
+  std::ofstream out(draft, std::ios::binary);
+  out << text;
+  out.close();
+  std::error_code error;
+  if (out) fs::rename(draft, file, error);
+  if (out && !error) return;
+  fs::remove(draft, error);
+  throw FormError(file + ": can't be written; check the folder, and the free space on its disk");
+}
+
+std::vector<TextFile> without_empty_files(std::vector<TextFile> files) {
+  std::erase_if(files, [](const TextFile& file) {
+    if (file.text.empty())
+      std::cerr << file.name << ": skipped, because it is empty; you can delete it\n";
+    return file.text.empty();
+  });
+  return files;
 }
 
 void check_writable_file(const std::string& file) {

@@ -266,8 +266,8 @@ std::vector<std::string> save_failures(const Report& report, const std::string& 
     if (report.is_known(*failure)) continue;
     std::filesystem::create_directories(folder);
     const std::string stem = (std::filesystem::path(folder) / failure->played.id).string();
-    support::write_file(files.emplace_back(stem + ".json"), write_case(failure->played));
-    support::write_file(files.emplace_back(stem + ".log"), whole_log(failure->record));
+    support::save_file(files.emplace_back(stem + ".json"), write_case(failure->played));
+    support::save_file(files.emplace_back(stem + ".log"), whole_log(failure->record));
   }
   return files;
 }

@@ -75,7 +75,8 @@ std::vector<check::Case> cases_to_play(const CheckArguments& arguments,
                                        const check::KnownFailures& known_failures) {
   const bool built_in = arguments.saved.empty();
   std::vector<check::Case> cases = check::read_cases(
-      built_in ? built_in_check_cases() : support::read_json_files(arguments.saved));
+      built_in ? built_in_check_cases()
+               : support::without_empty_files(support::read_json_files(arguments.saved)));
   if (built_in) std::ranges::transform(cases, cases.begin(), check::with_varied_work);
   std::vector<std::string> ids;
   for (const check::Case& c : cases) ids.push_back(c.id);

@@ -44,6 +44,9 @@ Example: sidestep conform --rule modern --clock -- python3 my_adapter.py
 Exit code: 0 the port conforms; 1 it has an own finding, a case differs, or a vector was skipped
 without --allow-skips; 2 the command could not run, or judged nothing.)";
 
+/// It fixes the seed of each run in a script, also of runs without random cases.
+constexpr const char* kSeedVariable = "SIDESTEP_SEED";
+
 /// The groups of options that only one kind of run has.
 constexpr const char* kForGuarantees = "Options for the guarantees";
 constexpr const char* kForExact = "Options for the exact comparison";
@@ -164,7 +167,8 @@ conform::VerdictOptions verdict_options(const ConformArguments& arguments) {
                      : conform::parse_tables(arguments.tables, *options.release);
   options.has_clock = arguments.has_clock;
   options.plays_fixed_stories = arguments.has_part("vectors");
-  if (arguments.has_part("saved")) options.saved = conform::load_findings(arguments.out);
+  if (arguments.has_part("saved"))
+    options.saved = support::without_empty_files(conform::load_findings(arguments.out));
   if (arguments.has_part("corpus")) options.corpus = built_in_guarantees_corpus();
   if (arguments.has_part("random")) options.random_stories = arguments.random.cases;
   options.seed = arguments.seed;
@@ -264,9 +268,11 @@ void choose_parts(const CLI::App& command, ConformArguments& arguments) {
   if (arguments.parts.empty())
     arguments.parts = has_chosen_vectors ? std::vector<std::string>{"vectors"} : kParts;
   for (const char* option :
-       {"--random", "--time", "--seed", "--from", "--events", "--without", "--against"})
+       {"--random", "--time", "--seed", "--from", "--events", "--without", "--against"}) {
+    if (option == std::string_view("--seed") && std::getenv(kSeedVariable) != nullptr) continue;
     if (command.count(option) > 0 && !arguments.has_part("random"))
       throw FormError(std::string(option) + " is about random cases; add --part random");
+  }
   if (command.count("--vectors") > 0 && !arguments.has_part("vectors"))
     throw FormError("--vectors would not run; add --part vectors");
   if (!arguments.against.empty() && arguments.parts.size() > 1)
@@ -292,7 +298,7 @@ void add_conform(CLI::App& app, int& exit_code) {
       ->type_name("PART");
   arguments->add_to(*command);
   command->get_option("--out")->description("the folder of saved failures")->capture_default_str();
-  command->get_option("--seed")->default_str("new");
+  command->get_option("--seed")->default_str("new")->envname(kSeedVariable);
   command->get_option("--only")->description("run only this case, or this group; repeatable");
   command->add_option("--start-timeout", arguments->start_timeout, "time limit for the start")
       ->check(time_limit())

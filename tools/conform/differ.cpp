@@ -230,7 +230,8 @@ std::string save_case(spec::Case c, const std::string& folder) {
   std::filesystem::create_directories(folder, error);
   const auto file = [&] { return (std::filesystem::path(folder) / (c.id + ".json")).string(); };
   const auto has_other_case = [&] {
-    if (!std::filesystem::exists(file(), error)) return false;
+    if (!std::filesystem::exists(file(), error) || std::filesystem::is_empty(file(), error))
+      return false;
     const std::vector<spec::Case> saved = spec::load_vectors({file()});
     return saved.size() != 1 || saved[0].events != c.events || saved[0].settings != c.settings;
   };
@@ -242,7 +243,8 @@ std::string save_case(spec::Case c, const std::string& folder) {
 }
 
 std::vector<spec::Case> load_saved(const std::string& folder) {
-  std::vector<spec::Case> cases = spec::load_vectors(support::files_in(folder, ".json"));
+  std::vector<spec::Case> cases = spec::read_vectors(
+      support::without_empty_files(support::read_json_files(support::files_in(folder, ".json"))));
   for (spec::Case& c : cases) {
     c.group = kSavedGroup;
     for (const core::Rule& rule : core::rules()) {

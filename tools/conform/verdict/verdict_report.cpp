@@ -161,7 +161,7 @@ std::vector<std::string> VerdictReport::save(const std::string& folder) const {
     std::string file = stem + ".txt";
     for (int number = 2; std::filesystem::exists(file, error); ++number)
       file = stem + "-" + std::to_string(number) + ".txt";
-    support::write_file(file, lines);
+    support::save_file(file, lines);
     files.push_back(file);
   }
   return files;
@@ -198,9 +198,7 @@ void VerdictReport::write_junit(const std::string& file) const {
 std::vector<support::TextFile> load_findings(const std::string& folder) {
   std::vector<support::TextFile> files;
   for (const std::string& file : support::files_in(folder, ".txt"))
-    if (std::string text = support::read_file(file);
-        !text.empty())  // a full disk leaves empty files
-      files.push_back({file, std::move(text)});
+    files.push_back({file, support::read_file(file)});
   return files;
 }
 

@@ -1,0 +1,106 @@
+// Shrinks a failing input by the length of its story. libFuzzer's minimizer counts bytes, but fewer
+// bytes may tell a longer story. Each try runs in a child process, because it may crash.
+#include <fcntl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <iostream>
+#include <system_error>
+
+#include "fuzz/harness.h"
+#include "fuzz/replay.h"
+
+namespace sidestep::fuzz {
+
+namespace {
+
+constexpr std::size_t kRecord = sizeof(InputRecord);
+constexpr std::chrono::seconds kTimeToShrink{20};
+constexpr unsigned kSecondsForOneTry = 10;
+/// A sanitizer ends the process with 1.
+constexpr int kExitBrokenProperty = 3;
+
+struct Ending {
+  int status = 0;            ///< of waitpid
+  std::ptrdiff_t lines = 0;  ///< of the story
+};
+
+[[noreturn]] void tell_story(const std::string& input, int out) {
+  dup2(out, STDOUT_FILENO);
+  dup2(open("/dev/null", O_WRONLY), STDERR_FILENO);
+  alarm(kSecondsForOneTry);
+  story_out = &std::cout;
+  _exit(passes(input) ? 0 : kExitBrokenProperty);
+}
+
+Ending ending_of(const std::string& input) {
+  std::array<int, 2> ends{};
+  const pid_t child = pipe(ends.data()) == 0 ? fork() : -1;
+  if (child < 0) throw std::system_error(errno, std::generic_category(), "can't start a child");
+  if (child == 0) tell_story(input, ends[1]);
+  close(ends[1]);
+  Ending ending;
+  std::array<char, 4096> text{};
+  for (ssize_t size = 0; (size = read(ends[0], text.data(), text.size())) > 0;)
+    ending.lines += std::count(text.begin(), text.begin() + size, '\n');
+  close(ends[0]);
+  waitpid(child, &ending.status, 0);
+  return ending;
+}
+
+class Shrinker {
+ public:
+  explicit Shrinker(std::string input) : best_(std::move(input)), ending_(ending_of(best_)) {}
+
+  std::string run() {
+    for (std::string before; ending_.status != 0 && best_ != before;) {
+      before = best_;
+      delete_records();
+      lower_bytes();
+    }
+    return best_;
+  }
+
+ private:
+  /// Takes the input if it fails in the same way, and its story is no longer.
+  bool take(const std::string& input) {
+    if (std::chrono::steady_clock::now() > deadline_) return false;
+    const Ending ending = ending_of(input);
+    if (ending.status != ending_.status || ending.lines > ending_.lines) return false;
+    best_ = input;
+    ending_ = ending;
+    return true;
+  }
+
+  /// From the end, because the records after the failure can always go.
+  void delete_records() {
+    for (std::size_t record = best_.size() / kRecord; record-- > 0;)
+      take(std::string(best_).erase(record * kRecord, kRecord));
+  }
+
+  /// A byte chooses from a table, whose first entries are the simplest.
+  void lower_bytes() {
+    for (std::size_t place = 0; place < best_.size(); ++place) {
+      const int value = static_cast<std::uint8_t>(best_[place]);
+      for (const int lower : {0, 1, 2, 3, 4, 5, 6, 7, 8, value / 2}) {
+        std::string input = best_;
+        input[place] = static_cast<char>(lower);
+        if (lower < value && take(input)) break;
+      }
+    }
+  }
+
+  std::chrono::steady_clock::time_point deadline_ =
+      std::chrono::steady_clock::now() + kTimeToShrink;
+  std::string best_;
+  Ending ending_;
+};
+
+}  // namespace
+
+std::string shrink(std::string input) { return Shrinker(std::move(input)).run(); }
+
+}  // namespace sidestep::fuzz
