@@ -8,7 +8,7 @@ CXXFLAGS=${CXXFLAGS//-stdlib=libc++/}  # the Debian packages of Boost are built 
 export CXXFLAGS
 
 [ $# -gt 0 ] || set -- $(ls fuzz/corpus)
-cmake -G Ninja -S . -B "$WORK" -DCMAKE_UNITY_BUILD=ON -DSIDESTEP_TESTS="${SIDESTEP_TESTS:-OFF}" "-DSIDESTEP_FUZZING_ENGINE=$LIB_FUZZING_ENGINE" '-DCMAKE_BUILD_RPATH=$ORIGIN/lib'
+cmake -G Ninja -S . -B "$WORK" -DSIDESTEP_TESTS="${SIDESTEP_TESTS:-OFF}" "-DSIDESTEP_FUZZING_ENGINE=$LIB_FUZZING_ENGINE" '-DCMAKE_BUILD_RPATH=$ORIGIN/lib'
 cmake --build "$WORK" ${JOBS:+-j "$JOBS"} --target $(printf '%s_fuzz ' "$@")
 
 mkdir -p "$OUT/lib"

@@ -17,5 +17,5 @@ jobs:
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$PWD" && .ci/run
       - uses: actions/upload-artifact@v4
-        if: failure()
+        if: failure() || cancelled()
         with: {name: report, path: build/report}

@@ -1,6 +1,8 @@
 # Fuzzing with ClusterFuzzLite: briefly for each pull request, and for longer every night. The nightly run also prunes the corpus.
+# ClusterFuzzLite keeps the corpus as an artifact, and each run starts from that of the last night.
+# Each job needs the checkout: without project.yaml, the fuzzers run on an older Ubuntu than they were built on.
 #
-# Untested: this workflow has never run on GitHub.
+# GitHub has never run this file. actionlint accepts it.
 name: fuzz
 on:
   pull_request:
@@ -14,6 +16,7 @@ jobs:
       matrix:
         sanitizer: [address, undefined]
     steps:
+      - uses: actions/checkout@v4
       - uses: google/clusterfuzzlite/actions/build_fuzzers@v1
         with:
           language: c++
@@ -24,11 +27,19 @@ jobs:
           sanitizer: ${{ matrix.sanitizer }}
           mode: ${{ github.event_name == 'schedule' && 'batch' || 'code-change' }}
           fuzz-seconds: ${{ github.event_name == 'schedule' && 3600 || 300 }}
+      - if: failure()
+        run: mkdir -p build/report && sudo cp -r out/artifacts build/report/fuzz
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: report-${{ matrix.sanitizer }}
+          path: build/report
   prune:
-    if: github.event_name == 'schedule'
+    if: github.event_name == 'schedule' && !cancelled()
     needs: fuzz
     runs-on: ubuntu-latest
     steps:
+      - uses: actions/checkout@v4
       - uses: google/clusterfuzzlite/actions/build_fuzzers@v1
         with: {language: c++}
       - uses: google/clusterfuzzlite/actions/run_fuzzers@v1
@@ -38,6 +49,7 @@ jobs:
     needs: prune
     runs-on: ubuntu-latest
     steps:
+      - uses: actions/checkout@v4
       - uses: google/clusterfuzzlite/actions/build_fuzzers@v1
         with: {language: c++, sanitizer: coverage}
       - uses: google/clusterfuzzlite/actions/run_fuzzers@v1

@@ -15,16 +15,20 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        check: [tidy, threads, properties, mutate, fuzz, proofs, java, conversation, interop, port, clients, load, calibrate, examples, package, compilers]
+        check: [tidy, threads, properties, mutate, fuzz, proofs, java, conversation, interop, port, clients, load, calibrate, examples, package, compilers, portable, verdicts]
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git
       - uses: actions/checkout@v4
       - uses: mamba-org/setup-micromamba@v2
         if: matrix.check == 'compilers'
         with: {micromamba-binary-path: /usr/local/bin/micromamba}
-      - run: git config --global --add safe.directory "$PWD" && ./dev slow ${{ matrix.check }}
+      - shell: bash  # sets pipefail
+        run: |
+          git config --global --add safe.directory "$PWD"
+          mkdir -p build/report
+          ./dev slow ${{ matrix.check }} 2>&1 | tee build/report/slow.log
       - uses: actions/upload-artifact@v4
-        if: failure()
+        if: always()  # a run that passes has its seed and the fuzzers' new inputs
         with:
           name: report-${{ matrix.check }}
           path: build/report

@@ -602,6 +602,7 @@ class Command(Checking):
         self.assertEqual(sorted(os.listdir(self.path("saved"))), ["one-busy.json", "one-busy.log"])
         for words in "DEBUG error msg-0 ", 'a answers "system busy"', "DEBUG error msg-131 ":
             self.assertIn(words, content(self.path("saved/one-busy.log")))
+        self.write("saved/left-by-a-full-disk.json", "")
         verdicts = self.check(1, "--cases", self.path("saved"), *client("no-retry-after-busy"))
         self.assertEqual(list(violations_of(verdicts["one-busy"])), ["DL-3 weak"])
         self.assertEqual(

@@ -5,8 +5,10 @@
 import json
 import os
 import re
+import resource
 import shlex
 import unittest
+import unittest.mock
 
 from running import BROKEN, JAVA, PORT, ROOT, SMALL, Scratch, adapter, content, declaring, run
 
@@ -44,8 +46,17 @@ class RandomCases(Scratch):
 
     def test_each_run_has_a_new_seed(self):
         options = "conform", "--rule=strict", "--part=random", "--random=1", *adapter(JAVA)
-        seeds = {re.search(r"--seed (\d+)", run(*options)[1])[1] for _ in range(3)}
+        with unittest.mock.patch.dict(os.environ):
+            os.environ.pop("SIDESTEP_SEED", None)
+            seeds = {re.search(r"--seed (\d+)", run(*options)[1])[1] for _ in range(3)}
         self.assertEqual(len(seeds), 3)
+
+    @unittest.mock.patch.dict(os.environ, SIDESTEP_SEED="77")
+    def test_the_environment_fixes_the_seed_unless_an_option_does(self):
+        options = "conform", "--rule=strict", "--part=random", "--random=1"
+        self.assertIn("--seed 77 ", run(*options, *adapter(JAVA))[1])
+        self.assertIn("--seed 5 ", run(*options, "--seed=5", *adapter(JAVA))[1])
+        self.assertEqual(run("conform", "--rule=strict", "--vectors", SMALL, *adapter(JAVA))[0], 0)
 
     def test_a_time_replaces_the_number_of_cases(self):
         out = run(
@@ -131,6 +142,25 @@ class RandomCases(Scratch):
             stream.write("\n".join(ids))
         options = "--out", saved, "--known-failures", known
         self.assertEqual(at_random("strict", 1, *options, *adapter(PORT))[0], 0)
+
+    def test_a_full_disk_leaves_no_part_of_a_case(self):
+        crashes = changed_port("adapter.batch = lambda *_: 1 / 0")
+        options = "conform", "--rule=strict", "--part=random", "--random=1", "--out", self.folder
+        code, _, err = run(*options, *crashes, limits=[(resource.RLIMIT_FSIZE, 10)])
+        self.assertEqual(code, 2, err)
+        self.assertIn(".json: can't be written", err)
+        self.assertEqual(os.listdir(self.folder), [])
+
+    def test_an_empty_file_stops_no_run_and_gives_way_to_its_case(self):
+        crashes = changed_port("adapter.batch = lambda *_: 1 / 0")
+        at_random("strict", 1, "--out", self.folder, *crashes)
+        (name,) = os.listdir(self.folder)
+        os.truncate(os.path.join(self.folder, name), 0)
+        code, _, err = at_random("strict", 1, "--part=saved", "--out", self.folder, *crashes)
+        self.assertEqual(code, 1, err)
+        self.assertIn(name + ": skipped, because it is empty", err)
+        self.assertEqual(os.listdir(self.folder), [name])
+        self.assertEqual(run_saved(self.folder, crashes), 1)
 
     def test_says_why_a_port_crashed(self):
         crashes = changed_port("port.Port.remove = lambda *_: sys.exit('out of luck')")

@@ -2,6 +2,7 @@
 import json
 import os
 import resource
+import signal
 import subprocess
 import sys
 import tempfile
@@ -23,6 +24,7 @@ def run(*arguments, limits=(), cwd=None):
     command runs in a new folder, so that it finds no failures that another test has saved."""
 
     def limit():
+        signal.signal(signal.SIGXFSZ, signal.SIG_IGN)  # a write then fails as on a full disk
         for what, most in limits:
             resource.setrlimit(what, (most, most))
 
