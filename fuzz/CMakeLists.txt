@@ -2,7 +2,7 @@
 # .clusterfuzzlite/build.sh does this.
 sidestep_optimize_for_tests(1)
 set(CMAKE_UNITY_BUILD OFF)
-add_library(sidestep_replay_main OBJECT replay_main.cpp shrink.cpp)
+add_library(sidestep_replay_main OBJECT replay_main.cpp)
 target_include_directories(sidestep_replay_main PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(sidestep_replay_main PRIVATE sidestep_warnings)
 

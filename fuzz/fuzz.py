@@ -13,7 +13,8 @@ import subprocess
 import sys
 from pathlib import Path
 
-FUZZERS, REPLAYS, REPORT = Path("build/fuzz/out"), Path("build/asan/bin"), Path("build/report/fuzz")
+FUZZERS, PROGRAMS = Path("build/fuzz/out"), Path("build/asan/bin")
+REPORT = Path("build/report/fuzz")
 SLOWEST_INPUT = 60  # s
 
 
@@ -31,9 +32,9 @@ def libfuzzer(name, log, *arguments):
         return subprocess.run(command, stdout=out, stderr=out, env=environment).returncode
 
 
-def replay(name, *arguments, **environment):
+def run(program, file, **environment):
     """The bytes of stdout and stderr. An input that hangs has told its story until then."""
-    command = ["timeout", str(SLOWEST_INPUT), REPLAYS / f"sidestep_{name}_replay", *arguments]
+    command = ["timeout", str(SLOWEST_INPUT), PROGRAMS / program, file]
     done = subprocess.run(command, capture_output=True, env=os.environ | environment)
     return done.stdout, done.stderr
 
@@ -56,14 +57,15 @@ def crash_in(log):
 def explain(name, found, log):
     """Shrinks the input, keeps it, and returns the report."""
     data = found.read_bytes()
-    if Path(f"fuzz/{name}_fuzz.cpp").exists() and found.name.startswith("crash-"):
+    if (PROGRAMS / f"sidestep_{name}_shrink").exists() and found.name.startswith("crash-"):
         quick = {"ASAN_OPTIONS": "symbolize=0", "UBSAN_OPTIONS": "symbolize=0"}
-        data = replay(name, "--shrink", found, **quick)[0] or data
+        data = run(f"sidestep_{name}_shrink", found, **quick)[0] or data
     kept = REPORT / f"{name}-{hashlib.sha1(data).hexdigest()[:8]}"
     draft = kept.with_suffix(".part")
     draft.write_bytes(data)
     draft.replace(kept)
-    told, errors = map(as_text, replay(name, kept, UBSAN_OPTIONS="print_stacktrace=1"))
+    stack = {"UBSAN_OPTIONS": "print_stacktrace=1"}
+    told, errors = map(as_text, run(f"sidestep_{name}_replay", kept, **stack))
     story, _, broken = told.partition("found: ")
     # Some finds do not come again: a timeout, a lack of memory, a race.
     what = broken.strip() or crash_in(errors or as_text(log.read_bytes()))

@@ -1,15 +1,34 @@
 // Runs the harness of this program without a fuzzer.
 #pragma once
 
+#include <filesystem>
+#include <fstream>
+#include <iostream>
+#include <iterator>
 #include <string>
+#include <vector>
+
+#include "fuzz/harness.h"
 
 namespace sidestep::fuzz {
 
-/// Runs one input. If it breaks a property, prints "found: " and what happened, and returns false.
-bool passes(const std::string& input);
+inline std::string read_input(const std::filesystem::path& file) {
+  std::ifstream in(file, std::ios::binary);
+  if (!in) throw std::runtime_error(file.string() + ": can't be read");
+  return {std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>()};
+}
 
-/// An input with a story as short as possible that still breaks a property, or still crashes.
-/// Searches for 20 s at most. An input that passes stays as it is.
-std::string shrink(std::string input);
+/// Runs one input. If it breaks a property, prints "found: " and what happened, and returns false.
+inline bool passes(const std::string& input) {
+  // no spare room, so that the sanitizer sees each read past the end
+  const std::vector<std::uint8_t> bytes(input.begin(), input.end());
+  try {
+    LLVMFuzzerTestOneInput(bytes.data(), bytes.size());
+    return true;
+  } catch (const std::exception& error) {
+    std::cout << "found: " << error.what() << std::endl;
+    return false;
+  }
+}
 
 }  // namespace sidestep::fuzz

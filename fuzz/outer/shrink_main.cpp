@@ -1,5 +1,8 @@
-// Shrinks a failing input by the length of its story. libFuzzer's minimizer counts bytes, but fewer
-// bytes may tell a longer story. Each try runs in a child process, because it may crash.
+// sidestep_NAME_shrink FILE prints the bytes of a simpler input that still breaks a property, or
+// still crashes. An input that passes stays as it is.
+//
+// It counts the lines of the story. libFuzzer's minimizer counts bytes, but fewer bytes may tell a
+// longer story. Each try runs in a child process, because it may crash.
 #include <fcntl.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -7,13 +10,11 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
-#include <iostream>
 #include <system_error>
 
-#include "fuzz/harness.h"
 #include "fuzz/replay.h"
 
-namespace sidestep::fuzz {
+using namespace sidestep::fuzz;
 
 namespace {
 
@@ -101,6 +102,10 @@ class Shrinker {
 
 }  // namespace
 
-std::string shrink(std::string input) { return Shrinker(std::move(input)).run(); }
-
-}  // namespace sidestep::fuzz
+int main(int argc, char** argv) try {
+  if (argc != 2) throw std::runtime_error("give one input");
+  return std::cout << Shrinker(read_input(argv[1])).run() << std::flush ? 0 : 1;
+} catch (const std::exception& error) {
+  std::cerr << error.what() << "\n";
+  return 2;
+}
