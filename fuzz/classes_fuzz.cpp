@@ -10,12 +10,12 @@ using namespace sidestep::fuzz;
 
 namespace {
 
-enum Rule : int { classic, modern, strict, rules };
+constexpr int kClassic = 0, kStrict = 2, kRules = 3;  // 1 is `modern`
 
 proptests::ClassFault fault_in(int rule) {
-  if (planted == 0 || (planted - 1) % rules != rule) return proptests::ClassFault::none;
-  return planted <= rules ? proptests::ClassFault::keeps_old_route
-                          : proptests::ClassFault::acts_before_it_throws;
+  if (planted == 0 || (planted - 1) % kRules != rule) return proptests::ClassFault::none;
+  return planted <= kRules ? proptests::ClassFault::keeps_old_route
+                           : proptests::ClassFault::acts_before_it_throws;
 }
 
 }  // namespace
@@ -25,10 +25,10 @@ proptests::ClassFault fault_in(int rule) {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   InputReader bytes(data, size);
   const InputRecord start = bytes.next();
-  const int rule = start.kind % rules;
+  const int rule = start.kind % kRules;
   proptests::ByteRandom random(start);
   proptests::Narrator narrator(story_out);
-  if (rule == strict) {
+  if (rule == kStrict) {
     const proptests::Story story = proptests::story_of(bytes);
     compare_strict_with_executor(story, fuzzed_limits(story), random, narrator, fault_in(rule));
     return 0;
@@ -38,7 +38,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     random.read(bytes.next());
     return true;
   };
-  if (rule == classic)
+  if (rule == kClassic)
     compare_classic_with_model(random, has_next_call, narrator, fault_in(rule));
   else
     compare_modern_with_model(random, has_next_call, narrator, fault_in(rule));
