@@ -42,12 +42,13 @@ def run(program, file, **environment):
 def as_text(output):
     """With the paths of sources as they are seen from the project's folder."""
     text = output.decode(errors="replace").replace(f"{Path.cwd()}/", "")
-    return re.sub(r"(?<!\S)(?:\S*build/asan/)?\.\./\.\./", "", text)
+    text = re.sub(r"(?:\S*build/asan/|(?<![\w./]))\.\./\.\./", "", text)
+    return re.sub(r"\w+/\.\./", "", text)
 
 
 def crash_in(log):
     """What a sanitizer or libFuzzer says, and the first calls within the project."""
-    cause = re.search(r"\S+: runtime error: .*|(?<=SUMMARY: )(?!libFuzzer: deadly).*", log)
+    cause = re.search(r"\S+: runtime error: .*|(?<=SUMMARY: ).*?(?= in \S*[:(]|$)", log, re.MULTILINE)
     thrown = re.search(r"(?<=what\(\):  ).*", log)
     calls = re.findall(r"^ +#\d+ \S+ in ((?:\w+::)*\w+).* (\w\S+:\d+):\d+$", log, re.MULTILINE)
     lines = [f"  in {function}, {place}" for function, place in calls[:5]]

@@ -51,17 +51,18 @@ inline Story story_of(InputReader bytes) {
   Story story{start.target, start.x, start.y, start.kind, {}};
   while (!bytes.ended()) {
     const InputRecord step = bytes.next();
-    const auto kind = static_cast<StoryStep::Kind>(step.kind % StoryStep::kinds);
+    // Only sends show a bug, so the highest quarter of the values are sends, too.
+    const auto kind = step.kind >= 192 ? StoryStep::send
+                                       : static_cast<StoryStep::Kind>(step.kind % StoryStep::kinds);
     story.steps.push_back({kind, step.target, step.x, step.y});
   }
   return story;
 }
 
-/// A fuzzer finds more with many short runs than with a few long ones. So only one story in eight
+/// A fuzzer finds more with many short runs than with a few long ones. So only one story in four
 /// is long: property 3 needs 30 messages after a trouble, and a narrow counter needs hundreds.
 inline StoryLimits fuzzed_limits(const Story& story) {
-  const std::size_t events = story.queues >= 240 ? 2000 : story.queues >= 224 ? 400 : 64;
-  return {.events = events, .queues = 68};
+  return {.events = story.queues >= 192 ? 2000U : 64U, .queues = 68};
 }
 
 }  // namespace sidestep::proptests
