@@ -48,7 +48,9 @@ def as_text(output):
 
 def crash_in(log):
     """What a sanitizer or libFuzzer says, and the first calls within the project."""
-    cause = re.search(r"\S+: runtime error: .*|(?<=SUMMARY: ).*?(?= in \S*[:(]|$)", log, re.MULTILINE)
+    cause = re.search(
+        r"\S+: runtime error: .*|(?<=SUMMARY: ).*?(?= in \S*[:(]|$)", log, re.MULTILINE
+    )
     thrown = re.search(r"(?<=what\(\):  ).*", log)
     calls = re.findall(r"^ +#\d+ \S+ in ((?:\w+::)*\w+).* (\w\S+:\d+):\d+$", log, re.MULTILINE)
     lines = [f"  in {function}, {place}" for function, place in calls[:5]]
