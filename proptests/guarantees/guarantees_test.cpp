@@ -38,7 +38,12 @@ std::string broken_by(const char* name) {
   const core::Rule& release = *core::find_rule(name);
   const IsolationRule rule = isolation_rule_of(release);
   std::vector<NamedStory> stories = fixed_stories(rule, true);
-  for (support::SeededRandom random(1, 0); stories.size() < 150;)
+  const Select send{"T"};
+  stories.push_back({"an unreachable broker answers again, late in a series",
+                     {true,
+                      {Route{"T", {{"a", 1}, {"b", 1}}}, Update{"a", kQuick, false, false}, send,
+                       send, send, send, Update{"a", kQuick}, send, send}}});
+  for (support::SeededRandom random(1, 0); stories.size() < 100;)
     stories.push_back({"", random_story(random, rule, true)});
 
   std::set<Guarantee> broken;

@@ -205,6 +205,10 @@ class Findings(Ports):
         code, out = self.conform([], f"--known-failures={known}")
         self.assertEqual(code, 1)
         self.assertIn("Not found any more", out)
+        known.write_text("avoid\n", encoding="utf-8")
+        self.assertIn(
+            "avoid is neither a guarantee", self.conform([], f"--known-failures={known}")[1]
+        )
 
     def test_an_option_of_the_other_kind_of_run_is_refused(self):
         for rule, option, words in [
@@ -235,6 +239,25 @@ class Adapters(Ports):
                 self.assertEqual(code, 2, out)
                 self.assertIn(words, out)
                 self.assertIn("must flush stdout", out)
+
+    def test_a_wrong_number_of_answers_gives_no_finding(self):
+        for times, words in ("2 if last else 1", "more answers"), (
+            "0 if last else 1",
+            "fewer answers",
+        ):
+            code, out = self.conform([(ANSWER, f"for _ in range({times}): {ANSWER}")])
+            self.assertEqual((code, findings(out)), (2, []), out)
+            self.assertIn(words, out)
+
+    def test_a_late_crash_is_not_blamed_on_its_story_alone(self):
+        counting = "for number, line in enumerate(sys.stdin):\n    assert number < 20000"
+        code, out = self.conform([("for line in sys.stdin:", counting)], cases=200)
+        self.assertEqual((code, findings(out)), (1, ["answers"]), out)
+        self.assertIn("earlier stories may be the cause", out)
+
+    def test_an_ignored_clock_is_named(self):
+        out = self.conform([("now += int(name)", "pass")], "--clock", cases=5)[1]
+        self.assertIn("Does the adapter move the port's clock", out)
 
     def test_a_hang_is_a_finding(self):
         hangs = [(ANSWER, f"last == 'b' and sys.stdin.read(); {ANSWER}")]

@@ -58,6 +58,7 @@ struct ConformArguments : JudgeArguments {
   conform::DifferOptions random;
   std::int64_t start_timeout = conform::AdapterOptions{}.start_timeout.count();
 
+  bool is_exact() const { return exact || rule.empty() || rule_for_cases(rule).strict(); }
   bool has_part(std::string_view part) const { return std::ranges::count(parts, part) > 0; }
 };
 
@@ -180,6 +181,12 @@ conform::VerdictOptions verdict_options(const ConformArguments& arguments) {
 int judge_by_guarantees(const ConformArguments& arguments) {
   conform::VerdictOptions options = verdict_options(arguments);
   const std::set<std::string> known = arguments.known_failures();
+  for (const std::string& name : known) {
+    if (name != conform::kTablesFinding &&
+        std::ranges::count(guarantees::kGuarantees, name, &guarantees::GuaranteeText::name) == 0)
+      throw FormError(arguments.known_failures_file + ": " + name +
+                      " is neither a guarantee nor `tables`");
+  }
   Progress progress;
   options.progress = [&](std::uint64_t done) {
     progress.print([&] { return support::counted(done, "random case"); });
@@ -189,7 +196,7 @@ int judge_by_guarantees(const ConformArguments& arguments) {
   std::cout << report.text() << std::flush;
   for (const std::string& file : report.save(arguments.out))
     std::cout << "written to " << file << "\n";
-  if (!arguments.junit.empty()) report.write_junit(arguments.junit);
+  if (!arguments.junit.empty()) report.write_junit(arguments.rule, arguments.junit);
 
   if (!report.failures().empty())
     return say("Does not conform: " + support::join(report.failures(), ", ") + ".", kExitFailure);
@@ -206,9 +213,8 @@ int judge_by_guarantees(const ConformArguments& arguments) {
       kExitSuccess);
 }
 
-int run_conform(const CLI::App& command, const ConformArguments& arguments) {
-  const bool is_exact =
-      arguments.exact || arguments.rule.empty() || rule_for_cases(arguments.rule).strict();
+void refuse_options_of_the_other_kind(const CLI::App& command, const ConformArguments& arguments) {
+  const bool is_exact = arguments.is_exact();
   for (const CLI::Option* option : command.get_options()) {
     if (option->count() == 0 || option->get_group() != (is_exact ? kForGuarantees : kForExact))
       continue;
@@ -217,10 +223,20 @@ int run_conform(const CLI::App& command, const ConformArguments& arguments) {
                                 "Java release, and without --exact"
                               : " is for the exact comparison; add --exact"));
   }
+}
+
+int run_conform(const ConformArguments& arguments) {
   arguments.prepare();
   // At once, so that the log has the seed even if somebody ends the run.
   if (arguments.has_part("random")) std::cerr << "seed " << arguments.seed << std::endl;
-  return is_exact ? compare_exactly(arguments) : judge_by_guarantees(arguments);
+  try {
+    return arguments.is_exact() ? compare_exactly(arguments) : judge_by_guarantees(arguments);
+  } catch (const conform::AdapterError& error) {
+    if (!arguments.rule.empty()) throw;
+    throw conform::AdapterError(
+        std::string(error.what()) +
+        "\nFor an adapter of five plain lines, name the rule, such as --rule modern.");
+  }
 }
 
 void add_guarantee_options(CLI::App& command, ConformArguments& arguments) {
@@ -313,8 +329,9 @@ void add_conform(CLI::App& app, int& exit_code) {
                            "--failures", "--without", "--against"})
     command->get_option(name)->group(kForExact);
   command->callback([arguments, command, &exit_code] {
+    refuse_options_of_the_other_kind(*command, *arguments);
     choose_parts(*command, *arguments);
-    exit_code = run_conform(*command, *arguments);
+    exit_code = run_conform(*arguments);
   });
 }
 

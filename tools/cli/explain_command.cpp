@@ -264,8 +264,7 @@ void add_explain(CLI::App& app, int& exit_code) {
   const auto arguments = std::make_shared<ExplainArguments>();
   command
       ->add_option("SUBJECT", arguments->subject,
-                   "a file, an id that `sidestep list` shows, a guarantee, or a Java name such as "
-                   "pickOneAtLeast")
+                   "a file, an id of `sidestep list`, a guarantee, or a Java name")
       ->required()
       ->type_name("");
   add_repeated(*command, "--rule", arguments->rules,

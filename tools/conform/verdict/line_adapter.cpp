@@ -14,13 +14,18 @@ namespace {
 
 /// An answer follows this mark. All other output belongs to the port or to its test runner.
 constexpr std::string_view kMark = "sidestep: ";
-constexpr std::size_t kShownBytes = 200;
+constexpr std::size_t kShownBytes = 200, kShownBytesOfAScript = 600;
 constexpr int kShownLines = 5;
 
 constexpr const char* kHowToAnswer =
     "An adapter answers each `select`, and no other line, with a line such as `sidestep: a/0`. It "
     "must flush stdout. A test runner must pass stdin and stdout through. See "
     "docs/test-your-port.md. For an adapter that speaks JSON, add --exact.";
+
+/// Follows each script. One answer too many or too few would shift all later ones, and so give
+/// false findings.
+constexpr const char* kEndMark = "case off\nroute T Z 1\nselect T -\n";
+bool is_end_mark(const std::string& answer) { return answer.starts_with("Z/"); }
 
 /// The longer of two clocks' times. The steady clock does not count the sleep of a laptop.
 class Stopwatch {
@@ -48,7 +53,20 @@ LineAdapter::Played LineAdapter::play(const Script& script, milliseconds timeout
   if (!process_) start();
   const auto selections = std::ranges::count_if(
       script.calls, [](const Call& call) { return std::holds_alternative<Select>(call); });
-  return exchange(lines_of(script), static_cast<std::size_t>(selections), timeout);
+  const std::string lines = lines_of(script);
+  Played played = exchange(lines + kEndMark, static_cast<std::size_t>(selections) + 1, timeout);
+  Answers& answers = played.answers;
+  const bool is_complete = std::ssize(answers) > selections;
+  const bool has_failed = !queue_of(answers.back());
+  if (!has_failed && (!is_complete || !is_end_mark(answers.back()))) {
+    throw AdapterError(std::string("the adapter gave ") + (is_complete ? "more" : "fewer") +
+                       " answers than these lines have selections:\n" +
+                       lines.substr(0, kShownBytesOfAScript) +
+                       (lines.size() > kShownBytesOfAScript ? "...\n" : "") + kHowToAnswer);
+  }
+  // A failure at the end mark counts for the last selection.
+  if (is_complete) answers.erase(answers.end() - (has_failed ? 2 : 1));
+  return played;
 }
 
 void LineAdapter::start() {
@@ -86,6 +104,7 @@ LineAdapter::Played LineAdapter::exchange(const std::string& lines, std::size_t 
       ++failures_;
       break;
     }
+    if (is_end_mark(answer)) break;
     played.time = stopwatch.elapsed();
   }
   return played;
@@ -102,6 +121,7 @@ std::string LineAdapter::next_answer(milliseconds timeout) {
     const std::size_t mark = reply.text.rfind(kMark);
     if (mark != std::string::npos) {
       std::string answer = reply.text.substr(mark + kMark.size(), kShownBytes);
+      std::ranges::replace(answer, '\0', '?');  // it would end the text of an exception
       answer.erase(answer.find_last_not_of(" \t") + 1);
       return queue_of(answer) ? answer
                               : "the adapter answered \"" + answer + "\", which is no queue";

@@ -19,11 +19,14 @@ class LineAdapter {
     std::chrono::milliseconds time{};  ///< of the machine's clocks, until the last queue
   };
   /// Waits up to `timeout` for each answer. Throws AdapterError if the adapter can't be started, or
-  /// does not answer two simple selections after its start.
+  /// does not answer two simple selections after its start, or gives too many or too few answers.
   Played play(const guarantees::Script& script, std::chrono::milliseconds timeout);
 
   /// Throws AdapterError if an isolation ends although no line `wait` has moved the clock.
   void check_that_the_clock_stands_still(const guarantees::IsolationRule& rule);
+
+  /// The next script gets a new process.
+  void restart() { process_.reset(); }
 
   /// How often the adapter has crashed, hung or answered nonsense.
   std::size_t failures() const { return failures_; }

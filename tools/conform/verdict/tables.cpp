@@ -22,13 +22,25 @@ constexpr std::size_t kMostLevels = 32;
 /// The answers fit no tables.
 struct NoTables {};
 
+/// Whether the broker a gets no message after these calls, while b is healthy.
+bool avoids_a(const Player& play, std::vector<Call> calls) {
+  calls.insert(calls.begin(), Route{"T", {{"a", 1}, {"b", 1}}});
+  calls.insert(calls.end(), kSelectionsOfALook, Select{"T"});
+  const std::optional<Answers> answers = play({true, calls});
+  const auto is_known = [](const std::string& answer) {
+    return answer == "a/0" || answer == "b/0";
+  };
+  if (!answers || !std::ranges::all_of(*answers, is_known)) throw NoTables{};
+  return std::ranges::count(*answers, "a/0") == 0;
+}
+
 class Measurement {
  public:
   Measurement(const Player& play, const IsolationRule& expected, bool has_clock)
       : play_(play), expected_(expected), has_clock_(has_clock) {}
 
   IsolationRule run() {
-    if (avoids_a({})) throw NoTables{};
+    if (avoids_a(play_, {})) throw NoTables{};
     std::set<Millis> latencies{0, kLongestLatency};
     for (const auto& level : expected_.levels)
       latencies.insert({std::max<Millis>(level.first - 1, 0), level.first});
@@ -48,27 +60,15 @@ class Measurement {
   }
 
  private:
-  /// Whether the broker a gets no message after these calls, while b is healthy.
-  bool avoids_a(std::vector<Call> calls) {
-    calls.insert(calls.begin(), Route{"T", {{"a", 1}, {"b", 1}}});
-    calls.insert(calls.end(), kSelectionsOfALook, Select{"T"});
-    const std::optional<Answers> answers = play_({true, calls});
-    const auto is_known = [](const std::string& answer) {
-      return answer == "a/0" || answer == "b/0";
-    };
-    if (!answers || !std::ranges::all_of(*answers, is_known)) throw NoTables{};
-    return std::ranges::count(*answers, "a/0") == 0;
-  }
-
   Millis after_latency(Millis latency) {
     return isolation_after({"a", latency}, expected_.after_latency(latency));
   }
 
   /// Mostly the guess is right, and two more looks confirm it.
   Millis isolation_after(const Update& update, Millis guess) {
-    if (!avoids_a({update})) return 0;
+    if (!avoids_a(play_, {update})) return 0;
     if (!has_clock_) return std::max(guess, shortest_isolation(expected_));
-    const auto lasts_beyond = [&](Millis time) { return avoids_a({update, Wait{time}}); };
+    const auto lasts_beyond = [&](Millis time) { return avoids_a(play_, {update, Wait{time}}); };
     if (guess > 0 && lasts_beyond(guess - 1) && !lasts_beyond(guess)) return guess;
     if (lasts_beyond(kLongestWait)) throw NoTables{};
     Millis isolated = 0, available = kLongestWait;
@@ -137,6 +137,14 @@ IsolationRule measure_tables(const Player& play, const IsolationRule& expected, 
     return Measurement(play, expected, has_clock).run();
   } catch (const NoTables&) {
     return expected;
+  }
+}
+
+bool isolates_for_ever(const Player& play) {
+  try {
+    return !avoids_a(play, {}) && avoids_a(play, {Update{"a", 0, true}, Wait{kLongestWait}});
+  } catch (const NoTables&) {
+    return false;
   }
 }
 

@@ -18,6 +18,9 @@ std::string tables_as_text(const guarantees::IsolationRule& rule);
 guarantees::IsolationRule measure_tables(const guarantees::Player& play,
                                          const guarantees::IsolationRule& expected, bool has_clock);
 
+/// Whether a failure still isolates a broker after the longest Wait.
+bool isolates_for_ever(const guarantees::Player& play);
+
 /// Says in one sentence where the tables first differ. nullopt: they isolate alike.
 std::optional<std::string> first_difference(const guarantees::IsolationRule& port,
                                             const guarantees::IsolationRule& expected,

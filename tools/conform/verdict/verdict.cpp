@@ -35,6 +35,7 @@ class Trial {
   Verdict run() {
     const std::vector<NamedStory> saved = saved_stories();
     if (options_.has_clock) adapter_.check_that_the_clock_stands_still(options_.rule);
+    verdict_.ignores_the_clock = options_.has_clock && isolates_for_ever(player_);
     compare_tables();
     if (verdict_.better_rule) return verdict_;
 
@@ -193,6 +194,11 @@ class Trial {
       verdict_.findings.push_back({shrunk, is_inherited, source});
   }
 
+  std::optional<Evidence> failure_in_a_new_process(const Script& script) {
+    adapter_.restart();
+    return Search{player_, verdict_.rule, Guarantee::answers}.in(script, kPlaysOfASavedStory);
+  }
+
   /// A crash is always a finding. A hang must come again, because a paused machine looks the same.
   void note_failure(const Story& story, const Evidence& first, bool has_hung,
                     const std::string& source) {
@@ -205,12 +211,16 @@ class Trial {
         Search{for_a_while, verdict_.rule, Guarantee::answers}.shrink(story, first);
     is_impatient_ = false;
 
-    const Search search{player_, verdict_.rule, Guarantee::answers};
-    std::optional<Evidence> confirmed = has_hung ? search.in(shrunk.script, kReplays) : shrunk;
-    if (!confirmed) confirmed = search.in(first.script, kReplays);
-    if (!confirmed) {
+    std::optional<Evidence> confirmed = failure_in_a_new_process(shrunk.script);
+    if (!confirmed) confirmed = failure_in_a_new_process(first.script);
+    if (!confirmed && has_hung) {
       ++verdict_.not_repeated;
       return;
+    }
+    if (!confirmed) {
+      confirmed = first;
+      confirmed->breach.why +=
+          "\nA new process did not fail in this story, so earlier stories may be the cause.";
     }
     verdict_.findings.push_back({*confirmed, false, source});
     is_impatient_ = has_hung;

@@ -51,6 +51,7 @@ struct Verdict {
   std::uint64_t too_slow = 0;      ///< stories that were not judged, because real time had passed
   std::uint64_t need_a_clock = 0;  ///< saved stories that were not played
   std::uint64_t not_repeated = 0;  ///< breaches that no replay has shown again
+  bool ignores_the_clock = false;  ///< an isolation outlasts the longest `wait`
   bool was_cut_short = false;      ///< the adapter failed too often
 };
 

@@ -65,8 +65,9 @@ std::string VerdictReport::tables_text() const {
             *verdict_.better_rule + ".\n";
   else
     text += "Its selection was judged by its own tables.\n";
-  text += "If the difference is intended, name the tables:\n--tables ";
-  text += options_.has_clock ? tables_as_text(verdict_.rule) : "LATENCY:ISOLATION,...";
+  text += "If the difference is intended, name the tables";
+  text += options_.has_clock ? ":\n--tables " + tables_as_text(verdict_.rule)
+                             : " with --tables. A run with --clock shows them.";
   return "own finding, " + std::string(kTablesFinding) + ": the port follows other tables\n" +
          indented(text);
 }
@@ -117,6 +118,10 @@ std::string VerdictReport::summary() const {
   text += "\n";
   if (verdict_.was_cut_short)
     text += "The run ended early, because the adapter failed too often.\n";
+  if (verdict_.ignores_the_clock)
+    text +=
+        "No isolation has ended. Does the adapter move the port's clock at `wait`? If not, "
+        "leave\nout --clock.\n";
   if (verdict_.too_slow > 0)
     text += "Not judged: " + stories(verdict_.too_slow) +
             " took so long that an isolation could have ended.\n";
@@ -167,8 +172,7 @@ std::vector<std::string> VerdictReport::save(const std::string& folder) const {
   return files;
 }
 
-void VerdictReport::write_junit(const std::string& file) const {
-  const std::string suite(options_.release->name);
+void VerdictReport::write_junit(const std::string& suite, const std::string& file) const {
   std::vector<support::JUnitTest> tests;
   const auto note_failure = [&](support::JUnitTest& test, const std::string& reason) {
     (known_.contains(test.name) ? test.skipped : test.failure) = reason;

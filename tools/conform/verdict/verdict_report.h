@@ -31,7 +31,7 @@ class VerdictReport {
   /// them. Returns the new files. Throws FormError.
   std::vector<std::string> save(const std::string& folder) const;
   /// One test for each guarantee. Throws FormError.
-  void write_junit(const std::string& file) const;
+  void write_junit(const std::string& suite, const std::string& file) const;
 
  private:
   bool counts(const PortFinding& finding) const {
