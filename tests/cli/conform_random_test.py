@@ -1,6 +1,8 @@
 """Tests `sidestep conform` on the fuzz corpus, on random cases, and on the cases that it saved.
 
     conform_random_test.py SIDESTEP
+
+The Python port is slow. So most of its long runs need SIDESTEP_LONG_TESTS: ./dev test --long.
 """
 import json
 import os
@@ -11,6 +13,9 @@ import unittest
 import unittest.mock
 
 from running import BROKEN, JAVA, PORT, ROOT, SMALL, Scratch, adapter, content, declaring, run
+
+IS_LONG = "SIDESTEP_LONG_TESTS" in os.environ
+long_test = unittest.skipUnless(IS_LONG, "./dev test --long runs it")
 
 
 def at_random(rule, cases, *arguments):
@@ -83,7 +88,7 @@ class RandomCases(Scratch):
         out = at_random("strict", 1000, *port)[1]
         self.assertRegex(out.split("\n\n")[1], r"^The port lacks .*\nIn case .* breaks property ")
         harmless = changed_port("import send; send.FIRST_PAUSE = 90")
-        code, out, _ = at_random("strict", 300, *harmless)
+        code, out, _ = at_random("strict", 300 if IS_LONG else 60, *harmless)
         self.assertEqual(code, 1)
         self.assertIn("but it broke no property", out)
 
@@ -100,7 +105,8 @@ class RandomCases(Scratch):
         self.assertRegex(content(junit), r'name="random" tests="(\d)" failures="\1"')
 
     def test_finds_every_broken_port_and_shrinks_it(self):
-        for bug in json.loads(content(os.path.join(BROKEN, "expected.json"))):
+        bugs = json.loads(content(os.path.join(BROKEN, "expected.json")))
+        for bug in bugs if IS_LONG else bugs[:1]:
             if bug.get("needs_a_long_case"):
                 continue  # the vectors catch it: test_broken_ports.py
             with self.subTest(bug["file"]):
@@ -119,6 +125,7 @@ class RandomCases(Scratch):
                 self.assertEqual(run_saved(saved, port), 1)
                 self.assertEqual(run_saved(saved, adapter(PORT)), 0)
 
+    @long_test
     def test_saved_failures_can_be_checked_on_any_port(self):
         saved = os.path.join(self.folder, "failures")
         port = adapter(os.path.join(BROKEN, "sticky_retry.py"))
@@ -227,6 +234,7 @@ class Recipe(Scratch):
         os.chmod(script, 0o755)
         return run(*shlex.split(recipe)[1:], cwd=self.folder)[:2]
 
+    @long_test
     def test_fails_for_a_clock_of_32_bits_and_replays_the_failure_after_the_repair(self):
         code, out = self.run_recipe(adapter(os.path.join(BROKEN, "clock_of_32_bits.py")))
         self.assertEqual(code, 1, out)
