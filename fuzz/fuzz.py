@@ -52,6 +52,7 @@ def crash_in(log):
         r"\S+: runtime error: .*|(?<=SUMMARY: ).*?(?= in \S*[:(]|$)", log, re.MULTILINE
     )
     thrown = re.search(r"(?<=what\(\):  ).*", log)
+    log = log.replace("(anonymous namespace)::", "")
     calls = re.findall(r"^ +#\d+ \S+ in ((?:\w+::)*\w+).* (\w\S+:\d+):\d+$", log, re.MULTILINE)
     lines = [f"  in {function}, {place}" for function, place in calls[:5]]
     return "\n".join([(thrown or cause or ["the program crashes"])[0], *lines])

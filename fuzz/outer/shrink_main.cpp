@@ -19,7 +19,7 @@ using namespace sidestep::fuzz;
 namespace {
 
 constexpr std::size_t kRecord = sizeof(InputRecord);
-constexpr std::chrono::seconds kTimeToShrink{20};
+constexpr std::chrono::seconds kTimeToShrink{40};
 constexpr unsigned kSecondsForOneTry = 10;
 /// A sanitizer ends the process with 1.
 constexpr int kExitBrokenProperty = 3;

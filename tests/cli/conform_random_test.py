@@ -152,8 +152,9 @@ class RandomCases(Scratch):
 
     def test_a_full_disk_leaves_no_part_of_a_case(self):
         crashes = changed_port("adapter.batch = lambda *_: 1 / 0")
-        options = "conform", "--rule=strict", "--part=random", "--random=1", "--out", self.folder
-        code, _, err = run(*options, *crashes, limits=[(resource.RLIMIT_FSIZE, 10)])
+        options = "conform", "--rule=strict", "--part=random", "--random=1", "--seed=1"
+        limits = [(resource.RLIMIT_FSIZE, 10)]
+        code, _, err = run(*options, "--out", self.folder, *crashes, limits=limits)
         self.assertEqual(code, 2, err)
         self.assertIn(".json: can't be written", err)
         self.assertEqual(os.listdir(self.folder), [])
