@@ -347,6 +347,14 @@ class LeavesOnlyANameServerThatRefuses(Client):
             return self.ask_for_route(self.name_servers()[-1], topic)
 
 
+class ConnectToANameServerUsesUpTheTime(Client):
+    def query_route(self, topic):
+        first = self.name_servers()[0]
+        with contextlib.suppress(ConnectionRefusedError):
+            self.keep(first, self.connection(first))
+        return super().query_route(topic)
+
+
 class AsksForTheRouteForEachSend(Client):
     def route_age(self, query_time):
         return 0
@@ -511,10 +519,12 @@ class ThreeCopiesAfterTheFirstError(Client):
 
 
 class RetryCompressesAgain(Client):
+    """But only a body that is still large."""
+
     def encode(self, send):
         is_compressed, body = super().encode(send)
         is_retry = len(send.made) > 1
-        return is_compressed, zlib.compress(body) if is_compressed and is_retry else body
+        return is_compressed, zlib.compress(body) if len(body) >= 4096 and is_retry else body
 
 
 class RetryAppendsToTheBody(Client):

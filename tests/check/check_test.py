@@ -28,6 +28,7 @@ from running import ROOT, SIDESTEP, Scratch, content, eventually  # noqa: E402
 
 PRODUCER = sys.argv.pop(1)
 CASES = json.loads(content(os.path.join(ROOT, "tools", "check", "cases.json")))
+MORE_CASES = ["--cases", os.path.join(HERE, "cases")]
 STARTING = threading.Lock()
 COMPILED = tempfile.TemporaryDirectory()  # else each of 1,000 processes would compile the client
 PATIENCE = 900  # seconds in which a test tries again while the machine is too busy
@@ -278,6 +279,7 @@ class Checking(Scratch):
         figures = violations_of(verdict)
         self.assertIn(figure, figures.get(violation, ""), self.out)
         self.assertEqual(verdict["grade"], violation.split()[1], self.out)
+        self.assertNotRegex(self.out, "Instead: .*\n  \n", "the advice has a foreign paragraph")
 
     def expect_refused(self, words, *arguments):
         self.assertEqual(self.once(*arguments), 2, self.out + self.err)
@@ -295,6 +297,12 @@ class Bugs(Checking):
         [verdict] = self.check(1, *only("one-killed"), *client("sends-only-to-slaves")).values()
         self.assertEqual(list(violations_of(verdict)), ["DL-1 broken"])
         self.assertRegex(self.out, "reached [abc]-slave/")
+
+    @long
+    def test_a_connect_to_a_name_server_uses_up_the_time(self):
+        program = client("connect-to-a-name-server-uses-up-the-time")
+        verdict = self.check(1, *MORE_CASES, *program)["name-server-gone"]
+        self.assertIn("each of its first 6 sends", violations_of(verdict)["DL-24 broken"])
 
     def test_grpc_retry_takes_the_next_queue(self):
         program = grpc_client("retry-takes-the-next-queue")
@@ -372,6 +380,11 @@ class AllGood(Checking):
             protocol="gRPC",
             not_judged=[case["id"] for case in CASES if "remoting_only" in case],
         )
+
+    @long
+    def test_the_cases_that_are_not_built_in(self):
+        self.expect_good(*MORE_CASES, "--", PRODUCER)
+        self.expect_good(*MORE_CASES, *client())
 
     def test_grpc_with_tls(self):
         self.expect_good(*self.TROUBLES, *grpc_client("tls"), protocol="gRPC")

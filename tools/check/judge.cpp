@@ -71,6 +71,12 @@ Sends sure_witnesses(const Finding& finding, const Record& record) {
   });
 }
 
+/// The trouble that the attempt has met, or the OK of a healthy broker.
+std::string note_on(const Attempt& attempt) {
+  if (attempt.met != State::healthy) return " (" + word(attempt.met) + ")";
+  return attempt.confirmed_at ? " (answered OK)" : "";
+}
+
 }  // namespace
 
 Judgement judge(const Case& c, const Record& record) {
@@ -116,8 +122,7 @@ std::string describe(const Record& record, const Sent& send) {
   for (const Attempt& attempt : send.attempts)
     attempts.push_back(attempt.queue.broker +
                        (record.is_grpc ? "" : "/" + std::to_string(attempt.queue.id)) +
-                       (attempt.met == State::healthy ? "" : " (" + word(attempt.met) + ")") +
-                       (attempt.is_in_route ? "" : " (not in the route)") +
+                       note_on(attempt) + (attempt.is_in_route ? "" : " (not in the route)") +
                        (attempt.topic == send.topic ? "" : " in " + attempt.topic) +
                        (attempt.is_intact ? "" : " with another body"));
   if (attempts.size() > kShown) {

@@ -6,6 +6,7 @@
 #include <charconv>
 #include <chrono>
 #include <map>
+#include <random>
 #include <set>
 
 #include "check/case.h"
@@ -127,10 +128,12 @@ struct Record {
     return static_cast<std::size_t>(&send - sends.data());
   }
 
-  /// The name of the send, filled up to its size.
+  /// The name of the send, filled up to its size with letters. [DL-19] They hardly compress,
+  /// because a client may compress a body again only if it is still large.
   std::string body_of(std::size_t send) const {
     std::string body = name_of(send);
-    body.resize(std::max(body.size(), sends[send].size), 'x');
+    std::minstd_rand random;  // the same letters each time
+    while (body.size() < sends[send].size) body += static_cast<char>('a' + random() % 26);
     return body;
   }
 

@@ -11,8 +11,10 @@ import dataclasses
 import itertools
 import json
 import os
+import random
 import re
 import signal
+import string
 import subprocess
 import sys
 import tempfile
@@ -185,7 +187,7 @@ class Play:
         name = f"msg-{next(self.numbers)}"
         send = Send(
             name,
-            name.ljust(size, "x"),
+            name + "".join(random.choices(string.ascii_lowercase, k=max(size - len(name), 0))),
             topic if topic in TOPICS else topic + self.suffix,
             key,
             time.monotonic(),

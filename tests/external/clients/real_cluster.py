@@ -318,8 +318,8 @@ class Broker(servers.Server):
                     self.read_to += size
                     queue, flags, body_size = RECORD.unpack(log.read(RECORD.size))
                     body, rest = log.read(body_size), log.read(size - 4 - RECORD.size - body_size)
-                    # a client may have compressed the body, whatever the flag says
-                    if name := BODY.match(decompressed(body)):
+                    # a client may have compressed the body, even twice, whatever the flag says
+                    if name := BODY.match(decompressed(decompressed(body))):
                         seen = decompressed(body) if flags & COMPRESSED else body
                         message_id = tuple(MESSAGE_ID.findall(rest))
                         yield name[0].decode(), Copy(self.name, queue, seen, message_id)
