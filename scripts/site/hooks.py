@@ -3,7 +3,7 @@
 - Each Markdown file and picture has the same path in the site, except those of tests and of .github.
 - A link to any other file leads to the repository. While that has no address, the link only shows
   the file's path. A link to a missing file fails the build.
-- The playground replaces the line that ends with `<!-- playground -->`.
+- A line that ends with `<!-- form: NAME -->` becomes tools/playground/NAME.html.
 - A line `[TEXT](PAGE) <!-- table: HEAD -->` is a link on GitHub. The site shows the table of PAGE
   whose first cell is HEAD instead.
 """
@@ -31,8 +31,13 @@ ASSETS = {
             "tools/playground/playground.css",
             "tools/playground/playground.js",
             "tools/playground/plots.js",
+            "tools/playground/producer.js",
+            "tools/playground/stepper.css",
+            "tools/playground/stepper.js",
+            "tools/playground/stories.js",
             "tools/playground/worker.js",
             "build/site/simulator.wasm",
+            "build/site/stepper.wasm",
             "build/site/uplot/dist/uPlot.esm.js",
             "build/site/uplot/dist/uPlot.min.css",
         )
@@ -40,6 +45,7 @@ ASSETS = {
 }
 FENCE = re.compile(r"^( *```[^\n]*\n.*?^ *```)$", re.MULTILINE | re.DOTALL)
 LINK = re.compile(r"(?<=\]\()(?!\w+:|#)([^)#\s]+)(#[^)\s]*)?(?=\))")
+FORM = re.compile(r"<p>.*<!-- form: (\w+) --></p>")
 ITEM = re.compile(r" *(?:[-*]|\d+\.) ")
 
 
@@ -118,8 +124,7 @@ def on_page_markdown(markdown, page, config, files):
 
 def on_page_content(html, **_):
     html = re.sub(r'<a href="file:([^"]*)">(.*?)</a>', r'<abbr title="\1">\2</abbr>', html)
-    form = tree.text(ROOT, "tools/playground/playground.html")
-    return re.sub(r"<p>.*<!-- playground --></p>", lambda _: form, html)
+    return FORM.sub(lambda found: tree.text(ROOT, f"tools/playground/{found[1]}.html"), html)
 
 
 def on_post_page(output, page, config):

@@ -9,19 +9,27 @@ fetch_npm() {
   tar -xzf "$SITE/$1-$2.tgz" -C "$SITE/$1" --strip-components=1 --exclude='*.map' --exclude=chunks
 }
 
-# The simulator for the playground. The linker drops the functions that read files.
+# build_wasm NAME SOURCE...: builds $SITE/NAME.wasm. The linker drops the functions that read files.
 build_wasm() {
-  local source
-  say "building the simulator as WebAssembly"
+  local module=$SITE/$1
+  say "building the $1 as WebAssembly"
+  shift
   # Only Boost may come from /usr/include, whose C library is not that of WebAssembly.
   mkdir -p $SITE/include
   ln -sfn /usr/include/boost $SITE/include/boost
-  for source in tools/playground/*.cpp $(find src/core src/support/json -name '*.cpp' | sort) src/support/{json_document,rule_name,text}.cpp tools/simulator/*.cpp; do
-    [ "$source" = tools/simulator/play.cpp ] || echo "#include \"$source\""  # that file needs threads
-  done >$SITE/simulator.cpp
+  printf '#include "%s"\n' "$@" >"$module.cpp"
   ccache clang++-16 --target=wasm32-wasi -std=c++20 -O2 -isystem /usr/lib/llvm-16/include/wasm32-wasi/c++/v1 -isystem $SITE/include -I. -Isrc -Itools \
-    -DBOOST_DISABLE_THREADS -DBOOST_SYSTEM_DISABLE_THREADS -c $SITE/simulator.cpp -o $SITE/simulator.o
-  clang++-16 --target=wasm32-wasi -mexec-model=reactor -Wl,--strip-all,-z,stack-size=1048576,--max-memory=1073741824 $SITE/simulator.o -o $SITE/simulator.wasm
+    -DBOOST_DISABLE_THREADS -DBOOST_SYSTEM_DISABLE_THREADS -c "$module.cpp" -o "$module.o"
+  clang++-16 --target=wasm32-wasi -mexec-model=reactor -Wl,--strip-all,-z,stack-size=1048576,--max-memory=1073741824 "$module.o" -o "$module.wasm"
+}
+
+build_playground() {
+  local source sources=()
+  build_wasm stepper tools/playground/stepper.cpp proptests/guarantees/{calls,judge}.cpp src/support/text.cpp
+  for source in tools/playground/playground.cpp $(find src/core src/support/json -name '*.cpp' | sort) src/support/{json_document,rule_name,text}.cpp tools/simulator/*.cpp; do
+    [ "$source" = tools/simulator/play.cpp ] || sources+=("$source")  # that file needs threads
+  done
+  build_wasm simulator "${sources[@]}"
 }
 
 cmd_site() {
@@ -36,7 +44,7 @@ cmd_site() {
   fi
   fetch_npm mermaid 11.4.1
   fetch_npm uplot 1.6.32
-  build_wasm
+  build_playground
   build release sidestep
   NO_MKDOCS_2_WARNING=1 $SITE/venv/bin/python -B -m mkdocs build --strict
   $SITE/venv/bin/python -B tests/external/browser/site_test.py $SITE/html "$REPORT/site" $BIN

@@ -30,7 +30,8 @@ function callSimulator(name, ...texts) {
   return new Promise((resolve) => (worker.onmessage = ({ data }) => resolve(data)));
 }
 
-const javaRules = (await callSimulator("java_rules")).result;
+const { classic, ...releases } = (await callSimulator("java_rules")).result;
+const javaRules = { classic, modern: Object.values(releases).at(-1), ...releases };
 
 /** A text that is no number stays a text, so that the simulator refuses it. */
 const number = (text, factor = 1) => (/^-?\d+(\.\d+)?$/.test(text) ? text * factor : text);
@@ -90,14 +91,18 @@ function writeAddress() {
   history.replaceState(null, "", "?" + settings);
 }
 
+function showField(field, isShown) {
+  for (const element of [field, ...field.labels]) element.hidden = !isShown;
+}
+
 function showControls() {
   for (const slider of form.querySelectorAll("[type=range]"))
     slider.value = slider.nextElementSibling.value;
   for (const side of SIDES) {
     const isJava = fields[side].value in javaRules;
     const latencySwitch = fields[side + "_switch"];
-    latencySwitch.disabled = !isJava;
-    for (const field of tableFields(side)) field.disabled = !isJava || !latencySwitch.checked;
+    showField(latencySwitch, isJava);
+    for (const field of tableFields(side)) showField(field, isJava && latencySwitch.checked);
   }
 }
 
@@ -114,7 +119,9 @@ function sentence(clients, runs) {
   const [left, right] = runs.map((run, side) => {
     const counts = [run.failed, run.messages].map((count) => count.toLocaleString("en"));
     const mean = run.mean.toFixed(1);
-    return `${clients[side].name}, ${counts.join(" of ")} messages fail and a send takes ${mean} ms`;
+    const percent = ((100 * run.failed) / Math.max(run.messages, 1)).toFixed(2);
+    const failures = `${counts.join(" of ")} messages fail (${percent} %)`;
+    return `${clients[side].name}, ${failures} and a send takes ${mean} ms`;
   });
   return `With ${left}; with ${right}.`;
 }

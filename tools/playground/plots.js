@@ -2,6 +2,8 @@
 import uPlot from "./uPlot.esm.js";
 
 const COLOURS = ["#d1495b", "#1b9aaa", "#edae49", "#66a182", "#9b7ede", "#8d96a3"];
+/** Brokers often get equal shares. A solid line would then hide the one below it. */
+const DASHES = [[], [], [6, 6]];
 
 const ROWS = [
   { title: "Messages a second to each broker", values: (second) => second.attempts, legend: true },
@@ -27,6 +29,7 @@ function drawPlot(box, row, run, top, troubles) {
     label: String.fromCharCode("a".charCodeAt(0) + line),
     stroke: row.legend ? COLOURS[line % COLOURS.length] : text,
     width: 2,
+    dash: DASHES[line % DASHES.length],
     points: { show: false },
   }));
   const options = {

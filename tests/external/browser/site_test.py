@@ -18,6 +18,8 @@ from playwright.sync_api import expect, sync_playwright
 
 SITE, SCREENSHOTS, BIN = (pathlib.Path(sys.argv.pop(1)).resolve() for _ in range(3))
 PHONE, DESKTOP = {"width": 360, "height": 740}, {"width": 1400, "height": 900}
+LAPTOP = {"width": 1366, "height": 650}  # what a browser leaves of 768 lines
+README = pathlib.Path(__file__).resolve().parents[3] / "README.md"
 PAGES = sorted(
     str(file.relative_to(SITE)) for file in SITE.rglob("*.html") if file.name != "404.html"
 )
@@ -136,6 +138,98 @@ class Site(unittest.TestCase):
                         path=SCREENSHOTS / f"{pathlib.Path(page).stem}-{name}.png", full_page=True
                     )
 
+    def stepper(self, viewport=LAPTOP, scheme="light"):
+        """Opens the stepper. Its timers run only when the test moves the clock."""
+        tab = self.tab(viewport, scheme)
+        tab.clock.install(time=0)
+        tab.goto(self.address + "docs/playground.html")
+        expect(tab.locator("#stepper")).to_have_attribute("aria-busy", "false")
+        tab.clock.pause_at(24 * 3600)
+        return tab
+
+    def finish_story(self, tab):
+        """Returns the queues that were chosen."""
+        for _ in range(20):
+            if tab.locator("[name=pause]").is_hidden():
+                return tab.locator(".chosen").text_content()
+            tab.clock.fast_forward(10_000)
+        self.fail("the story does not end")
+
+    def test_the_stepper_plays_each_story_with_both_rules(self):
+        tab = self.stepper()
+        in_turn = "a/0 a/1 b/0 b/1 c/0 c/1 a/0"
+        # The queues, a part of the last reason, and the broken guarantees.
+        for story, classic, modern in (
+            ("Round robin", (in_turn, "12 mod 6 = 0", []), (in_turn, "12 mod 6 = 0", [])),
+            (
+                "Isolation and return",
+                ("a/0 b/0 b/0 b/1 c/0 c/1 a/0", "in turn, a/0", []),
+                ("a/0 b/0 b/1 c/0 c/1 a/0 a/1", "in turn, a/1", []),
+            ),
+            (
+                "pickOneAtLeast",
+                ("a/0 b/0 c/0 a/1", "pickOneAtLeast takes the best broker", []),
+                ("a/0 b/0 c/0 c/1", "in a second pass", []),
+            ),
+            (
+                "A retry breaks the invariant",
+                ("a/0 a/1 a/0", "A retry accepts only the last broker", ["moves-on"]),
+                ("a/0 b/0", "skips broker a (lastBrokerName)", []),
+            ),
+        ):
+            tab.get_by_role("radio", name="classic").check()
+            for control, (queues, reason, broken) in (
+                (tab.get_by_role("button", name=story), classic),
+                (tab.get_by_role("radio", name="modern"), modern),
+            ):
+                with self.subTest(story, queues=queues):
+                    control.click()
+                    self.assertEqual(self.finish_story(tab), queues)
+                    self.assertIn(reason, tab.locator(".reason").text_content())
+                    self.assertEqual(tab.locator(".breach code").all_text_contents(), broken)
+
+    def test_the_stepper_works_with_the_keyboard(self):
+        tab = self.stepper()
+
+        def press(name):
+            tab.get_by_role("button", name=name).press("Enter")
+
+        def cells(row):
+            return tab.locator(f"#stepper {row} td").all_text_contents()
+
+        press("Round robin")
+        press("Pause")
+        tab.clock.fast_forward(10_000)
+        self.assertEqual(tab.locator(".chosen").text_content(), "a/0")
+        press("a is quick")
+        press("Send a message")
+        self.assertEqual(tab.locator(".taken").text_content(), "1a/1")
+        self.assertEqual(cells(".applies"), ["from 550 ms", "30 s"])
+        press("Wait 1 s")
+        self.assertEqual(cells("tr.isolated"), ["a", "600 ms", "30.605 s", "in 29 s"])
+        press("Wait 30 s")
+        self.assertEqual(cells("tr.isolated"), [])
+
+        tab.get_by_role("checkbox", name="sendLatencyFaultEnable").first.press("Space")
+        for name in "a is quick", "a is slow", "Send a message", "Retry the message":
+            press(name)
+        self.assertEqual(tab.locator(".chosen").text_content(), "a/0 b/0")
+        self.assertEqual(cells("tr.isolated") + cells(".applies"), [])
+
+    def test_the_stepper_fits_in_light_and_dark(self):
+        for name, viewport in {"phone": PHONE, "laptop": LAPTOP}.items():
+            for scheme in "light", "dark":
+                tab = self.stepper(viewport, scheme)
+                tab.get_by_role("button", name="A retry breaks the invariant").click()
+                self.finish_story(tab)
+                tab.screenshot(path=SCREENSHOTS / f"stepper-{name}-{scheme}.png")
+                self.assertEqual(tab.evaluate(TOO_WIDE), [])
+                # A phone shows the buttons together with the sentence, and the tables below.
+                shown = tab.locator("#stepper" if viewport == LAPTOP else ".reason").bounding_box()
+                bottom = tab.evaluate("scrollY") + shown["y"] + shown["height"]
+                self.assertLessEqual(bottom, viewport["height"])
+                tab.close()
+
     def settled(self, tab):
         """Waits for the run of the playground, and returns its sentence."""
         expect(tab.locator("#playground")).to_have_attribute("aria-busy", "false")
@@ -160,7 +254,7 @@ class Site(unittest.TestCase):
         for change in (
             lambda: tab.get_by_role("slider", name="Load").fill("70"),
             lambda: tab.select_option("#trouble", "slow"),
-            lambda: tab.select_option("#left", "5.5.1"),
+            lambda: tab.select_option("#left", "modern"),
             lambda: tab.fill("#left_isolation", "0 0 500 500 500 500 500"),
             lambda: tab.select_option("#right", "4.9.8"),
             lambda: tab.uncheck("#right_switch"),
@@ -173,6 +267,16 @@ class Site(unittest.TestCase):
         link = self.tab(DESKTOP)
         link.goto(tab.url)
         self.assertEqual(self.settled(link), sentences[-1])
+
+    def test_the_playground_starts_with_the_figures_of_the_readme(self):
+        tab = self.tab(DESKTOP)
+        tab.goto(self.address + "docs/playground.html")
+        java, strict = re.findall(r"\((\S+ %)\)", self.settled(tab))
+        self.assertIn(java, README.read_text(encoding="utf-8"))
+        self.assertEqual(strict, "0.00 %")
+        expect(tab.locator("#left_latency")).to_be_visible()
+        expect(tab.locator("#right_latency")).to_be_hidden()
+        expect(tab.locator("#right_switch")).to_be_hidden()
 
     def test_the_playground_shows_the_errors_of_the_simulator(self):
         tab = self.tab(DESKTOP)

@@ -1,0 +1,158 @@
+// The classes of <sidestep/fault_strategy.h> and the judge of the guarantees, as a module of
+// WebAssembly. producer.js calls it. A broker is a number here: 0 is a, 1 is b, and 2 is c.
+#include <cstdlib>
+
+#include "fault_strategy.h"
+#include "proptests/guarantees/judge.h"
+#include "support/text.h"
+
+using namespace sidestep;
+using std::chrono::milliseconds;
+
+namespace {
+
+constexpr const char* kTopic = "the topic";
+constexpr std::int32_t kQueuesOfABroker = 2;
+const std::vector<guarantees::Broker> kBrokers = {
+    {"a", kQueuesOfABroker}, {"b", kQueuesOfABroker}, {"c", kQueuesOfABroker}};
+
+// Boost.JSON would be most of this module. No text here has a character that needs an escape.
+std::string json_text(std::string_view text) { return '"' + std::string(text) + '"'; }
+std::string json_number(milliseconds time) { return std::to_string(time.count()); }
+std::string json_array(const auto& items, auto json_of) {
+  std::vector<std::string> parts;
+  for (const auto& item : items) parts.push_back(json_of(item));
+  return "[" + support::join(parts, ",") + "]";
+}
+std::string json_object(const std::map<std::string, std::string>& members) {
+  std::vector<std::string> parts;
+  for (const auto& [name, value] : members) parts.push_back(json_text(name) + ":" + value);
+  return "{" + support::join(parts, ",") + "}";
+}
+
+std::string name_of(const MessageQueue& queue) {
+  return guarantees::name_of({queue.broker_name, queue.queue_id});
+}
+
+/// A strategy with one topic and a clock. It notes each call for the judge.
+template <class Rule>
+class Stepper {
+ public:
+  explicit Stepper(bool latency_switch)
+      : strategy_({.send_latency_fault_enable = latency_switch, .seed = 1}),
+        topic_(strategy_, {}),
+        script_{latency_switch, {guarantees::Route{kTopic, kBrokers}}} {
+    Route route;
+    for (const guarantees::Broker& broker : kBrokers) route[broker.name] = broker.queues;
+    topic_.set_route(route);
+    // The first message goes to the first queue.
+    topic_.set_send_which_queue(std::ssize(topic_.message_queue_list()) - 1);
+  }
+
+  void select(const std::string& last) {
+    script_.calls.push_back(guarantees::Select{kTopic, last});
+    answers_.push_back(name_of(strategy_.select_one_message_queue(topic_, last, Time(now_))));
+  }
+
+  void update(const std::string& broker, milliseconds latency, bool failed) {
+    script_.calls.push_back(guarantees::Update{broker, latency.count(), failed});
+    strategy_.update_fault_item(broker, latency, failed, Time(now_));
+  }
+
+  void wait(milliseconds time) {
+    script_.calls.push_back(guarantees::Wait{time.count()});
+    now_ += time;
+  }
+
+  std::string state() const {
+    const auto queue = [](const MessageQueue& entry) { return json_text(name_of(entry)); };
+    const auto item = [&](const guarantees::Broker& broker) { return fault_item(broker.name); };
+    const auto breach = [](const guarantees::Breach& found) {
+      const guarantees::GuaranteeText& text = guarantees::text_of(found.guarantee);
+      return json_object({{"name", json_text(text.name)},
+                          {"sentence", json_text(text.sentence)},
+                          {"why", json_text(found.why)}});
+    };
+    return json_object(
+        {{"now", json_number(now_)},
+         {"counter", std::to_string(topic_.send_which_queue())},
+         {"queues", json_array(topic_.message_queue_list(), queue)},
+         {"chosen", json_array(answers_, json_text)},
+         {"faultItems", json_array(kBrokers, item)},
+         {"latencyMax", json_array(strategy_.latency_max(), json_number)},
+         {"notAvailableDuration", json_array(strategy_.not_available_duration(), json_number)},
+         {"errorLatency", json_number(kErrorLatency)},
+         {"breaches", json_array(guarantees::judge(isolation_rule(), script_, answers_), breach)}});
+  }
+
+ private:
+  static constexpr bool kIsModern = std::same_as<Rule, Modern>;
+  static constexpr milliseconds kErrorLatency{kIsModern ? core::modern::kErrorLatency
+                                                        : core::classic::kErrorLatency};
+
+  std::string fault_item(const std::string& broker) const {
+    const LatencyFaultTolerance<Rule>& table = strategy_.latency_fault_tolerance();
+    const std::optional<FaultItem> item = table.fault_item(broker);
+    if (!item) return "null";
+    const auto start = duration_cast<milliseconds>(item->start_timestamp.time_since_epoch());
+    return json_object({{"currentLatency", json_number(item->current_latency)},
+                        {"startTimestamp", json_number(start)},
+                        {"available", table.is_available(broker, Time(now_)) ? "true" : "false"}});
+  }
+
+  guarantees::IsolationRule isolation_rule() const {
+    guarantees::IsolationRule rule{
+        {}, strategy_.compute_not_available_duration(kErrorLatency).count(), kIsModern};
+    for (const milliseconds latency : strategy_.latency_max())
+      rule.levels[latency.count()] = strategy_.compute_not_available_duration(latency).count();
+    return rule;
+  }
+
+  MQFaultStrategy<Rule> strategy_;
+  TopicPublishInfo<Rule> topic_;
+  milliseconds now_{};
+  guarantees::Script script_;
+  guarantees::Answers answers_;
+};
+
+std::variant<Stepper<Classic>, Stepper<Modern>> stepper(std::in_place_index<0>, true);
+
+}  // namespace
+
+extern "C" {
+
+// The C++ library for WebAssembly can't unwind the stack. Only a defect of the page throws here.
+void* __cxa_allocate_exception(std::size_t) { std::abort(); }
+void __cxa_throw(void*, void*, void*) { std::abort(); }
+
+/// Starts anew, at the time 0 and with an empty fault table.
+[[clang::export_name("start")]] void stepper_start(bool is_modern, bool latency_switch) {
+  if (is_modern)
+    stepper.emplace<Stepper<Modern>>(latency_switch);
+  else
+    stepper.emplace<Stepper<Classic>>(latency_switch);
+}
+
+/// selectOneMessageQueue. `last`: the broker of the last attempt, or -1 for a first attempt.
+[[clang::export_name("select")]] void stepper_select(int last) {
+  std::visit([&](auto& one) { one.select(last < 0 ? "" : kBrokers.at(last).name); }, stepper);
+}
+
+/// updateFaultItem. `latency` is in ms.
+[[clang::export_name("update")]] void stepper_update(int broker, int latency, bool failed) {
+  const std::string& name = kBrokers.at(broker).name;
+  std::visit([&](auto& one) { one.update(name, milliseconds(latency), failed); }, stepper);
+}
+
+/// Moves the clock on by `time` ms.
+[[clang::export_name("wait")]] void stepper_wait(int time) {
+  std::visit([&](auto& one) { one.wait(milliseconds(time)); }, stepper);
+}
+
+/// All that the page shows, as JSON with times in ms. The text lives until the next call.
+[[clang::export_name("state")]] const char* stepper_state() {
+  static std::string text;
+  text = std::visit([](const auto& one) { return one.state(); }, stepper);
+  return text.c_str();
+}
+}

@@ -1,0 +1,161 @@
+// Connects stepper.html with the Producer, and plays the stories.
+import { BROKERS, HEALTH, Producer, brokerOf, seconds } from "./producer.js";
+import { STORIES } from "./stories.js";
+
+/** The time to read one step of a story, in ms. */
+const STEP_TIME = 3000;
+const SHOWN_CHOICES = 12;
+
+const form = document.getElementById("stepper");
+const fields = form.elements;
+const part = (name) => form.querySelector("." + name);
+
+let producer;
+/** The story that a change of the rule plays again: {name, steps}, with the steps that are left. */
+let story = null;
+let timer = null;
+
+function element(tag, className, ...children) {
+  const made = Object.assign(document.createElement(tag), { className });
+  made.append(...children);
+  return made;
+}
+
+const tableRow = (className, ...cells) =>
+  element("tr", className, ...cells.map((cell) => element("td", "", cell)));
+const withCode = (text) =>
+  text.split("`").map((piece, index) => (index % 2 ? element("code", "", piece) : piece));
+const isolated = (item) => (item?.available === false ? "isolated" : "");
+
+function showQueues({ queues, counter, chosen, faultItems }, search) {
+  const entries = queues.map((queue, position) => {
+    const entry = element("div", isolated(faultItems[BROKERS.indexOf(brokerOf(queue))]));
+    entry.append(element("small", "", position), queue);
+    entry.dataset.broker = brokerOf(queue);
+    if (position === search?.position) entry.classList.add("taken");
+    else if (search?.skipped.includes(position)) entry.classList.add("skipped");
+    if (position === (counter + 1) % queues.length) entry.classList.add("next");
+    return entry;
+  });
+  part("queues").replaceChildren(...entries);
+  part("counter").textContent = counter;
+  const cut = chosen.length > SHOWN_CHOICES ? "… " : "";
+  part("chosen").textContent = cut + chosen.slice(-SHOWN_CHOICES).join(" ");
+}
+
+function showTables({ faultItems, now, latencyMax, notAvailableDuration }, applies) {
+  const items = faultItems.map((item, b) => {
+    if (!item) return tableRow("", BROKERS[b], "no item", "", "yes");
+    const available = item.available ? "yes" : `in ${seconds(item.startTimestamp - now)}`;
+    const times = [`${item.currentLatency} ms`, seconds(item.startTimestamp)];
+    return tableRow(isolated(item), BROKERS[b], ...times, available);
+  });
+  part("items").replaceChildren(...items);
+  part("now").textContent = seconds(now);
+
+  const limits = latencyMax.map((latency) => `from ${latency.toLocaleString("en")} ms`);
+  const durations = [0, ...notAvailableDuration];
+  const levels = [`below ${latencyMax[0]} ms`, ...limits].map((limit, row) =>
+    tableRow(row === applies ? "applies" : "", limit, seconds(durations[row])),
+  );
+  part("levels").replaceChildren(...levels);
+}
+
+function showBreaches(breaches) {
+  const lines = breaches.map(({ name, sentence, why }) => {
+    const text = `The guarantee \`${name}\` is broken: ${why}. It says: ${sentence}.`;
+    return element("div", "breach", ...withCode(text));
+  });
+  if (lines.length === 0) lines.push("No guarantee is broken so far.");
+  else if (story && producer.rule === "classic") lines.push("Choose the rule modern to compare.");
+  part("verdict").replaceChildren(...lines);
+}
+
+const isStoryOpen = () => story !== null && (story.steps.length > 0 || producer.last !== null);
+
+function show() {
+  const { state, event } = producer;
+  showQueues(state, event.search);
+  showTables(state, event.row);
+  showBreaches(state.breaches);
+  part("reason").replaceChildren(...withCode(event.reason));
+  part("result").replaceChildren(...withCode(event.result));
+  for (const button of fields.broker) {
+    const health = producer.health[button.value];
+    button.textContent = `${button.value} is ${health}`;
+    button.className = health;
+  }
+  for (const button of fields.story) button.ariaPressed = button.value === story?.name;
+  fields.send.textContent = producer.last ? "Retry the message" : "Send a message";
+  fields.pause.textContent = timer === null ? "Continue" : "Pause";
+  // A hidden button would lose the focus, and with it the place on the page.
+  if (!isStoryOpen() && document.activeElement === fields.pause) fields.restart.focus();
+  fields.pause.hidden = !isStoryOpen();
+}
+
+function pause() {
+  clearTimeout(timer);
+  timer = null;
+}
+
+function playStep() {
+  if (producer.last) producer.attempt();
+  else story.steps.shift()(producer);
+  timer = isStoryOpen() ? setTimeout(playStep, STEP_TIME) : null;
+  show();
+}
+
+/** Starts anew, and plays the story if there is a name. */
+function start(name) {
+  pause();
+  producer = new Producer(fields.rule.value, fields.latencySwitch.checked);
+  story = name ? { name, steps: [...STORIES[name]] } : null;
+  if (story) playStep();
+}
+
+/** The reader takes over from the story. */
+function leaveStory() {
+  pause();
+  story = null;
+}
+
+/** By the name of a button. Each gets the button's value. */
+const ACTIONS = {
+  story(name) {
+    fields.latencySwitch.checked = true;
+    start(name);
+  },
+  pause: () => (timer === null ? playStep() : pause()),
+  restart: () => start(),
+  send() {
+    leaveStory();
+    producer.attempt();
+  },
+  wait(ms) {
+    leaveStory();
+    producer.wait(Number(ms));
+  },
+  broker(name) {
+    leaveStory();
+    const kinds = Object.keys(HEALTH);
+    producer.setHealth(name, kinds[(kinds.indexOf(producer.health[name]) + 1) % kinds.length]);
+  },
+};
+
+for (const name of Object.keys(STORIES)) {
+  const properties = { type: "button", name: "story", value: name };
+  part("stories").append(Object.assign(element("button", "", name), properties));
+}
+form.addEventListener("click", ({ target }) => {
+  if (!target.matches("button")) return;
+  ACTIONS[target.name](target.value);
+  show();
+});
+form.addEventListener("change", () => {
+  start(story?.name);
+  show();
+});
+form.addEventListener("submit", (event) => event.preventDefault());
+start();
+show();
+form.ariaBusy = "false";

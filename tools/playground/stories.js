@@ -1,0 +1,19 @@
+// The stories of the stepper. A step is a function of the Producer. A message may need retries:
+// the player makes them before the next step, so each story fits each rule.
+
+const send = (messages) => Array(messages).fill((producer) => producer.attempt());
+const wait = (ms) => (producer) => producer.wait(ms);
+const make = (broker, health) => (producer) => producer.setHealth(broker, health);
+
+export const STORIES = {
+  "Round robin": send(7),
+  "Isolation and return": [
+    make("a", "slow"),
+    ...send(3),
+    make("a", "quick"),
+    wait(30000),
+    ...send(4),
+  ],
+  pickOneAtLeast: [make("a", "slow"), make("b", "slow"), make("c", "slow"), ...send(4)],
+  "A retry breaks the invariant": [make("a", "dead"), ...send(1)],
+};
