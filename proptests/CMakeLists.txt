@@ -1,4 +1,5 @@
 # Property tests: the properties on random stories, and the core against the model on random sequences.
+sidestep_optimize_for_tests(1)
 
 # The properties, their observer and the stories. The fuzzers and the command use them, too, so they
 # need no RapidCheck.
@@ -23,7 +24,6 @@ add_subdirectory(guarantees)
 if(NOT TARGET sidestep_model)
   return()
 endif()
-sidestep_optimize_for_tests(1)
 
 add_library(sidestep_differential STATIC differential.cpp)
 add_library(sidestep::differential ALIAS sidestep_differential)

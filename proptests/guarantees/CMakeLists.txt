@@ -13,7 +13,6 @@ target_link_libraries(sidestep_guarantees PUBLIC sidestep_support PRIVATE sidest
 if(NOT TARGET sidestep_model)
   return()
 endif()
-sidestep_optimize_for_tests(1)
 add_library(sidestep_public_classes STATIC public_classes.cpp)
 target_link_libraries(sidestep_public_classes PUBLIC sidestep_guarantees PRIVATE sidestep_warnings)
 

@@ -6,8 +6,8 @@ if(IS_SYMLINK ${SIDESTEP_INCLUDE}/sidestep)
   file(REMOVE ${SIDESTEP_INCLUDE}/sidestep)  # version 0.1 linked to src, which we must not overwrite
 endif()
 
-# sidestep_optimize_for_tests(LEVEL): the later targets of this folder are tests. They take longer to
-# optimize than to run, and link the libraries that are released.
+# sidestep_optimize_for_tests(LEVEL): the later targets of this folder are tests or their tools. They
+# take longer to optimize than to run, and link the libraries that are released.
 function(sidestep_optimize_for_tests level)
   if(NOT MSVC AND (level EQUAL 0 OR CMAKE_BUILD_TYPE STREQUAL Release))
     add_compile_options(-O${level})

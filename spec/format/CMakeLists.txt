@@ -1,4 +1,5 @@
 # Events, outcomes and cases: their JSON form, and their description in words.
+sidestep_optimize_for_tests(1)
 add_library(sidestep_format STATIC
   describe.cpp
   describe_outcome.cpp

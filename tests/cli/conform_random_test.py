@@ -76,22 +76,24 @@ class RandomCases(Scratch):
         for rule, port, expected in [
             ("5.2.0", adapter(JAVA), 0),
             ("strict", declaring(lacks=["validation", "handed_off"]), 0),
-            ("strict", sticky, 1),
+            *([("strict", sticky, 1)] if IS_LONG else []),
         ]:
             code, out, _ = run("conform", "--exact", "--rule", rule, "--part", "corpus", *port)
             self.assertEqual(code, expected, out)
             counts = re.findall(r"^(?:skipped, .*: )?(\d+) (?:fuzzed )?cases?\b", out, re.MULTILINE)
             self.assertEqual(sum(map(int, counts)), inputs, out)
 
+    @long_test
     def test_names_a_broken_property_first_and_none_for_a_harmless_difference(self):
         port = adapter(os.path.join(BROKEN, "excluded_for_ever.py"))
         out = at_random("strict", 1000, *port)[1]
         self.assertRegex(out.split("\n\n")[1], r"^The port lacks .*\nIn case .* breaks property ")
         harmless = changed_port("import send; send.FIRST_PAUSE = 90")
-        code, out, _ = at_random("strict", 300 if IS_LONG else 60, *harmless)
+        code, out, _ = at_random("strict", 300, *harmless)
         self.assertEqual(code, 1)
         self.assertIn("but it broke no property", out)
 
+    @long_test
     def test_one_run_has_all_parts_and_one_verdict(self):
         out = run("conform", "--exact", "--rule", "5.2.0", *adapter(JAVA))[1]
         self.assertRegex(
@@ -112,7 +114,9 @@ class RandomCases(Scratch):
             with self.subTest(bug["file"]):
                 port = adapter(os.path.join(BROKEN, bug["file"]))
                 saved = os.path.join(self.folder, bug["file"])
-                code, out, err = at_random("strict", 3000, "--out", saved, *port)
+                code, out, err = at_random(
+                    "strict", 3000 if IS_LONG else 100, "--out", saved, *port
+                )
                 self.assertEqual(code, 1, out + err)
                 self.assertIn("expected", out)
                 file = out.split("written to ")[-1].split(" (see")[0]

@@ -26,7 +26,7 @@ add_test(NAME consumer.install_shared CONFIGURATIONS Long COMMAND ${CMAKE_COMMAN
 set_tests_properties(consumer.part_of_a_build PROPERTIES FIXTURES_SETUP built_shared LABELS consumer)
 set_tests_properties(consumer.install_shared PROPERTIES FIXTURES_SETUP installed_shared FIXTURES_REQUIRED built_shared LABELS consumer)
 
-add_test(NAME consumer.pkg_config COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/pkg_config.sh ${work}/prefix ${CMAKE_CXX_COMPILER})
+add_test(NAME consumer.pkg_config CONFIGURATIONS Long COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/pkg_config.sh ${work}/prefix ${CMAKE_CXX_COMPILER})
 add_test(NAME consumer.pkg_config_shared CONFIGURATIONS Long COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/pkg_config.sh ${work}/shared ${CMAKE_CXX_COMPILER})
 set_tests_properties(consumer.pkg_config PROPERTIES FIXTURES_REQUIRED installed LABELS consumer)
 set_tests_properties(consumer.pkg_config_shared PROPERTIES FIXTURES_REQUIRED installed_shared LABELS consumer)
@@ -40,10 +40,10 @@ set_tests_properties(consumer.example PROPERTIES FIXTURES_REQUIRED installed LAB
 
 # docs/use-the-core.md, as on a machine without Boost: the core is built alone and installed, or fetched. The page's commands then run.
 set(bare ${compiler} ${without} -DCMAKE_DISABLE_FIND_PACKAGE_Boost=ON -DCMAKE_DISABLE_FIND_PACKAGE_ZLIB=ON)
-add_test(NAME consumer.core_install COMMAND ${CMAKE_CTEST_COMMAND}
+add_test(NAME consumer.core_install CONFIGURATIONS Long COMMAND ${CMAKE_CTEST_COMMAND}
   --build-and-test ${PROJECT_SOURCE_DIR} ${work}/core --build-generator ${CMAKE_GENERATOR} --build-target install
   --build-options -DSIDESTEP_PRODUCER=OFF -DCMAKE_BUILD_TYPE=None -DCMAKE_INSTALL_PREFIX=${work}/core_prefix ${bare})
-add_test(NAME consumer.core_page COMMAND ${CMAKE_CTEST_COMMAND}
+add_test(NAME consumer.core_page CONFIGURATIONS Long COMMAND ${CMAKE_CTEST_COMMAND}
   --build-and-test ${PROJECT_SOURCE_DIR}/examples/core ${work}/core_page --build-generator ${CMAKE_GENERATOR}
   --build-options -DCMAKE_PREFIX_PATH=${work}/core_prefix ${compiler} -DCMAKE_DISABLE_FIND_PACKAGE_Boost=ON
   --test-command ${CMAKE_COMMAND} -E env python3 -B ${PROJECT_SOURCE_DIR}/scripts/lint/readme.py ${PROJECT_SOURCE_DIR}
@@ -54,7 +54,7 @@ foreach(name first modern strict)
     -I${work}/core_prefix/include ${PROJECT_SOURCE_DIR}/examples/core/${name}.cpp -o ${work}/${name}_alone)
   set_tests_properties(consumer.headers_alone_${name} PROPERTIES FIXTURES_REQUIRED core_installed LABELS consumer)
 endforeach()
-add_test(NAME consumer.core_without_rapidcheck COMMAND ${CMAKE_COMMAND} --fresh
+add_test(NAME consumer.core_without_rapidcheck CONFIGURATIONS Long COMMAND ${CMAKE_COMMAND} --fresh
   -S ${PROJECT_SOURCE_DIR}/examples/core -B ${work}/core_without_rapidcheck -G ${CMAKE_GENERATOR}
   -DCMAKE_PREFIX_PATH=${work}/core_prefix ${compiler} -DCMAKE_DISABLE_FIND_PACKAGE_rapidcheck=ON)
 add_test(NAME consumer.core_fetch_content COMMAND ${CMAKE_CTEST_COMMAND}

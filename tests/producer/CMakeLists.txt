@@ -41,6 +41,7 @@ if(SIDESTEP_TLS)
   target_sources(producer_test PRIVATE access_test.cpp)
 endif()
 target_link_libraries(producer_test PRIVATE sidestep_sim sidestep_warnings GTest::gtest_main)
+target_compile_options(producer_test PRIVATE $<$<CONFIG:Release>:-O0>)  # the library does the work
 gtest_discover_tests(producer_test)
 
 # Links the replacement of the files that need OpenSSL, whether this build has OpenSSL or not.

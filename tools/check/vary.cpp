@@ -13,7 +13,7 @@ constexpr std::int32_t kBurst = 12;
 /// The id chooses the numbers, so that a new case leaves the work of the others as it is.
 support::SeededRandom random_for(const Case& c) {
   std::uint64_t hash = 0;
-  for (const unsigned char letter : c.id) hash = 31 * hash + letter;
+  for (const char letter : c.id) hash = 31 * hash + static_cast<unsigned char>(letter);
   return {kSeed, hash};
 }
 
