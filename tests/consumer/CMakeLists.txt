@@ -51,8 +51,8 @@ add_test(NAME consumer.core_page CONFIGURATIONS Long COMMAND ${CMAKE_CTEST_COMMA
 # The public classes need no compiled library: these programs link without one.
 foreach(name first modern strict)
   add_test(NAME consumer.headers_alone_${name} COMMAND ${CMAKE_CXX_COMPILER} -std=c++20
-    -I${work}/core_prefix/include ${PROJECT_SOURCE_DIR}/examples/core/${name}.cpp -o ${work}/${name}_alone)
-  set_tests_properties(consumer.headers_alone_${name} PROPERTIES FIXTURES_REQUIRED core_installed LABELS consumer)
+    -I${work}/prefix/include ${PROJECT_SOURCE_DIR}/examples/core/${name}.cpp -o ${work}/${name}_alone)
+  set_tests_properties(consumer.headers_alone_${name} PROPERTIES FIXTURES_REQUIRED installed LABELS consumer)
 endforeach()
 add_test(NAME consumer.core_without_rapidcheck CONFIGURATIONS Long COMMAND ${CMAKE_COMMAND} --fresh
   -S ${PROJECT_SOURCE_DIR}/examples/core -B ${work}/core_without_rapidcheck -G ${CMAKE_GENERATOR}
