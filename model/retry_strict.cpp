@@ -27,7 +27,7 @@ std::int64_t attempts_allowed(const core::Begin& begin) {
 }
 
 /// [ST-20]
-std::int64_t cap_of(const core::Begin& begin) {
+std::int64_t attempt_timeout_of(const core::Begin& begin) {
   return std::max<std::int64_t>(
       10, begin.cap > 0 ? begin.cap : begin.timeout / attempts_allowed(begin));
 }

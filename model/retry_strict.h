@@ -11,8 +11,8 @@ namespace sidestep::model {
 
 /// How many attempts may reach a broker.
 std::int64_t attempts_allowed(const core::Begin& begin);
-/// The cap in ms.
-std::int64_t cap_of(const core::Begin& begin);
+/// The per-attempt timeout in ms.
+std::int64_t attempt_timeout_of(const core::Begin& begin);
 
 /// The error with which the send ends if there is no next attempt.
 struct LastError {

@@ -62,7 +62,7 @@ Outcome send_timer(ProducerState& producer, const Timer& timer) {
 
 Outcome route_for_send(ProducerState& producer, const SetRoute& answer) {
   Send* send = send_of(producer, answer.slot);
-  if (send == nullptr || send->phase == SendPhase::answer || send->phase == SendPhase::pause)
+  if (send == nullptr || send->phase == SendPhase::answer || send->phase == SendPhase::back_off)
     return no_send();
   if (answer.topic != *send->begin.message.topic) return bad_event("topic");
   if (answer.route.has_value() == answer.failure.has_value()) return bad_event("route");

@@ -64,7 +64,7 @@ std::int64_t set_timer(const ProducerState& producer, Send& send, std::int64_t m
 void notice_hold_up(ProducerState& producer, Send& send) {
   if (producer.now - send.strict.timer_at <= kLatestEvent) return;
   for (StrictAttempt& attempt : send.strict.attempts) {
-    attempt.held_up = true;
+    attempt.stalled = true;
   }
 }
 
@@ -74,12 +74,12 @@ void close_attempt(ProducerState& producer, Send& send, std::size_t number, Resu
   const std::string& broker = send.brokers[number - 1];
   attempt.open = false;
   if (result == Result::rejected && attempt.tried_before) result = Result::neutral;
-  if (result == Result::unanswered && attempt.held_up) result = Result::neutral;  // [ST-26]
+  if (result == Result::unanswered && attempt.stalled) result = Result::neutral;  // [ST-26]
   if (send.begin.mode == Mode::oneway) {
     if (result == Result::neutral) return;
     record_start(producer, broker, attempt.waits_since);
   }
-  const std::int64_t latency = attempt.held_up ? 0 : wait_of(producer, attempt);
+  const std::int64_t latency = attempt.stalled ? 0 : wait_of(producer, attempt);
   record_result(producer, broker, result, latency);
   // [ST-36]
   if (result == Result::stored || result == Result::unsafe)
@@ -119,7 +119,8 @@ Outcome attempt_at(ProducerState& producer, Send& send, const QueueName& queue,
   // [ST-21]
   const std::int64_t share =
       send.attempts == 0 ? left(producer, send) : 3 * left(producer, send) / 4;
-  const std::int64_t limit = set_timer(producer, send, std::min(cap_of(send.begin), share));
+  const std::int64_t limit =
+      set_timer(producer, send, std::min(attempt_timeout_of(send.begin), share));
   if (send.begin.mode != Mode::oneway) record_start(producer, broker, producer.now);  // [ST-25]
   // [ST-24]
   const bool tried_before = send.named() ? send.attempts > 0 : contains(send.brokers, broker);
@@ -142,7 +143,7 @@ Outcome query_first_route(ProducerState& producer, Send& send, SendPhase phase) 
                     from_template, set_timer(producer, send, time_for_first_route(producer, send))};
 }
 
-/// Starts a pause, or the wait for a fresh route, of at most half of the remaining time. Returns
+/// Starts a back-off, or the wait for a fresh route, of at most half of the remaining time. Returns
 /// its length in ms.
 std::int64_t start_delay(const ProducerState& producer, Send& send, SendPhase phase,
                          std::int64_t longest) {
@@ -162,17 +163,18 @@ Outcome query_fresh_route(ProducerState& producer, Send& send) {
 }
 
 /// [ST-32]
-Outcome pause(ProducerState& producer, Send& send) {
+Outcome back_off(ProducerState& producer, Send& send) {
   if (send.begin.retries <= 0) return fail(producer, send);
   StrictSendState& strict = send.strict;
-  strict.last_pause = std::clamp<std::int64_t>(2 * strict.last_pause, 100, 1000);
-  strict.attempts_before_pause = strict.attempts.size();
-  return wait_for(producer, send, start_delay(producer, send, SendPhase::pause, strict.last_pause));
+  strict.last_back_off = std::clamp<std::int64_t>(2 * strict.last_back_off, 100, 1000);
+  strict.attempts_before_back_off = strict.attempts.size();
+  return wait_for(producer, send,
+                  start_delay(producer, send, SendPhase::back_off, strict.last_back_off));
 }
 
 /// [ST-23]
 Outcome select_again_later(ProducerState& producer, Send& send) {
-  const std::int64_t tenth = std::min(cap_of(send.begin), left(producer, send)) / 10;
+  const std::int64_t tenth = std::min(attempt_timeout_of(send.begin), left(producer, send)) / 10;
   return wait_for(producer, send, std::max(tenth, kLeastTime));
 }
 
@@ -184,7 +186,8 @@ bool hangs(const ProducerState& producer, const Send& send, const StrictAttempt&
   const std::string& broker = send.brokers[index];
   const std::optional<Result> last = strict_item(producer, broker).last;
   if (last == Result::stored || last == Result::unsafe) return false;
-  return expected_cost(producer, broker) >= 2 * std::min(cap_of(send.begin), left(producer, send));
+  return expected_cost(producer, broker) >=
+         2 * std::min(attempt_timeout_of(send.begin), left(producer, send));
 }
 
 /// [ST-23] `open`: the newest open attempt.
@@ -198,7 +201,8 @@ bool is_much_faster(const ProducerState& producer, const Send& send, const std::
   };
   const bool was_quick =
       item.last && wait > 2 * expected_cost(producer, broker) + producer.settings.tolerance;
-  const bool is_late = wait >= 3 * cap_of(send.begin) || wait >= 3 * left(producer, send);
+  const bool is_late =
+      wait >= 3 * attempt_timeout_of(send.begin) || wait >= 3 * left(producer, send);
   const bool is_spared = was_busy(producer, broker) && !hangs(producer, send, open);
   if (!is_late) return was_quick && was_attempted_within(2 * wait) && !is_spared;
   const bool is_known = item.last == Result::stored || item.last == Result::unsafe ||
@@ -206,7 +210,7 @@ bool is_much_faster(const ProducerState& producer, const Send& send, const std::
   return was_quick || !is_known;
 }
 
-/// The route query [ST-31] or the pause [ST-32] that comes instead of an attempt at a broker, if
+/// The route query [ST-31] or the back-off [ST-32] that comes instead of an attempt at a broker, if
 /// any. `last_attempt`: the number of the send's last attempt at this broker; 0: none.
 std::optional<Outcome> delay_before_attempt(ProducerState& producer, Send& send,
                                             std::size_t last_attempt) {
@@ -217,9 +221,10 @@ std::optional<Outcome> delay_before_attempt(ProducerState& producer, Send& send,
   if (strict.route_is_stale && failed_last) return query_fresh_route(producer, send);
   if (strict.route_is_stale && attempts_left(send) == 1 && doubts_route)
     return query_fresh_route(producer, send);
-  if (last_attempt <= strict.attempts_before_pause) return std::nullopt;
-  if (failed_last && strict.failure != ObservationKind::closed_reused) return pause(producer, send);
-  if (!failed_last && reached_no_broker(strict.failure)) return pause(producer, send);
+  if (last_attempt <= strict.attempts_before_back_off) return std::nullopt;
+  if (failed_last && strict.failure != ObservationKind::closed_reused)
+    return back_off(producer, send);
+  if (!failed_last && reached_no_broker(strict.failure)) return back_off(producer, send);
   return std::nullopt;
 }
 
@@ -257,7 +262,7 @@ Outcome continue_send(ProducerState& producer, Send& send) {
   // [ST-34]
   if (left(producer, send) <= 0 || (open == nullptr && !can_start_attempt(producer, send)))
     return fail(producer, send);
-  if (send.phase == SendPhase::pause || send.phase == SendPhase::fresh_route) {
+  if (send.phase == SendPhase::back_off || send.phase == SendPhase::fresh_route) {
     if (producer.now < strict.delayed_until)
       return wait_for(producer, send, strict.delayed_until - producer.now);
   }

@@ -35,7 +35,7 @@ BrokerNews news_of(const AttemptNotes& attempt, AttemptEnd end, Millis wait) {
     case ObservationKind::answer:
       return {BrokerNews::result,
               {end.code == 0 ? BrokerResult::stored : BrokerResult::unsafe,
-               attempt.held_up ? 0 : wait, wait}};
+               attempt.stalled ? 0 : wait, wait}};
     case ObservationKind::broker_error:
       // the same message again says nothing
       if (end.code == 1) return attempt.returns ? BrokerNews{} : result(BrokerResult::rejected);
@@ -45,7 +45,7 @@ BrokerNews news_of(const AttemptNotes& attempt, AttemptEnd end, Millis wait) {
     case ObservationKind::undecodable:
     case ObservationKind::closed_fresh: return result(BrokerResult::failed);
     case ObservationKind::silent:
-      return {attempt.held_up ? BrokerNews::nothing : BrokerNews::unanswered};
+      return {attempt.stalled ? BrokerNews::nothing : BrokerNews::unanswered};
     default: return no_connection(end.what) ? result(BrokerResult::failed) : BrokerNews{};
   }
 }
@@ -146,7 +146,7 @@ std::optional<SendMoment> Observer::note_event(const core::Event& event,
   if (!moment.fits) return moment;
 
   if (strict && now_ - send.timer_due > 100) {
-    for (AttemptNotes& attempt : send.attempts) attempt.held_up = true;
+    for (AttemptNotes& attempt : send.attempts) attempt.stalled = true;
   }
   if (moment.is_begin) note_begin(send, std::get<core::Begin>(event));
   if (const auto* seen = std::get_if<core::Observe>(&event)) note_observation(moment, *seen);
@@ -274,7 +274,7 @@ void Observer::note_observation(SendMoment& moment, const core::Observe& event) 
   if (moment.aborts || attempt == nullptr) return;
   moment.is_hand_over = event.what == ObservationKind::handed_off;
   if (event.what == ObservationKind::answer)
-    moment.usual_wait = usual_wait_ = attempt->held_up ? 0 : wait_of_attempt(*attempt, now_);
+    moment.usual_wait = usual_wait_ = attempt->stalled ? 0 : wait_of_attempt(*attempt, now_);
   if (!moment.is_hand_over) {
     send.had_timer = false;
     end_attempt(send, *attempt, send.ends.emplace_back(AttemptEnd{event.what, event.code}));

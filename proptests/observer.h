@@ -74,7 +74,7 @@ struct AttemptNotes {
   bool is_resend = false;  ///< it follows the code 1500
   bool returns = false;    ///< the send had tried this broker before
   /// an event came more than 100 ms after the timer was due, so the client itself was slow
-  bool held_up = false;
+  bool stalled = false;
 };
 
 struct AttemptEnd {

@@ -16,7 +16,7 @@ using core::Millis;
 using core::ObservationKind;
 
 // The times between attempts that 2 and 3 promise.
-constexpr Millis kShortRest = 500, kLongRest = 2000, kLongestRest = 30000;
+constexpr Millis kShortGap = 500, kLongGap = 2000, kLongestGap = 30000;
 
 Finding broken_by(std::string why) { return {Finding::broken, std::move(why)}; }
 Finding holds_if_at_stake(bool at_stake) {
@@ -63,7 +63,7 @@ Millis lateness(const SendMoment& m, const BrokerNotes& b) {
   return std::max(b.silence(m.now), late);
 }
 
-bool has_rested(const SendMoment& m, const BrokerNotes& b, Millis time, std::int64_t selections) {
+bool has_gap(const SendMoment& m, const BrokerNotes& b, Millis time, std::int64_t selections) {
   return (b.tried_at == core::kNever || passed_since(b.tried_at, m.now) >= time) &&
          m.selections - b.tried_after >= selections;
 }
@@ -101,7 +101,7 @@ bool has_right(const SendMoment& m, Right right, const BrokerNotes& b, Millis as
   };
   switch (right) {
     case Right::recovered:
-      return has_rested(m, b, kLongestRest, kLongestRest / 1000) ||
+      return has_gap(m, b, kLongestGap, kLongestGap / 1000) ||
              (!b.has_declined() && was_within(m.tolerance, b.last));
     case Right::as_fast: return !b.has_declined() && was_within(as_fast, b.last);
     case Right::unharmed:
@@ -163,7 +163,7 @@ std::int64_t allowed_attempts(const SendNotes& s) {
   return s.is_oneway() || s.request.retries < 0 ? 1 : std::int64_t{1} + s.request.retries;
 }
 
-Millis cap_of_send(const SendNotes& s) {
+Millis attempt_timeout_of(const SendNotes& s) {
   return std::max<Millis>(
       10, s.request.cap > 0 ? s.request.cap : s.request.timeout / allowed_attempts(s));
 }
@@ -241,11 +241,11 @@ bool others_are_new(const SendMoment& m) {
   });
 }
 
-/// Each untried broker has room, and has had an attempt within twice the cap.
+/// Each untried broker has room, and has had an attempt within twice the per-attempt timeout.
 bool others_are_fresh(const SendMoment& m) {
   return !some_broker(m, [&](const BrokerNotes& b) {
     const bool is_fresh =
-        b.tried_at != core::kNever && m.now - b.tried_at < 2 * cap_of_send(m.send);
+        b.tried_at != core::kNever && m.now - b.tried_at < 2 * attempt_timeout_of(m.send);
     return !m.send.has_tried(b) && (!is_fresh || b.was_busy(m.now));
   });
 }
@@ -261,22 +261,22 @@ const BrokerNotes* prompt_broker(const SendMoment& m, Test test) {
   });
 }
 
-/// The cap, or the remaining time if that is less.
+/// The per-attempt timeout, or the remaining time if that is less.
 Millis measure_of(const SendMoment& m) {
-  return std::min(cap_of_send(m.send), m.send.time_left(m.now));
+  return std::min(attempt_timeout_of(m.send), m.send.time_left(m.now));
 }
 
 /// The time that an attempt has for itself.
 Millis own_time(const SendNotes& s, const AttemptNotes& a) {
   const bool is_first = &a == &s.attempts.front();
-  return std::min(cap_of_send(s), is_first ? a.time_at_start : 3 * a.time_at_start / 4);
+  return std::min(attempt_timeout_of(s), is_first ? a.time_at_start : 3 * a.time_at_start / 4);
 }
 
-/// Beyond its own time, an open attempt is a reason for a time of `patience`, in short steps. So it
-/// is while its wait is usual for this producer.
-bool has_reason_to_wait(const SendMoment& m, Millis patience) {
+/// Beyond its own time, an open attempt is a reason for a time of `wait_limit`, in short steps. So
+/// it is while its wait is usual for this producer.
+bool has_reason_to_wait(const SendMoment& m, Millis wait_limit) {
   const Millis limit = m.limit.value_or(0);
-  const Millis longest = std::max(patience, 2 * m.usual_wait + m.tolerance);
+  const Millis longest = std::max(wait_limit, 2 * m.usual_wait + m.tolerance);
   const bool is_short_step = limit <= std::max<Millis>(10, measure_of(m) / 10);
   const auto is_reason = [&](const AttemptNotes& a) {
     const Millis wait = passed_since(a.since, m.now);
@@ -310,8 +310,8 @@ bool has_reason_to_fail(const SendMoment& m) {
   if (m.is_first() && m.brings_no_queues) return true;
   if (!s.request.queue && s.topic->brokers.empty()) return true;
   const bool has_nowhere_else = s.request.queue || !s.has_untried_broker();
-  const bool wants_no_pause = !m.is_first() && s.request.retries <= 0;
-  return has_nowhere_else && (wants_no_pause || std::ranges::any_of(s.ends, is_refusal));
+  const bool wants_no_back_off = !m.is_first() && s.request.retries <= 0;
+  return has_nowhere_else && (wants_no_back_off || std::ranges::any_of(s.ends, is_refusal));
 }
 
 // ---- A whole send ----
@@ -320,7 +320,8 @@ bool has_usual_settings(const SendMoment& m) {
   const SendNotes& s = m.send;
   const bool has_attempt_for_each =
       std::ssize(s.first_brokers) <= std::min<std::int64_t>(3, allowed_attempts(s));
-  const bool has_time = s.request.timeout >= 3000 && 4 * cap_of_send(s) <= 3 * s.request.timeout;
+  const bool has_time =
+      s.request.timeout >= 3000 && 4 * attempt_timeout_of(s) <= 3 * s.request.timeout;
   return is_valid_send(m) && !s.is_oneway() && has_attempt_for_each && has_time &&
          m.tolerance <= 25;
 }
@@ -351,7 +352,7 @@ bool stores_promptly(const SendMoment& m, const BrokerNotes& good) {
          });
 }
 
-/// Until the send tries the good broker, the producer has seen nothing that speaks against a copy.
+/// Until the send tries the good broker, the producer has seen nothing that speaks against hedging.
 bool has_seen_no_overload(const SendMoment& m, const BrokerNotes& good) {
   if (m.is_first() || m.send.has_tried(good)) return true;
   const std::optional<Millis> delay = working_delay(m, good);
@@ -443,23 +444,23 @@ Finding isolated_broker_is_never_chosen(const SendMoment& m) {
 // [ST-9] [ST-10]
 Finding avoidance(const SendMoment& m) {
   if (!m.chooses() || !m.is_first()) return {};
-  // of the brokers that work; the fastest one asks for the longest rest
+  // of the brokers that work; the fastest one asks for the longest gap
   std::optional<Millis> best;
   for (const ListedBroker& listed : m.send.topic->brokers) {
     if (const std::optional<Millis> delay = working_delay(m, *listed.notes))
       best = std::min(*delay, best.value_or(*delay));
   }
   if (!best) return {};
-  const auto must_rest = [&](const BrokerNotes& b) {
+  const auto needs_gap = [&](const BrokerNotes& b) {
     const Millis late = lateness(m, b), acceptable = 2 * *best + m.tolerance;
-    if (has_failed(b) && !has_rested(m, b, kShortRest, 0)) return true;
+    if (has_failed(b) && !has_gap(m, b, kShortGap, 0)) return true;
     const bool is_much_worse = late >= std::max<Millis>(500, 5 * acceptable);
-    if (is_much_worse && !has_rested(m, b, kLongRest, kLongRest / 1000)) return true;
-    const Millis growing_rest = std::min(3 * late, kLongestRest);
+    if (is_much_worse && !has_gap(m, b, kLongGap, kLongGap / 1000)) return true;
+    const Millis growing_gap = std::min(3 * late, kLongestGap);
     const bool is_slow = !has_failed(b) && late >= 4 * acceptable;
-    return is_slow && !has_rested(m, b, growing_rest, growing_rest / 1000);
+    return is_slow && !has_gap(m, b, growing_gap, growing_gap / 1000);
   };
-  if (!must_rest(*m.chosen)) return holds_if_at_stake(some_broker(m, must_rest) != nullptr);
+  if (!needs_gap(*m.chosen)) return holds_if_at_stake(some_broker(m, needs_gap) != nullptr);
   return broken_by("broker " + m.chosen->name +
                    (has_failed(*m.chosen) ? " has failed" : " is in trouble") +
                    ", but gets a first attempt " + in_ms(passed_since(m.chosen->tried_at, m.now)) +
@@ -468,7 +469,7 @@ Finding avoidance(const SendMoment& m) {
 
 // [ST-12] [ST-15]
 Finding return_(const SendMoment& m) {
-  return keeps_share(m, Right::recovered, "answers promptly or has had its longest rest");
+  return keeps_share(m, Right::recovered, "answers promptly or has had no attempt for 30 s");
 }
 Finding equal_shares(const SendMoment& m) {
   return keeps_share(m, Right::as_fast, "is about as fast as the fastest");
@@ -499,7 +500,7 @@ Finding delivery(const SendMoment& m) {
                        better->name + " is known to work");
   }
   const Millis left = s.time_left(m.now);
-  const Millis own_limit = std::min(cap_of_send(s), m.is_first() ? left : 3 * left / 4);
+  const Millis own_limit = std::min(attempt_timeout_of(s), m.is_first() ? left : 3 * left / 4);
   // In a Java release, the limit is no timer.
   if (m.is_strict && m.chooses() && m.limit > own_limit)
     return broken_by("the attempt gets more than its own time, although others are untried");
@@ -511,7 +512,7 @@ Finding delivery(const SendMoment& m) {
     const Millis late = 3 * measure_of(m);
     if (!has_reason_to_wait(m, others_are_new(m) ? late : core::kTimeEnd))
       return broken_by("the send goes on waiting, although it could try another broker");
-    const Millis least = others_are_fresh(m) ? std::min(cap_of_send(s), late) : late;
+    const Millis least = others_are_fresh(m) ? std::min(attempt_timeout_of(s), late) : late;
     const auto is_waited_for_too_long = [&](Millis delay) {
       return !has_reason_to_wait(m, std::max(least, 4 * delay + 3 * m.tolerance));
     };
@@ -618,13 +619,13 @@ Finding failed_broker_rests(const SendMoment& m) {
   const auto may_work = [](const BrokerNotes& b) {
     return (b.last.kind == BrokerResult::untried || b.last.is_confirmation()) && !b.has_declined();
   };
-  const auto must_rest = [&](const BrokerNotes& b) {
+  const auto needs_gap = [&](const BrokerNotes& b) {
     const bool stores_nothing = has_failed(b) || b.last.kind == BrokerResult::busy;
-    return stores_nothing && !has_rested(m, b, kShortRest, 0);
+    return stores_nothing && !has_gap(m, b, kShortGap, 0);
   };
   const BrokerNotes* const better = some_broker(m, may_work);
   if (better == nullptr) return {};
-  if (!must_rest(*m.chosen)) return holds_if_at_stake(some_broker(m, must_rest) != nullptr);
+  if (!needs_gap(*m.chosen)) return holds_if_at_stake(some_broker(m, needs_gap) != nullptr);
   return broken_by("broker " + m.chosen->name + " stores nothing, but gets a first attempt " +
                    in_ms(passed_since(m.chosen->tried_at, m.now)) +
                    " after its last attempt. Nothing speaks against broker " + better->name);
@@ -651,38 +652,38 @@ Finding no_needless_copy(const SendMoment& m) {
   if (!m.chooses() || !m.send.has_open_attempt()) return {};
   const Millis wait = shortest_wait(m);
   const BrokerNotes& b = *m.chosen;
-  const std::string copy =
-      "after " + in_ms(wait) + " a copy goes to broker " + b.name + ", although ";
+  const std::string hedge =
+      "after " + in_ms(wait) + " a hedged request goes to broker " + b.name + ", although ";
   if (wait <= 2 * m.usual_wait + m.tolerance)
-    return broken_by(copy + "the producer's usual wait is " + in_ms(m.usual_wait));
+    return broken_by(hedge + "the producer's usual wait is " + in_ms(m.usual_wait));
   const Millis needed = std::max(b.last.is_confirmation() ? b.last.least : 0, b.silence(m.now));
   if (needed > 0 && wait <= 2 * needed + m.tolerance)
-    return broken_by(copy + "that broker needs " + in_ms(needed));
+    return broken_by(hedge + "that broker needs " + in_ms(needed));
   if (wait >= 3 * measure_of(m)) return {Finding::holds};
   const bool may_hang = std::ranges::any_of(m.send.attempts, [](const AttemptNotes& a) {
     return a.is_open && !a.target->last.is_confirmation();
   });
-  if (b.was_busy(m.now) && !may_hang) return broken_by(copy + "that broker was busy");
+  if (b.was_busy(m.now) && !may_hang) return broken_by(hedge + "that broker was busy");
   if (b.last.kind == BrokerResult::untried || m.now - b.tried_at >= 2 * wait)
-    return broken_by(copy + "the producer has no fresh news of that broker");
+    return broken_by(hedge + "the producer has no fresh news of that broker");
   return {Finding::holds};
 }
 
 // [ST-32]
 Finding retry_pauses(const SendMoment& m) {
   const SendNotes& s = m.send;
-  // A timer may come early, and the send then waits for the rest of a pause that began before.
+  // A timer may come early, and the send then waits for the rest of a back-off that began before.
   const bool was_waiting = m.is_timer || s.had_tried_all || s.looks_up_until != core::kNever;
-  const bool pauses = m.does<core::Waiting>() && !m.is_first() && !s.has_open_attempt();
-  if (pauses && !was_waiting && 2 * m.limit.value_or(0) > s.time_left(m.now))
-    return broken_by("the send pauses for more than half of its time");
+  const bool backs_off = m.does<core::Waiting>() && !m.is_first() && !s.has_open_attempt();
+  if (backs_off && !was_waiting && 2 * m.limit.value_or(0) > s.time_left(m.now))
+    return broken_by("the send backs off for more than half of its time");
   if (m.chosen == nullptr || m.is_first() || m.resent || s.had_two_open || s.has_open_attempt())
     return {};
   const bool was_only_closed = s.ends.back().what == ObservationKind::closed_reused;
   if (m.chosen != s.attempts.back().target || was_only_closed) return {};
-  // Only a timer ends a pause. A route query may come between the timer and the attempt.
+  // Only a timer ends a back-off. A route query may come between the timer and the attempt.
   if (s.had_timer) return {Finding::holds};
-  return broken_by("the retry goes back to broker " + m.chosen->name + " without a pause");
+  return broken_by("the retry goes back to broker " + m.chosen->name + " without a back-off");
 }
 
 // [ST-34]

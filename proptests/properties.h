@@ -30,15 +30,15 @@ namespace properties {
 /// 1. An isolated broker is never chosen while the list has a broker that is neither isolated nor
 /// tried.
 Finding isolated_broker_is_never_chosen(const SendMoment& m);
-/// 2. Beside a broker that works, a broker that has failed rests for 0.5 s between first attempts,
-/// and a much worse one for 2 s. The rest of a slow broker grows with its delay.
+/// 2. Beside a broker that works, a broker that has failed has a gap of 0.5 s between first
+/// attempts, and a much worse one 2 s. The gap of a slow broker grows with its delay.
 Finding avoidance(const SendMoment& m);
-/// 3. A broker that has rested for 30 s and 30 selections, or that answers within the tolerance,
-/// gets its turn.
+/// 3. A broker without an attempt for 30 s and 30 selections, or one that answers within the
+/// tolerance, gets its turn.
 Finding return_(
     const SendMoment& m);  // NOLINT(readability-identifier-naming): `return` is a keyword
-/// 4. A send does not give up, go back or dawdle while it can try another broker. A retry prefers a
-/// broker whose last answer was good.
+/// 4. A send does not give up, go back or keep waiting while it can try another broker. A retry
+/// prefers a broker whose last answer was good.
 Finding delivery(const SendMoment& m);
 /// 5. A broker that is about as fast as the fastest gets its turn, however slow that is.
 Finding equal_shares(const SendMoment& m);
@@ -60,19 +60,20 @@ Finding no_double_share(const SendMoment& m);
 Finding named_queue_is_kept(const SendMoment& m);
 /// 10. With usual settings and up to three brokers, a send is stored if one broker stores promptly.
 Finding stored_beside_a_prompt_broker(const SendMoment& m);
-/// 2. A broker that has failed or is busy rests for 0.5 s beside any broker that is new or stores.
+/// 2. A broker that has failed or is busy has a gap of 0.5 s between first attempts, beside any
+/// broker that is new or stores.
 Finding failed_broker_rests(const SendMoment& m);
 /// 4. A send does not wait on if each untried broker stores much sooner, with whatever status.
 Finding any_stored_message_counts(const SendMoment& m);
-/// 7. A copy goes only to a broker that may be much faster, and not while all attempts take long.
+/// 7. A send hedges only to a broker that may be much faster, and not while all attempts take long.
 Finding no_needless_copy(const SendMoment& m);
 /// 8. A send ends at once when no attempt is open and none may start.
 Finding hopeless_send_ends(const SendMoment& m);
 
 // These two are tested and fuzzed, but not proved.
 
-/// 7. A send pauses before it tries again at the broker that has just failed, but for half of its
-/// time at most.
+/// 7. A send backs off before it tries again at the broker that has just failed, but for half of
+/// its time at most.
 Finding retry_pauses(const SendMoment& m);
 
 /// 9. A second run, at a later date and with other broker names in the same order, has the same

@@ -62,7 +62,7 @@ constexpr Millis kTolerances[] = {25, 25, 25, 25, 1, 50, 200, 5000};
 constexpr Mode kModes[] = {Mode::sync, Mode::async, Mode::oneway};
 constexpr Millis kTimeouts[] = {3000, 1000, 10000, 300, 100, 30, 11, 10, 9, 0, 60000};
 constexpr std::int32_t kRetries[] = {2, 1, 0, 3, 5, -1, 16};
-constexpr Millis kCaps[] = {-1, 1000, 100, 2000, 5000, 10, 5, 0};
+constexpr Millis kAttemptTimeouts[] = {-1, 1000, 100, 2000, 5000, 10, 5, 0};
 constexpr RouteQueryFailure kRouteQueryFailures[] = {RouteQueryFailure::timed_out,
                                                      RouteQueryFailure::unknown_topic,
                                                      RouteQueryFailure::no_name_server};
@@ -214,7 +214,7 @@ class Stage {
       case 0: request_.mode = entry(kModes, value); break;
       case 1: request_.timeout = entry(kTimeouts, value); break;
       case 2: request_.retries = entry(kRetries, value); break;
-      case 3: request_.cap = entry(kCaps, value); break;
+      case 3: request_.cap = entry(kAttemptTimeouts, value); break;
       case 4: request_.retry_not_ok = !request_.retry_not_ok; break;
       case 5: uses_second_topic_ = !uses_second_topic_; break;
       case 6:

@@ -29,7 +29,7 @@ Definition table_ok (t : FaultTable.t) (known : Z -> broker) counted usual :=
   forall b, item_ok counted (get (FaultTable.items t) b) (known b).
 
 Definition same_attempt cap i (x : A.t) (a : attempt) :=
-  Queue.broker (A.queue x) = target a /\ A.since x = since a /\ A.open x = is_open a /\ A.held_up x = held_up a /\
+  Queue.broker (A.queue x) = target a /\ A.since x = since a /\ A.open x = is_open a /\ A.stalled x = stalled a /\
     A.returns x = returns a /\
   negb (A.repeats x =? 0) = is_resend a /\ 0 <= target a < brokers_ /\ is_time (since a) /\ 0 <= A.limit x <= cap /\
   A.limit x = own_time cap i a /\
@@ -41,7 +41,7 @@ Definition same_attempts cap open n (made : Z -> A.t) (noted : Z -> attempt) :=
 
 Definition send_ok (st : S.t) made (s : send) :=
   S.request st = request s /\ S.attempts st = count (log s) /\ 0 <= count (log s) < i32_end /\
-    same_attempts (S.cap st) (S.open st) (count (log s)) made (attempts s).
+    same_attempts (S.attempt_timeout st) (S.open st) (count (log s)) made (attempts s).
 
 Definition tracks time (this : StrictSend.t) (n : notes) :=
   StrictSend.now this = time /\ is_time time /\ size_of (StrictSend.attempts this) = room /\ count (log (the_send n)) <= room /\
@@ -73,7 +73,7 @@ Qed.
 (* Takes the send apart. `Tracks` stays, and its parts are added. *)
 Ltac open_send Tracks :=
   lazymatch type of Tracks with tracks _ _ _ _ ?this _ =>
-    destruct this as [[asked phase started cap timer_at resume_at attempts_left made open failed_last failure paused_after next_pause
+    destruct this as [[asked phase started cap timer_at resume_at attempts_left made open failed_last failure backed_off_after next_back_off
                        stale refresh_now refresh_at_end was_overdue final error error_code unsafe] attempts_ table clock];
     pose proof Tracks as (Clock & Time & Room & Fits & Table & Request & Made & Count & Attempts); cbn in
       Clock, Room, Table, Request, Made, Attempts;
@@ -109,7 +109,7 @@ Qed.
 Definition classifies what code result :=
   (result =? R.stored) || (result =? R.unsafe) = (what =? ObservationKind.answer) /\
   forall a now r,
-  r = (if (result =? R.rejected) && returns a || (result =? R.unanswered) && held_up a then R.neutral else result) ->
+  r = (if (result =? R.rejected) && returns a || (result =? R.unanswered) && stalled a then R.neutral else result) ->
     means (news_of a what code now) a now r.
 
 Ltac classify := split; [cbn; arithmetic|]; intros a time r ->; unfold news_of, broken_connection; cbn [no_connection]; decide_ifs; cbn; try lia.
@@ -208,18 +208,18 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_finish : simpl never.
 
-Lemma mark_held_up_spec this n noted : follows this n ->
+Lemma mark_stalled_spec this n noted : follows this n ->
   (forall i, noted i = let a := attempts (the_send n) i in changed a (since a) (is_open a) true) ->
-  gives (StrictSend_mark_held_up this) (fun next =>
+  gives (StrictSend_mark_stalled this) (fun next =>
     StrictSend.state next = StrictSend.state this /\ StrictSend.table next = StrictSend.table this /\
       follows next (on_send (with_attempts noted) n)).
 Proof.
-  intros Tracks Noted. open_send Tracks. enter. execute. apply set_each with (change := fun x => A.set_held_up x true);
+  intros Tracks Noted. open_send Tracks. enter. execute. apply set_each with (change := fun x => A.set_stalled x true);
     [apply Count|cbn; intros; now execute|].
   intros others Size Each. execute. unfold tracks, send_ok. cbn in *. splits; try assumption; try reflexivity; try lia.
   eapply each_attempt_changes; [lia|exact Attempts|]. intros i I. rewrite Each, Noted by lia. unfold same_attempt. cbn. tauto.
 Qed.
-#[global] Arguments StrictSend_mark_held_up : simpl never.
+#[global] Arguments StrictSend_mark_stalled : simpl never.
 
 Lemma open_attempt_spec this n number : follows this n ->
   gives (StrictSend_open_attempt this number) (fun found => found = find_open (the_send n) number + 1).
@@ -261,13 +261,13 @@ Lemma start_spec this n counting x resent :
   let a := attempts (the_send after) (count (log s)) in
   follows this n -> counting = FaultTable.set_selections (StrictSend.table this) (selections after) ->
   selections after < i64_end /\ count (log s) < room /\ count (log s) + 1 < i32_end /\ 0 <= broker < brokers_ ->
-  A.open x = true /\ A.held_up x = false /\ A.refused x = false /\ A.returns x = returns a /\ negb (A.repeats x =? 0) = is_resend a ->
-  S.started st = began s /\ is_time (began s) /\ 10 <= time_left s time /\ SendRequest.timeout (request s) < time_end /\ 10 <= S.cap st /\
+  A.open x = true /\ A.stalled x = false /\ A.refused x = false /\ A.returns x = returns a /\ negb (A.repeats x =? 0) = is_resend a ->
+  S.started st = began s /\ is_time (began s) /\ 10 <= time_left s time /\ SendRequest.timeout (request s) < time_end /\ 10 <= S.attempt_timeout st /\
     0 <= S.attempts_left st < 4611686018427387904 ->
   gives (StrictSend_start (StrictSend.set_table this counting) x) (fun '(action, next) =>
     SendAction.kind action = SendActionKind.attempt /\
     (0 < SendAction.limit action <= time_left s time /\
-     SendAction.limit action <= Z.min (S.cap st) (if count (log s) =? 0 then time_left s time
+     SendAction.limit action <= Z.min (S.attempt_timeout st) (if count (log s) =? 0 then time_left s time
                                                  else Z.quot (3 * time_left s time) 4)) /\
       last_queue next = A.queue x /\
       follows next after /\

@@ -79,7 +79,7 @@ Proof.
     lazymatch code with context [StrictSend.make ?st ?a ?t ?c] =>
     assert (follows (StrictSend.make st a t c) (Observer.noted moment)) as Tracks by (unfold tracks, send_ok, same_attempts, has_room in
       *; cbn in *; splits; auto; lia);
-    assert (records st (send_at moment)) as Records by (unfold Sends.records, numbers, stories, cap_of; simplify; rewrite <- ?Attempts; splits;
+    assert (records st (send_at moment)) as Records by (unfold Sends.records, numbers, stories, attempt_timeout_of; simplify; rewrite <- ?Attempts; splits;
       auto; arithmetic)
   end end.
   execute; try end_early Tracks; [apply next_spec|apply query_route_spec];
@@ -106,7 +106,7 @@ Qed.
 Lemma attempt_changes st attempts_ table n i x noted :
   follows (StrictSend.make st attempts_ table time) n -> 0 <= i < count (log (the_send n)) ->
     (forall j, j <> i -> noted j = attempts (the_send n) j) ->
-  same_attempt brokers_ (S.cap st) i x (noted i) -> is_open (noted i) = is_open (attempts (the_send n) i) ->
+  same_attempt brokers_ (S.attempt_timeout st) i x (noted i) -> is_open (noted i) = is_open (attempts (the_send n) i) ->
   follows (StrictSend.make st (put attempts_ i x) table time) (on_send (with_attempts noted) n).
 Proof.
   intros (? & ? & ? & ? & ? & ? & ? & ? & Attempts) I Others Same Open. repeat (split; [assumption|]).
@@ -123,7 +123,7 @@ Proof.
     *; clearbody i.
   all: open_send Tracks; clear SomeOpen; open_records Records; pose proof (proj2 Attempts i I) as Same; set (a := attempts (the_send n) i) in *.
   all: assert (Handed := attempt_changes _ _ _ _ i (A.set_since (get attempts_ i) time)
-    (update (attempts (the_send n)) i (changed a time (is_open a) (held_up a))) Tracks I).
+    (update (attempts (the_send n)) i (changed a time (is_open a) (stalled a))) Tracks I).
   all: specialize (Handed ltac:(others) ltac:(simplify; unfold same_attempt in *; cbn; tauto) ltac:(now simplify)).
   all: cbn in * |- ; enter; execute; try (exfalso; lia).
   2: apply next_spec; [calm|exact Handed|exact Records|now left].

@@ -29,7 +29,7 @@ Definition forbids property (other : SendAction.t * Queue.t) happenings :=
 Example failed_broker_is_isolated : forbids isolated_broker_is_never_chosen (attempt_at a) (a_fails ++ [begins 2 100]). Proof.
 now vm_compute. Qed.
 Example failed_broker_is_avoided : forbids avoidance (attempt_at a) (a_fails ++ [begins 2 1000]). Proof. now vm_compute. Qed.
-Example rested_broker_returns :
+Example avoided_broker_returns :
   forbids return_ (attempt_at b) (a_fails ++ flat_map (fun i => stored (Z.of_nat i) 100 5) (seq 2 29) ++ [begins 31 30000]).
 Proof. now vm_compute. Qed.
 Example send_tries_the_other_broker : forbids delivery (ends_with Ending.broker_error) (firstn 2 a_fails). Proof. now vm_compute. Qed.
@@ -37,7 +37,7 @@ Example slow_brokers_share : forbids equal_shares (attempt_at b) (stored 1 0 800
 now vm_compute. Qed.
 Example one_slow_answer_does_no_harm : forbids no_harm (attempt_at b) (stored 1 0 900 ++ stored 2 900 5 ++ [begins 3 905]). Proof.
 now vm_compute. Qed.
-Example no_copy_within_the_cap : forbids copies (attempt_at b) [begins 1 0; Event 1 0 999 (value send_timer)]. Proof. now vm_compute. Qed.
+Example no_hedge_within_the_attempt_timeout : forbids copies (attempt_at b) [begins 1 0; Event 1 0 999 (value send_timer)]. Proof. now vm_compute. Qed.
 Example confirmation_is_reported : forbids one_honest_result (ends_with Ending.client_error) (stored 1 0 5). Proof. now vm_compute. Qed.
 Example third_queue_does_not_exist : forbids chosen_queue_exists (attempt_at 2) [begins 1 0]. Proof. now vm_compute. Qed.
 Example send_has_no_reason_to_fail : forbids fails_for_a_reason (ends_with Ending.broker_error) (firstn 2 a_fails).
@@ -49,10 +49,10 @@ Example named_queue_is_not_left :
   forbids named_queue_is_kept (attempt_at b) [Event 1 0 0 (value (send_begin request))].
 Proof. now vm_compute. Qed.
 Example failed_broker_waits : forbids failed_broker_rests (attempt_at a) (a_fails ++ [begins 2 100]). Proof. now vm_compute. Qed.
-Example no_copy_on_no_news : forbids no_needless_copy (attempt_at b) [begins 1 0; Event 1 0 1000 (value send_timer)].
+Example no_hedge_on_no_news : forbids no_needless_copy (attempt_at b) [begins 1 0; Event 1 0 1000 (value send_timer)].
 Proof. now vm_compute. Qed.
 Definition waits := (SendAction.set_limit (SendAction.set_kind SendAction.default SendActionKind.wait) 100, Queue.default).
-Example other_status_is_worth_a_copy :
+Example other_status_is_worth_hedging :
   forbids any_stored_message_counts waits
     (stored 1 0 5 ++ [begins 2 5; sees 2 10 ObservationKind.answer 10; begins 3 10; Event 3 0 2900 (value send_timer)]).
 Proof. now vm_compute. Qed.

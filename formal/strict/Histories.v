@@ -68,7 +68,7 @@ Proof.
   apply gives_then with (P := fun next => state next = state this /\ StrictSend.table next = StrictSend.table this /\
     follows next (on_send (note_delay time) n)).
   - unfold on_send, note_delay. execute; decide_ifs; [|now splits].
-    eapply gives_then; [exact (mark_held_up_spec this n _ Tracks (fun _ => eq_refl))|]. intros. now execute.
+    eapply gives_then; [exact (mark_stalled_spec this n _ Tracks (fun _ => eq_refl))|]. intros. now execute.
   - intros [st marked table clock] (State & Table & Next). pose proof Next as (Now & _). cbn in State, Table, Now. subst st table clock.
     destruct (Each marked Next) as (Begin & LookedUp & Selected & NoneSelected & Observed & Timed). clear Each.
     execute; [apply Begin|apply LookedUp|apply Selected|apply NoneSelected|apply Observed|apply Timed..];
@@ -113,7 +113,7 @@ Definition replies_well m r := let m' := with_reply m r in
   goes_on (brokers_ := brokers_) (room := room) m (stepped r) (note_action m') /\ keeps_properties m' /\
     is_due (topic_list m) (passed_over_now m') (next_cursor r).
 (* The selection comes at the same time as the event before it, so it finds no new delay. *)
-Definition has_noted_delay time s := time - timer_due (log s) > 100 -> forall i, held_up (attempts s i) = true.
+Definition has_noted_delay time s := time - timer_due (log s) > 100 -> forall i, stalled (attempts s i) = true.
 
 Lemma no_new_delay tolerance time this n : has_noted_delay time (the_send n) ->
   tracks brokers_ tolerance room time this (on_send (note_delay time) n) -> tracks brokers_ tolerance room time this n.

@@ -72,23 +72,23 @@ Proof. intros. open_item. enter. execute; unfold item_ok, in_range; cbn; splits;
 (* The rule's word for the outsider's news. *)
 Definition means news (a : attempt) now result :=
   match news with
-  | Result (Stored least most) => result = R.stored /\ most = waited (since a) now /\ least = if held_up a then 0 else most
-  | Result (Unsafe least most) => result = R.unsafe /\ most = waited (since a) now /\ least = if held_up a then 0 else most
+  | Result (Stored least most) => result = R.stored /\ most = waited (since a) now /\ least = if stalled a then 0 else most
+  | Result (Unsafe least most) => result = R.unsafe /\ most = waited (since a) now /\ least = if stalled a then 0 else most
   | Result Rejected => result = R.rejected
   | Result Busy => result = R.busy
   | Result Failed => result = R.refused \/ result = R.unreached \/ result = R.failed
   | Result _ => False
   | Declined => result = R.declined
-  | Unanswered => result = R.unanswered /\ held_up a = false
+  | Unanswered => result = R.unanswered /\ stalled a = false
   | Nothing => result = R.neutral
   end.
 
 Lemma record_result_ok count i b news a now result wait :
-  item_ok count i b -> is_time now -> means news a now result -> wait = (if held_up a then 0 else passed_since (since a) now) ->
+  item_ok count i b -> is_time now -> means news a now result -> wait = (if stalled a then 0 else passed_since (since a) now) ->
   gives (record_result i result wait now) (fun i => item_ok count i (note_news news a now b)).
 Proof.
   intros ? Now Means Wait. cbn in Wait.
-  assert (held_up a = true /\ wait = 0 \/ held_up a = false /\ wait = Z.max (now - since a) 0) as Held by (clear - Wait; arithmetic).
+  assert (stalled a = true /\ wait = 0 \/ stalled a = false /\ wait = Z.max (now - since a) 0) as Held by (clear - Wait; arithmetic).
   clear Wait.
   open_item. pose proof (silent_for_range silent_since now).
   destruct news as [[]| | |]; cbn in Means; try tauto; unpack; try destruct Means as [?|[?|?]]; subst; cbn [note_news].
@@ -139,11 +139,11 @@ Qed.
 
 (* What a duration of the isolation is at least, and when it is 0. *)
 Definition is_duration i t now d :=
-  0 <= d <= longest_rest /\ (t = time_end \/ failing_or_busy (FaultItem.last i) = false /\ current i now <= t -> d = 0) /\
-  (t <> time_end -> failing_or_busy (FaultItem.last i) = true -> 500 <= FaultItem.cost i -> short_rest <= d) /\
-  (t <> time_end -> Z.max 500 (5 * t) <= current i now -> long_rest <= d) /\
+  0 <= d <= longest_gap /\ (t = time_end \/ failing_or_busy (FaultItem.last i) = false /\ current i now <= t -> d = 0) /\
+  (t <> time_end -> failing_or_busy (FaultItem.last i) = true -> 500 <= FaultItem.cost i -> short_gap <= d) /\
+  (t <> time_end -> Z.max 500 (5 * t) <= current i now -> long_gap <= d) /\
   (t <> time_end -> 4 * t <= current i now -> FaultItem.last i <> R.refused \/ FaultItem.silent_since i <> -1 ->
-   Z.min (3 * current i now) longest_rest <= d).
+   Z.min (3 * current i now) longest_gap <= d).
 
 Lemma isolation_spec count i t now : in_range count i -> is_time now -> is_threshold t -> gives (isolation i t now) (is_duration i t now).
 Proof.

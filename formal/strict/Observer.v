@@ -16,7 +16,7 @@ Record attempt := {
   is_open : bool;
   is_resend : bool;   (* it follows the code 1500 *)
   returns : bool;     (* the send had tried this broker before *)
-  held_up : bool;     (* an event came more than 100 ms after the timer was due, so the client itself was slow *)
+  stalled : bool;     (* an event came more than 100 ms after the timer was due, so the client itself was slow *)
   queue_id : Z;
   has_refused : bool }.  (* it has ended because the broker can't take this message at all *)
 
@@ -31,11 +31,11 @@ Record send := { request : SendRequest.t; began : Z; attempts : Z -> attempt; lo
 
 Definition note e s := {| request := request s; began := began s; attempts := attempts s; log := e :: log s |}.
 Definition with_attempts f s := {| request := request s; began := began s; attempts := f; log := log s |}.
-Definition changed (a : attempt) since is_open held_up :=
-  Build_attempt (target a) since (time_at_start a) is_open (is_resend a) (returns a) held_up
+Definition changed (a : attempt) since is_open stalled :=
+  Build_attempt (target a) since (time_at_start a) is_open (is_resend a) (returns a) stalled
                 (queue_id a) (has_refused a).
 Definition closed (a : attempt) refused :=
-  Build_attempt (target a) (since a) (time_at_start a) false (is_resend a) (returns a) (held_up a)
+  Build_attempt (target a) (since a) (time_at_start a) false (is_resend a) (returns a) (stalled a)
                 (queue_id a) (has_refused a || refused).
 
 Fixpoint count log := match log with [] => 0 | Started _ :: l => count l + 1 | _ :: l => count l end.
@@ -96,13 +96,13 @@ Inductive news := Result (r : result) | Declined | Unanswered | Nothing.
 (* What the end of an attempt says about the broker. A second code 1 for the same message says nothing. *)
 Definition news_of (a : attempt) what code now :=
   let wait := waited (since a) now in
-  let least := if held_up a then 0 else wait in
+  let least := if stalled a then 0 else wait in
   if what =? ObservationKind.answer then Result (if code =? 0 then Stored least wait else Unsafe least wait)
   else if what =? ObservationKind.broker_error then
     if code =? 1 then (if returns a then Nothing else Result Rejected)
     else if code =? 2 then Result Busy else if code =? 14 then Result Failed else Declined
   else if no_connection what || broken_connection what then Result Failed
-  else if (what =? ObservationKind.silent) && negb (held_up a) then Unanswered else Nothing.
+  else if (what =? ObservationKind.silent) && negb (stalled a) then Unanswered else Nothing.
 
 Definition note_news news (a : attempt) now b :=
   match news with
@@ -147,7 +147,7 @@ Definition end_attempt i what code now (n : notes) :=
   {| brokers := update (brokers n) (target a)
                        (note_end (is_oneway s) (news_of a what code now) a now (selections n) (brokers n (target a)));
      selections := selections n;
-     usual_wait := if what =? ObservationKind.answer then (if held_up a then 0 else waited (since a) now)
+     usual_wait := if what =? ObservationKind.answer then (if stalled a then 0 else waited (since a) now)
                    else usual_wait n;
      the_send := with_attempts (update (attempts s) i (closed a (is_refusal what code))) s |}.
 
@@ -163,7 +163,7 @@ Definition note_event e now (n : notes) :=
   let a := attempts (the_send n) i in
   if SendEvent.kind e =? SendEventKind.looked_up then on_send (note (Routed (SendEvent.route_query e =? RouteQueryResult.queues))) n
   else if is_hand_over e then
-    let n := on_send (fun s => with_attempts (update (attempts s) i (changed a now (is_open a) (held_up a))) s) n in
+    let n := on_send (fun s => with_attempts (update (attempts s) i (changed a now (is_open a) (stalled a))) s) n in
     if is_oneway (the_send n) then on_broker (target a) note_hand_over (end_attempt i ObservationKind.handed_off 0 now n) else n
   else if is_about_attempt e then
     on_send (note (Ended (SendEvent.what e) (SendEvent.code e))) (end_attempt i (SendEvent.what e) (SendEvent.code e) now n)

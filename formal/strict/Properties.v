@@ -4,9 +4,9 @@ From Sidestep Require Import Machine Source Observer.
 Notation "a ==> b" := (negb a || b) (at level 60, right associativity).
 
 (* The times between attempts that 2 and 3 promise, in ms. *)
-Notation short_rest := 500 (only parsing).
-Notation long_rest := 2000 (only parsing).
-Notation longest_rest := 30000 (only parsing).
+Notation short_gap := 500 (only parsing).
+Notation long_gap := 2000 (only parsing).
+Notation longest_gap := 30000 (only parsing).
 
 Section AtAMoment.
 Variable m : moment.
@@ -47,27 +47,27 @@ Definition lateness b :=
          | GivenUp silence, _ => silence
          | _, _ => 0
          end).
-Definition has_rested b time number :=
+Definition has_gap b time number :=
   ((tried_at b =? never) || (passed_since (tried_at b) (now m) >=? time)) && (selections (noted m) - tried_after b >=? number).
 
-(* Whether the chosen broker has rested for long enough beside a broker that works with this delay. *)
-Definition has_rested_beside delay b :=
+(* Whether the chosen broker has had a long enough gap since its last attempt, beside a broker that works with this delay. *)
+Definition has_gap_beside delay b :=
   let acceptable := 2 * delay + tolerance m in
-  let growing_rest := Z.min (3 * lateness b) longest_rest in
-  (has_failed b ==> has_rested b short_rest 0) &&
-  ((lateness b >=? Z.max 500 (5 * acceptable)) ==> has_rested b long_rest (Z.quot long_rest 1000)) &&
+  let growing_gap := Z.min (3 * lateness b) longest_gap in
+  (has_failed b ==> has_gap b short_gap 0) &&
+  ((lateness b >=? Z.max 500 (5 * acceptable)) ==> has_gap b long_gap (Z.quot long_gap 1000)) &&
   (negb (has_failed b) && (lateness b >=? 4 * acceptable) ==>
-     has_rested b growing_rest (Z.quot growing_rest 1000)).
+     has_gap b growing_gap (Z.quot growing_gap 1000)).
 
 Definition avoidance :=
   chooses && is_first ==>
-    every_broker (fun other => if_working other (fun delay => has_rested_beside delay (broker chosen))).
+    every_broker (fun other => if_working other (fun delay => has_gap_beside delay (broker chosen))).
 
 Definition may_work b := (has_stored b || has_no_result b) && negb (has_declined b).
 Definition stores_nothing b := has_failed b || match last b with Busy => true | _ => false end.
 Definition failed_broker_rests :=
   chooses && is_first ==>
-    every_broker (fun other => may_work (broker other) && stores_nothing (broker chosen) ==> has_rested (broker chosen) short_rest 0).
+    every_broker (fun other => may_work (broker other) && stores_nothing (broker chosen) ==> has_gap (broker chosen) short_gap 0).
 
 (* ---- 3, 5 and 6 ---- *)
 
@@ -89,7 +89,7 @@ Definition was_within bound b (r : result) :=
 
 Definition has_right why b :=
   match why with
-  | Recovered => has_rested b longest_rest (Z.quot longest_rest 1000) || (negb (has_declined b) && was_within (tolerance m) b (last b))
+  | Recovered => has_gap b longest_gap (Z.quot longest_gap 1000) || (negb (has_declined b) && was_within (tolerance m) b (last b))
   | AsFast | AsFastAfter _ => negb (has_declined b) && was_within about_as_fast b (last b)
   | Unharmed => (has_declined b && was_within about_as_fast b (last b)) ||
                 match last b with Rejected | Stored _ _ => was_within about_as_fast b (before b) | _ => false end
@@ -121,8 +121,8 @@ Definition no_double_share :=
 (* ---- 7 ---- *)
 
 Definition allowed r := if (SendRequest.mode r =? Mode.oneway) || (SendRequest.retries r <? 0) then 1 else 1 + SendRequest.retries r.
-Definition cap_of r := Z.max 10 (if SendRequest.cap r >? 0 then SendRequest.cap r else Z.quot (SendRequest.timeout r) (allowed r)).
-Let cap := cap_of (request s).
+Definition attempt_timeout_of r := Z.max 10 (if SendRequest.cap r >? 0 then SendRequest.cap r else Z.quot (SendRequest.timeout r) (allowed r)).
+Let cap := attempt_timeout_of (request s).
 (* The time that attempt number i has for itself. *)
 Definition own_time cap i a :=
   Z.min cap (if i =? 0 then time_at_start a else Z.quot (3 * time_at_start a) 4).
@@ -229,23 +229,23 @@ Definition can_try_another_broker :=
 Definition beside_prompt_broker test :=
   every_broker (fun b => has_tried s b || if_working b (fun delay => (delay <=? about_as_fast) ==> test delay)).
 Definition others_are_new := every_broker (fun b => has_tried s b || is_new (broker b)).
-(* Each untried broker has room, and has had an attempt within twice the cap. *)
+(* Each untried broker has room, and has had an attempt within twice the per-attempt timeout. *)
 Definition is_fresh b :=
   negb (tried_at b =? never) && (now m - tried_at b <? 2 * cap) && negb (was_busy_at (now m) b).
 Definition others_are_fresh := every_broker (fun b => has_tried s b || is_fresh (broker b)).
 (* How long a send may wait beside a prompt broker with this delay. *)
-Definition patience_beside delay :=
+Definition wait_limit_beside delay :=
   Z.max (if others_are_fresh then Z.min cap (3 * measure) else 3 * measure) (4 * delay + 3 * tolerance m).
-(* Beyond its own time, an open attempt is a reason for a time of `patience`, in short steps.
+(* Beyond its own time, an open attempt is a reason for a time of `wait_limit`, in short steps.
    So it is while its wait is usual for this producer. *)
-Definition has_reason_to_wait patience :=
+Definition has_reason_to_wait wait_limit :=
   had_tried_all (log s) || (now m + limit <=? looks_up_until (log s)) ||
   any (count (log s)) (fun i =>
     let a := attempts s i in
     let wait := passed_since (since a) (now m) in
     is_open a &&
     ((wait + limit <=? own_time cap i a) ||
-     ((wait <=? Z.max patience (2 * usual_wait (noted m) + tolerance m)) &&
+     ((wait <=? Z.max wait_limit (2 * usual_wait (noted m) + tolerance m)) &&
       (limit <=? Z.max 10 (Z.quot measure 10))))).
 
 Definition looks_up_first :=
@@ -262,7 +262,7 @@ Definition keeps_trying :=
                   (is_first || beside_prompt_broker (fun _ => match last (broker chosen) with Stored _ _ => true | _ => false end))) &&
      (does m SendActionKind.route_query ==> doubts_route (log s) && (2 * limit <=? time_left s (now m))) &&
      (does m SendActionKind.wait ==>
-        has_reason_to_wait (2 ^ 61) && beside_prompt_broker (fun delay => has_reason_to_wait (patience_beside delay)) &&
+        has_reason_to_wait (2 ^ 61) && beside_prompt_broker (fun delay => has_reason_to_wait (wait_limit_beside delay)) &&
         (others_are_new ==> has_reason_to_wait (3 * measure)))).
 
 Definition delivery := looks_up_first && keeps_trying.
@@ -274,9 +274,9 @@ Definition store_time b :=
 Definition slowest_other :=
   loop 0 (Turn.seats (topic_list m)) (fun seat slowest =>
     let b := broker_in (topic_list m) seat in if has_tried s b then slowest else Z.max slowest (store_time (broker b))) 0.
-Definition patience_beside_all := Z.max (3 * measure) (2 * slowest_other + tolerance m).
+Definition wait_limit_beside_all := Z.max (3 * measure) (2 * slowest_other + tolerance m).
 Definition any_stored_message_counts :=
-  fits m && does m SendActionKind.wait && can_try_another_broker && others_store ==> has_reason_to_wait patience_beside_all.
+  fits m && does m SendActionKind.wait && can_try_another_broker && others_store ==> has_reason_to_wait wait_limit_beside_all.
 
 Definition has_nowhere_else := is_named s || negb (has_untried_broker m).
 Definition finds_no_route :=

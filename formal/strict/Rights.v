@@ -34,7 +34,7 @@ Definition suits m (item : FaultItem.t) b tried :=
      FaultItem.last item = R.none /\ FaultItem.attempted_at item = -1 /\ FaultItem.silent_since item = -1) /\
   (tried = 0 -> others_are_fresh m = true ->
      FaultItem.attempted_at item <> -1 /\ busy_lately item (now m) = false /\
-     now m - FaultItem.attempted_at item < 2 * cap_of (request (send_at m))) /\
+     now m - FaultItem.attempted_at item < 2 * attempt_timeout_of (request (send_at m))) /\
   (tried = 0 -> others_store m = true -> R.stored <= FaultItem.last item <= R.unsafe /\ expected item (now m) <= slowest_other m) /\
   forall delay, is_prompt m delay -> 0 < count (log (send_at m)) -> FaultItem.last item = R.stored /\
     expected item (now m) <= 2 * delay + tolerance m.
@@ -127,17 +127,17 @@ Proof.
     clear Failing Declines Both.
     destruct (last _); cbn in Last; lia. }
   pose proof (Latest (tolerance m) ltac:(lia) ltac:(lia)) as Prompt. specialize (Latest (about_as_fast m) ltac:(lia) ltac:(lia)).
-  destruct why; cbn [has_right]; rewrite ?orb_true_iff, ?andb_true_iff; [intros [Rested|[]]|intros []|intros [[]|Before]|intros []]; auto;
+  destruct why; cbn [has_right]; rewrite ?orb_true_iff, ?andb_true_iff; [intros [Gap|[]]|intros []|intros [[]|Before]|intros []]; auto;
     clear Latest Prompt Failing Declines.
   - destruct (isolated_spec _ _ Ok b) as (_ & d & (D & _) & Isolated). unfold isolated_in. fold T. rewrite Isolated.
-    unfold has_rested in Rested. cbn in *.
-    clear - D Rested Tried After. Z.quot_rem_to_equations. lia.
+    unfold has_gap in Gap. cbn in *.
+    clear - D Gap Tried After. Z.quot_rem_to_equations. lia.
   - apply (cheap_is_not_isolated _ _ Ok). unfold was_within in Before. rewrite Silent in Before. cbn.
     destruct (last _); try discriminate; destruct (before _); cbn in Last, Both; lia.
 Qed.
 
-Lemma rests b seat : is_seat seat -> isolated_in view b = false ->
-  if_working m (broker_in turn seat) (fun delay => has_rested_beside m delay (known b)) = true.
+Lemma has_gaps b seat : is_seat seat -> isolated_in view b = false ->
+  if_working m (broker_in turn seat) (fun delay => has_gap_beside m delay (known b)) = true.
 Proof.
   intros S. unfold if_working. destruct (working_delay _ _) as [delay|] eqn:Works; [|auto].
   destruct (working_is_a_standard seat delay S Works) as (Low & Exists & _).
@@ -148,32 +148,32 @@ Proof.
     lateness m (known b) <= current (get items b) (now m)) as [Failed Late].
   { unfold lateness, has_failed. rewrite Silent. clear - Last Both Failing Range. destruct (last _); try destruct (before _); cbn in
       Last, Both; lia. }
-  assert (has_failed (known b) = true -> short_rest <= d) as One by (clear - Half Failed Failing; lia).
-  assert (Z.max 500 (5 * (2 * delay + tolerance m)) <= lateness m (known b) -> long_rest <= d) as Other by (clear - Two Late Low; lia).
+  assert (has_failed (known b) = true -> short_gap <= d) as One by (clear - Half Failed Failing; lia).
+  assert (Z.max 500 (5 * (2 * delay + tolerance m)) <= lateness m (known b) -> long_gap <= d) as Other by (clear - Two Late Low; lia).
   assert (has_failed (known b) = false -> 0 < lateness m (known b) ->
           FaultItem.last (get items b) <> R.refused \/ FaultItem.silent_since (get items b) <> -1) as NoRefusal.
   { unfold lateness, has_failed. rewrite Silent. unfold silent_for. clear - Last Both.
     destruct (last _); try destruct (before _); cbn in Last, Both; arithmetic. }
   assert (has_failed (known b) = false -> 4 * (2 * delay + tolerance m) <= lateness m (known b) ->
-          Z.min (3 * lateness m (known b)) longest_rest <= d) as Third.
+          Z.min (3 * lateness m (known b)) longest_gap <= d) as Third.
   { pose proof (threshold_range _ _ Ok) as Least. pose proof (has_ranges _ _ Ok) as (_ & _ & _ & _ & Tolerance).
     specialize (Grows Exists). cbn in Grows, Least, Tolerance. clear - Grows NoRefusal Late Low Least Tolerance Exists. lia. }
-  unfold has_rested_beside, has_rested. rewrite Tried, After. cbn. clear - One Other Third D.
+  unfold has_gap_beside, has_gap. rewrite Tried, After. cbn. clear - One Other Third D.
   rewrite !andb_true_iff. splits; [clear Third Other|clear Third One|clear One Other];
     Z.quot_rem_to_equations; lia.
 Qed.
 
-Lemma rests_briefly b seat : is_seat seat -> isolated_in view b = false ->
-  may_work (known (broker_in turn seat)) = true -> stores_nothing (known b) = true -> has_rested m (known b) short_rest 0 = true.
+Lemma has_short_gap b seat : is_seat seat -> isolated_in view b = false ->
+  may_work (known (broker_in turn seat)) = true -> stores_nothing (known b) = true -> has_gap m (known b) short_gap 0 = true.
 Proof.
   intros S Free Works Nothing. assert (T <> time_end) as Exists.
   { apply (threshold_exists _ _ Ok seat S). know (broker_in turn seat). revert Works. unfold may_work, has_stored, has_no_result, broker_in in *.
     clear - Last Declines. destruct (last _); cbn in *; lia. }
   destruct (isolated_spec _ _ Ok b) as (_ & d & (D & _ & Half & _) & Isolated). unfold isolated_in in Free. fold T in Free.
-  rewrite Isolated in Free. clear Isolated Works. know b. assert (short_rest <= d) as Long.
+  rewrite Isolated in Free. clear Isolated Works. know b. assert (short_gap <= d) as Long.
   { revert Nothing. unfold stores_nothing, has_failed. specialize (Half Exists). cbn in Half. clear - Half Last Both Failing.
     destruct (last _); try destruct (before _); cbn in Last, Both; lia. }
-  unfold has_rested. rewrite Tried, After. cbn in Free |- *. clear - Free Long Range. lia.
+  unfold has_gap. rewrite Tried, After. cbn in Free |- *. clear - Free Long Range. lia.
 Qed.
 
 Variables (cursor : Z) (choice : Choice.t).
@@ -251,9 +251,9 @@ Proof.
     apply every_broker_true. intros seat S.
     destruct (has_tried _ _) eqn:Untried; [reflexivity|]. destruct (isolated_in view (broker_in turn seat)) eqn:Free; [reflexivity|].
     destruct (proj2 (beats seat S Untried) Free). congruence.
-  - destruct (is_first m); [|reflexivity]. apply every_broker_true. intros seat S. apply rests; auto.
+  - destruct (is_first m); [|reflexivity]. apply every_broker_true. intros seat S. apply has_gaps; auto.
   - destruct (is_first m); [|reflexivity]. apply every_broker_true. intros seat S.
-    pose proof (rests_briefly chosen seat S (First eq_refl)) as Rests. clear - Rests. lia.
+    pose proof (has_short_gap chosen seat S (First eq_refl)) as Gap. clear - Gap. lia.
   - pose proof choice_exists. unfold queues. lia.
 Qed.
 

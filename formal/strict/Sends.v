@@ -1,17 +1,17 @@
 (* Each action of a send keeps the properties 4, 7 and 8. *)
 From Sidestep Require Import Basics Items Turns Choices Rights Attempts.
 
-#[global] Arguments allowed : simpl never. #[global] Arguments cap_of : simpl never.
+#[global] Arguments allowed : simpl never. #[global] Arguments attempt_timeout_of : simpl never.
 Lemma allowed_range r : -2147483648 <= SendRequest.retries r < i32_end -> 1 <= allowed r <= i32_end. Proof. unfold allowed. arithmetic. Qed.
 
 (* ---- What the state of a send says about its log ---- *)
 
 Definition numbers (st : S.t) (s : send) :=
-  S.started st = began s /\ S.cap st = cap_of (request s) /\ S.timer_at st = timer_due (log s) /\
+  S.started st = began s /\ S.attempt_timeout st = attempt_timeout_of (request s) /\ S.timer_at st = timer_due (log s) /\
     S.attempts_left st = allowed (request s) - reached (log s) /\
-  is_time (began s) /\ - time_end < SendRequest.timeout (request s) < time_end /\ 10 <= S.cap st < time_end /\
+  is_time (began s) /\ - time_end < SendRequest.timeout (request s) < time_end /\ 10 <= S.attempt_timeout st < time_end /\
     allowed (request s) <= i32_end /\
-  0 <= S.timer_at st <= 2 * time_end /\ 0 <= S.resume_at st <= 2 * time_end /\ 0 < S.next_pause st < i32_end /\ 0 <= S.paused_after st /\
+  0 <= S.timer_at st <= 2 * time_end /\ 0 <= S.resume_at st <= 2 * time_end /\ 0 < S.next_back_off st < i32_end /\ 0 <= S.backed_off_after st /\
   0 <= S.attempts_left st /\ S.open st <= reached (log s) <= count (log s) /\ Ending.handed_over < S.error st /\
     SendPhase.idle <= S.phase st < SendPhase.done.
 
@@ -24,7 +24,7 @@ Definition stories brokers_ (st : S.t) (s : send) :=
   (S.stale st = true -> doubts_route (log s) = true /\ 0 < count (log s)) /\
   (S.phase st = SendPhase.idle -> S.resume_at st = 0 /\ count (log s) = 0) /\
   (S.phase st = SendPhase.refreshing -> S.resume_at st = looks_up_until (log s) /\ 0 < count (log s)) /\
-  (S.phase st = SendPhase.pausing -> (is_named s = true \/ had_tried_all (log s) = true) /\ 0 < count (log s)) /\
+  (S.phase st = SendPhase.backing_off -> (is_named s = true \/ had_tried_all (log s) = true) /\ 0 < count (log s)) /\
   (is_named s = true -> 0 <= Queue.broker (SendRequest.queue (request s)) < brokers_) /\ has_finished (log s) = false.
 
 (* Before its first attempt, a send can only wait for its route. *)
@@ -49,50 +49,50 @@ Ltac keep_records Stories :=
 Definition with_action m action queue :=
   Build_moment (now m) (tolerance m) (topic_list m) (event m) (fits m) (noted m) (resent m) (passed_over m) action queue (isolated m).
 
-Definition is_patience m patience :=
-  patience = time_end \/ (exists delay, is_prompt m delay /\ patience = patience_beside m delay) \/
-  others_are_new m = true /\ patience = 3 * measure m \/ others_store m = true /\ patience = patience_beside_all m.
-Notation longest_wait m patience := (Z.max patience (2 * usual_wait (noted m) + tolerance m)).
-Definition may_wait m limit := forall patience, is_patience m patience -> let s := send_at m in
+Definition is_wait_limit m wait_limit :=
+  wait_limit = time_end \/ (exists delay, is_prompt m delay /\ wait_limit = wait_limit_beside m delay) \/
+  others_are_new m = true /\ wait_limit = 3 * measure m \/ others_store m = true /\ wait_limit = wait_limit_beside_all m.
+Notation longest_wait m wait_limit := (Z.max wait_limit (2 * usual_wait (noted m) + tolerance m)).
+Definition may_wait m limit := forall wait_limit, is_wait_limit m wait_limit -> let s := send_at m in
   had_tried_all (log s) = true \/ now m + limit <= looks_up_until (log s) \/
   exists i, 0 <= i < count (log s) /\ is_open (attempts s i) = true /\ let wait := passed_since (since (attempts s i)) (now m) in
-    (wait + limit <= own_time (cap_of (request s)) i (attempts s i) \/
-     wait <= longest_wait m patience /\ limit <= Z.max 10 (Z.quot (measure m) 10)).
+    (wait + limit <= own_time (attempt_timeout_of (request s)) i (attempts s i) \/
+     wait <= longest_wait m wait_limit /\ limit <= Z.max 10 (Z.quot (measure m) 10)).
 Definition after_wait m := if has_untried_broker m then send_at m else note WaitsWithAllTried (send_at m).
 
-Lemma much_faster_safe count item hangs wait patience time tolerance :
-  in_range count item -> is_time time -> is_time wait -> - time_end < patience < time_end -> 1 <= tolerance <= 1000000 ->
-    gives (is_much_faster item hangs wait patience time tolerance) (fun _ => True).
+Lemma much_faster_safe count item hangs wait wait_limit time tolerance :
+  in_range count item -> is_time time -> is_time wait -> - time_end < wait_limit < time_end -> 1 <= tolerance <= 1000000 ->
+    gives (is_much_faster item hangs wait wait_limit time tolerance) (fun _ => True).
 Proof. unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since item) time). enter. now execute. Qed.
 (* A quick broker is much faster if the news is fresh or the wait is late. A new broker is if the wait is late,
    and so is a quick one with a status other than OK. *)
-Definition seems_much_faster item wait patience time tolerance :=
+Definition seems_much_faster item wait wait_limit time tolerance :=
   FaultItem.last item = R.stored /\ 2 * expected item time + tolerance < wait /\
-    (3 * patience <= wait \/
+    (3 * wait_limit <= wait \/
      FaultItem.attempted_at item <> -1 /\ busy_lately item time = false /\
      time - FaultItem.attempted_at item < 2 * wait) \/
   FaultItem.last item = R.none /\ FaultItem.attempted_at item = -1 /\ FaultItem.silent_since item = -1 /\
-    3 * patience <= wait \/
-  FaultItem.last item = R.unsafe /\ 2 * expected item time + tolerance < wait /\ 3 * patience <= wait.
-#[global] Arguments seems_much_faster item wait patience time tolerance /.
-Lemma much_faster_value item hangs wait patience time tolerance :
-  seems_much_faster item wait patience time tolerance ->
-  value (is_much_faster item hangs wait patience time tolerance) = true.
+    3 * wait_limit <= wait \/
+  FaultItem.last item = R.unsafe /\ 2 * expected item time + tolerance < wait /\ 3 * wait_limit <= wait.
+#[global] Arguments seems_much_faster item wait wait_limit time tolerance /.
+Lemma much_faster_value item hangs wait wait_limit time tolerance :
+  seems_much_faster item wait wait_limit time tolerance ->
+  value (is_much_faster item hangs wait wait_limit time tolerance) = true.
 Proof. cbn -[is_much_faster]. intros. unfold is_much_faster. cbn. repeat (by_cases; simplify); lia. Qed.
 Lemma much_faster_helps m item b hangs wait :
   item_ok (selections (noted m)) item b -> 2 * usual_wait (noted m) + tolerance m < wait -> (hangs = true -> may_hang m = true) ->
   value (is_much_faster item hangs wait (measure m) (now m) (tolerance m)) = true -> may_help m b wait = true.
 Proof.
   intros (_ & (Tried & _ & Asked & Busy) & _ & _ & Last & _) Unusual Hangs. unfold may_help, has_no_result, was_busy_at.
-  change (silence_of b (now m)) with (silent_for (asked_at b) (now m)). rewrite Tried, Asked, Busy. generalize (measure m). intros patience.
+  change (silence_of b (now m)) with (silent_for (asked_at b) (now m)). rewrite Tried, Asked, Busy. generalize (measure m). intros wait_limit.
   assert (FaultItem.silent_since item = -1 -> silence_in item (now m) = 0) as Silent by now intros ->.
   clear Tried Asked Busy. unfold is_much_faster. cbn. repeat (by_cases; simplify); destruct (last b); cbn in Last; lia.
 Qed.
 #[global] Arguments is_much_faster : simpl never.
 
-Lemma seems_to_hang_spec count item patience time :
-  in_range count item -> is_time time -> - time_end < patience < time_end ->
-  gives (seems_to_hang item patience time) (fun hangs => hangs = true -> ~ R.stored <= FaultItem.last item <= R.unsafe).
+Lemma seems_to_hang_spec count item wait_limit time :
+  in_range count item -> is_time time -> - time_end < wait_limit < time_end ->
+  gives (seems_to_hang item wait_limit time) (fun hangs => hangs = true -> ~ R.stored <= FaultItem.last item <= R.unsafe).
 Proof. unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since item) time). enter. execute. simplify. lia. Qed.
 #[global] Arguments seems_to_hang : simpl never.
 
@@ -111,11 +111,11 @@ Proof. intros Kind. open_waste. cbn. rewrite Kind. cbn. now rewrite andb_false_r
 Lemma waiting_is_no_waste m action queue : let m' := with_action m action queue in
   has_hope m -> SendAction.kind action <> SendActionKind.attempt ->
   (SendAction.kind action = SendActionKind.wait -> can_try_another_broker m = true -> others_store m = true ->
-   has_reason_to_wait m' (patience_beside_all m) = true) ->
+   has_reason_to_wait m' (wait_limit_beside_all m) = true) ->
   wastes_nothing m' = true.
 Proof.
   intros m' Hope Kind Reason. open_waste. change (can_try_another_broker m') with (can_try_another_broker m).
-  change (others_store m') with (others_store m). change (patience_beside_all m') with (patience_beside_all m).
+  change (others_store m') with (others_store m). change (wait_limit_beside_all m') with (wait_limit_beside_all m).
   unfold has_hope in Hope. cbn in Hope |- *. rewrite !andb_true_iff. splits; [clear Hope|clear Hope Reason|clear Reason]; lia.
 Qed.
 
@@ -157,7 +157,7 @@ Ltac judge := unfold acts_well, copies, keeps_trying, named_queue_is_kept, fails
   repeat change (has_untried_broker (with_action ?m _ _)) with (has_untried_broker m);
   repeat change (beside_prompt_broker (with_action ?m _ _)) with (beside_prompt_broker m);
   repeat change (others_are_new (with_action ?m _ _)) with (others_are_new m);
-  repeat change (patience_beside (with_action ?m _ _)) with (patience_beside m);
+  repeat change (wait_limit_beside (with_action ?m _ _)) with (wait_limit_beside m);
   repeat change (has_waited (with_action ?m _ _)) with (has_waited m);
   repeat change (has_reason_to_fail (with_action ?m _ _)) with (has_reason_to_fail m);
   repeat change (measure (with_action ?m _ _)) with (measure m);
@@ -264,12 +264,12 @@ Proof.
   all: try (apply waiting_is_no_waste; [exact Hope|discriminate|intros _ Can Store; specialize (Reason Can)]).
   1, 3: destruct (can_try_another_broker m); [|reflexivity]; specialize (Reason eq_refl).
   all: lazymatch goal with |- context [has_reason_to_wait ?moment] =>
-         assert (Has : forall patience, is_patience m patience -> has_reason_to_wait moment patience = true) end.
-  1, 3, 5, 7: intros patience Patience; unfold has_reason_to_wait; cbn; rewrite !orb_true_iff.
-  1-4: destruct (Reason patience Patience) as [?|[Looks|(i & I & Opened & Short)]]; [auto|left; right; cbn in Looks; lia|].
+         assert (Has : forall wait_limit, is_wait_limit m wait_limit -> has_reason_to_wait moment wait_limit = true) end.
+  1, 3, 5, 7: intros wait_limit WaitLimit; unfold has_reason_to_wait; cbn; rewrite !orb_true_iff.
+  1-4: destruct (Reason wait_limit WaitLimit) as [?|[Looks|(i & I & Opened & Short)]]; [auto|left; right; cbn in Looks; lia|].
   1-4: right; apply any_true; exists i; cbn in *; split; lia.
   3, 4: apply Has; now do 3 right.
-  all: rewrite Has, beside_prompt_true by (intros; try apply Has; unfold is_patience; eauto).
+  all: rewrite Has, beside_prompt_true by (intros; try apply Has; unfold is_wait_limit; eauto).
   all: destruct (others_are_new m) eqn:New; [apply Has; right; right; left; now split|reflexivity].
 Qed.
 #[global] Arguments StrictSend_wait : simpl never.
@@ -356,10 +356,10 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_refresh : simpl never.
 
-Lemma pause_spec selected m this :
+Lemma back_off_spec selected m this :
   is_calm m -> can_start m this ->
   (is_named (send_at m) = true \/ has_untried_broker m = false) /\ 0 < count (log (send_at m)) ->
-    gives (StrictSend_pause this) (acts_well selected m).
+    gives (StrictSend_back_off this) (acts_well selected m).
 Proof.
   intros Calm (Tracks & Records & _ & _ & Ready) AllTried. pose proof (can_try_means m _ Records) as Can. open_send Tracks.
   clear Attempts SomeOpen Table. open_records Records. cbn in Ready, AllTried.
@@ -369,18 +369,18 @@ Proof.
   apply wait_spec; [exact Calm|exact Tracks|unfold after_wait; destruct (has_untried_broker m); keep_records Stories|simplify;
     lia|congruence].
 Qed.
-#[global] Arguments StrictSend_pause : simpl never.
+#[global] Arguments StrictSend_back_off : simpl never.
 
 Lemma select_again_later_spec selected m this : is_calm m -> can_start m this -> 0 < S.open (state this) ->
-  (can_try_another_broker m = true -> forall patience, is_patience m patience -> exists i, 0 <= i < count (log (send_at m)) /\
-     is_open (attempts (send_at m) i) = true /\ passed_since (since (attempts (send_at m) i)) (now m) <= longest_wait m patience) ->
+  (can_try_another_broker m = true -> forall wait_limit, is_wait_limit m wait_limit -> exists i, 0 <= i < count (log (send_at m)) /\
+     is_open (attempts (send_at m) i) = true /\ passed_since (since (attempts (send_at m) i)) (now m) <= longest_wait m wait_limit) ->
   gives (StrictSend_select_again_later this) (acts_well selected m).
 Proof.
   intros Calm (Tracks & Records & _ & _ & Ready) Open Reason. pose proof Records as [(Began & Cap & Numbers) _].
   pose proof Tracks as (Clock & Time & _ & _ & _ & Request & _). cbn in Began, Numbers.
   enter. execute; try (rewrite ?Request; lia).
   apply wait_spec; [exact Calm|exact Tracks|now apply records_after_wait|cbn in *; simplify; lia|]. clear Numbers.
-  intros Can patience Patience. destruct (Reason Can patience Patience) as (i & ? & ? & ?). right. right. exists i. cbn in *. simplify.
+  intros Can wait_limit WaitLimit. destruct (Reason Can wait_limit WaitLimit) as (i & ? & ? & ?). right. right. exists i. cbn in *. simplify.
   rewrite Cap, Clock, Request, Began. lia.
 Qed.
 #[global] Arguments StrictSend_select_again_later : simpl never.
@@ -409,7 +409,7 @@ Lemma newest_is m this : follows m this (noted m) -> let s := send_at m in let x
   (0 < S.open (state this) -> safe (StrictSend_newest_open this)) /\
   exists i, S.open (state this) <= 0 \/ 0 <= i < count (log s) /\ is_open (attempts s i) = true /\ A.since x = since (attempts s i) /\
     is_time (A.since x) /\
-            0 <= A.limit x <= S.cap (state this) /\ A.limit x = own_time (S.cap (state this)) i (attempts s i) /\
+            0 <= A.limit x <= S.attempt_timeout (state this) /\ A.limit x = own_time (S.attempt_timeout (state this)) i (attempts s i) /\
             kept_aside (is_newest s (now m) (count (log s)) i).
 Proof.
   intros Tracks. split; [intros; now apply (newest_open_spec _ _ Tracks)|].
@@ -422,9 +422,9 @@ Qed.
 
 (* A send makes no copy only while its wait is usual, or the broker is not known to be much faster.
    And it makes one only if that may help. *)
-Lemma worth_a_copy_spec m this broker :
+Lemma worth_hedging_spec m this broker :
   is_calm m -> can_start m this -> 0 <= broker < brokers_ -> 0 < S.open (state this) ->
-  gives (StrictSend_is_worth_a_copy this broker) (fun is_worth => exists i,
+  gives (StrictSend_is_worth_hedging this broker) (fun is_worth => exists i,
     let a := attempts (send_at m) i in
     let wait := passed_since (since a) (now m) in
     let item := get (FaultTable.items (StrictSend.table this)) broker in
@@ -453,7 +453,7 @@ Proof.
     eapply seems_to_hang_spec in Hangs; [|exact Other|exact Time|clear Hangs Last Other Shortest Unusual; lia].
     unfold has_stored. clear - Hangs Last. destruct (last _); cbn in Last; lia.
 Qed.
-#[global] Arguments StrictSend_is_worth_a_copy : simpl never.
+#[global] Arguments StrictSend_is_worth_hedging : simpl never.
 
 Lemma selected_spec selected m this queue tried : let broker := Queue.broker queue in
   is_calm m -> can_start m this -> 0 <= broker < brokers_ ->
@@ -463,7 +463,7 @@ Lemma selected_spec selected m this queue tried : let broker := Queue.broker que
   gives (StrictSend_selected this queue tried) (acts_well selected m).
 Proof.
   intros broker Calm CanStart Broker Suits. pose proof CanStart as (Tracks & Records & Resent & First & Ready). pose proof Calm as [_ Limits].
-  pose proof (worth_a_copy_spec m this broker Calm CanStart Broker) as Worth.
+  pose proof (worth_hedging_spec m this broker Calm CanStart Broker) as Worth.
   assert (Safe := fun Some => proj1 (Worth Some)). open_send Tracks. clear Attempts. apply aside in SomeOpen. open_records Records.
   cbn in Ready, Limits, Suits. cbn [state S.open] in Worth, Safe.
   pose proof Table as (Size & Tolerance & Counted & Selections & Items). specialize (Items broker). subst broker.
@@ -472,21 +472,21 @@ Proof.
     replace (tried >? 0) with true in Tried by lia. symmetry in Tried. apply any_true in Tried as (? & Count & _). cbn in Count. lia. }
   apply aside in AllTried. enter. simple apply gives_need; [cbn [state S.open]; intros; apply Safe; lia|]. clear Safe. statement.
   { apply select_again_later_spec; [assumption..|cbn; lia|].
-    intros (Can & Untried & _)%(can_try_means m _ Records) patience Patience.
+    intros (Can & Untried & _)%(can_try_means m _ Records) wait_limit WaitLimit.
     cbn in Can. rewrite Can in Suits. destruct Suits as (_ & _ & _ & Zero & New & Fresh & Store & Quick).
     specialize (Zero Untried). destruct Worth as (_ & i & I & Opened & Since & Worth & _); [lia|].
-    exists i. do 2 (split; [assumption|]). clear - Worth Branch Patience New Fresh Store Quick Zero I Since Time.
+    exists i. do 2 (split; [assumption|]). clear - Worth Branch WaitLimit New Fresh Store Quick Zero I Since Time.
     apply andb_prop, proj2, negb_true_iff in Branch. specialize (Worth Branch). clear Branch.
-    destruct Patience as [->|[(delay & Prompt & ->)|[[Others ->]|[Others ->]]]]; cbn in *; [clear Store; lia|clear Store|clear Store|].
-    - specialize (Quick delay Prompt). unfold patience_beside. cbn. clear New.
+    destruct WaitLimit as [->|[(delay & Prompt & ->)|[[Others ->]|[Others ->]]]]; cbn in *; [clear Store; lia|clear Store|clear Store|].
+    - specialize (Quick delay Prompt). unfold wait_limit_beside. cbn. clear New.
       destruct (others_are_fresh m); lia.
     - specialize (New Zero Others). clear Quick Fresh. lia.
-    - specialize (Store Zero Others). unfold patience_beside_all. cbn. clear Quick Fresh New. lia. }
+    - specialize (Store Zero Others). unfold wait_limit_beside_all. cbn. clear Quick Fresh New. lia. }
   assert (Needed : kept_aside (some_attempt (send_at m) is_open = true -> is_needed_at m (Queue.broker queue) = true)).
   { constructor. intros Opened. destruct SomeOpen as [SomeOpen]. unfold some_attempt in Opened. cbn in Opened. rewrite <- SomeOpen in Opened.
     destruct Worth as (_ & _ & _ & _ & _ & _ & Worth); [clear - Opened; lia|]. apply Worth. clear - Branch Opened. lia. }
   destruct AllTried as [AllTried]. clear Branch Worth SomeOpen.
-  execute; [apply refresh_spec; auto; cbn; lia|apply pause_spec; auto; apply AllTried; lia| |..].
+  execute; [apply refresh_spec; auto; cbn; lia|apply back_off_spec; auto; apply AllTried; lia| |..].
   { apply fail_spec; [assumption..| |].
     - cbn. unfold allowed in Left. clear - Left Numbers Ready Branch1. arithmetic.
     - pose proof (can_try_means m _ Records) as Can. cbn in Can, AllTried.
@@ -519,7 +519,7 @@ Proof. unfold has_waited. now intros ->. Qed.
 (* It is enough that the newest open attempt has had its own time. *)
 Lemma newest_has_waited m i : let s := send_at m in
   is_newest s (now m) (count (log s)) i ->
-  own_time (cap_of (request s)) i (attempts s i) <= passed_since (since (attempts s i)) (now m) ->
+  own_time (attempt_timeout_of (request s)) i (attempts s i) <= passed_since (since (attempts s i)) (now m) ->
   has_waited m = true.
 Proof.
   intros s (I & Opened & Shortest) Waited. apply orb_true_iff. right. apply any_true. exists i.
@@ -562,10 +562,10 @@ Proof.
        | |- may_wait _ _ => destruct Can as [Can]; specialize (Can Could); try (exfalso; arithmetic)
        end.
   all: try solve [simplify; arithmetic].
-  all: pose proof Stories as (_ & _ & Looking & _ & _ & Idle & Refreshing & Pausing & _); cbn in Looking, Idle, Refreshing, Pausing;
+  all: pose proof Stories as (_ & _ & Looking & _ & _ & Idle & Refreshing & BackingOff & _); cbn in Looking, Idle, Refreshing, BackingOff;
     try solve [simplify; arithmetic].
-  all: intros patience _; simplify; rewrite <- Cap; destruct Newest as [Newest].
-  all: first [apply or_assoc; left; lia | right; right; exists i; clear Looking Idle Refreshing Pausing; arithmetic].
+  all: intros wait_limit _; simplify; rewrite <- Cap; destruct Newest as [Newest].
+  all: first [apply or_assoc; left; lia | right; right; exists i; clear Looking Idle Refreshing BackingOff; arithmetic].
 Qed.
 #[global] Arguments StrictSend_next : simpl never.
 End AtAMoment.

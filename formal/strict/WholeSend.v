@@ -43,7 +43,7 @@ Definition keeps_time s time :=
   asked + Z.b2z (doubts_route (log s)) <= ends (log s) /\
   ends (log s) + Z.b2z ((0 <? n) && is_open (attempts s 0)) + Z.b2z ((1 <? n) && is_open (attempts s 1)) <= n /\
   (n = 0 -> time = began s /\ looks_up_until (log s) = -1) /\
-  (0 < n -> 3000 <= time_at_start (attempts s 0) /\ 4 * cap_of (request s) <= 3 * time_at_start (attempts s 0)) /\
+  (0 < n -> 3000 <= time_at_start (attempts s 0) /\ 4 * attempt_timeout_of (request s) <= 3 * time_at_start (attempts s 0)) /\
   (1 < n -> reserve 1 asked <= time_at_start (attempts s 1)) /\
   (0 < n -> time + reserve n asked <= deadline s) /\
   (0 < n -> looks_up_until (log s) + reserve n asked <= deadline s).
@@ -199,18 +199,18 @@ Proof.
     destruct Any as [|(i & ? & _)]; lia. }
   split; [exact Some|]. unfold has_seen_no_overload in Seen. cbn [send_at] in Seen. rewrite good_is_untried in Seen by exact Others.
   replace (is_first m) with false in Seen by (cbn; lia). apply andb_prop in Seen as [Usual Seen].
-  assert (exists patience, patience <= Z.max (3 * measure m) 175 /\ has_reason_to_wait m patience = true)
-    as (patience & Patience & Reason).
+  assert (exists wait_limit, wait_limit <= Z.max (3 * measure m) 175 /\ has_reason_to_wait m wait_limit = true)
+    as (wait_limit & WaitLimit & Reason).
   { apply orb_prop in Seen as [Quick|AllNew]; [|rewrite AllNew in New; exists (3 * measure m); split; [lia|exact New]].
     apply any_true in Stays as (seat & Seat & Good%Z.eqb_eq). apply (proj1 (all_true _ _)) with (2 := Seat) in Beside.
     rewrite <- Good in Beside. cbn [send_at] in Beside. rewrite good_is_untried in Beside by exact Others.
     unfold if_working in Beside. destruct (working_delay _ _) as [delay|]; [|discriminate].
-    exists (patience_beside m delay). split; [unfold patience_beside; clear - Quick Settings; arithmetic|].
+    exists (wait_limit_beside m delay). split; [unfold wait_limit_beside; clear - Quick Settings; arithmetic|].
     clear - Quick Beside. lia. }
   unfold has_reason_to_wait in Reason. cbn in Reason. rewrite !orb_true_iff, any_true in Reason.
   destruct Reason as [|(i & I & Reason)]; [lia|]. specialize (Starts i I). apply andb_prop, proj2 in Reason.
   assert (tolerance m <= 25 /\ began s <= now m) as Small by lia.
-  clear - Reason Starts Patience Usual First Second I Two Small Ranges Limit. unfold own_time, reserve in *. cbn in *.
+  clear - Reason Starts WaitLimit Usual First Second I Two Small Ranges Limit. unfold own_time, reserve in *. cbn in *.
   assert (i = 0 \/ i = 1) as [->| ->] by lia; cbn in Reason; by_cases; Z.quot_rem_to_equations; lia.
 Qed.
 
@@ -235,7 +235,7 @@ Proof.
     apply (proj1 (all_true _ _) Listed), Seated. lia. }
   pose proof (proj2 (few_brokers _ good_is_listed Others) _ Another Untried) as Few.
   assert (count (log s) = 0 \/ count (log s) = 1) as Count by lia.
-  assert (3000 <= SendRequest.timeout (request s) /\ 4 * cap_of (request s) <= 3 * SendRequest.timeout (request s) /\
+  assert (3000 <= SendRequest.timeout (request s) /\ 4 * attempt_timeout_of (request s) <= 3 * SendRequest.timeout (request s) /\
           began s <= now m) as Usual by lia.
   pose proof (proj1 (any_false _ _) Untried 0) as Differs. destruct Others as (_ & First & _).
   clear - Count Keeps Usual Limit Another Differs First Ranges Began. right. unfold tried_others, keeps_time, reserve in *.

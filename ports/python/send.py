@@ -15,10 +15,10 @@ from route import PublishInfo
 
 MOST_RETRIES = 1000
 LEAST_TIME = 10  # ms; with less time left nothing starts [ST-18]
-HELD_UP = 100  # ms [ST-26]
-FIRST_PAUSE, LONGEST_PAUSE = 100, 1000  # ms [ST-32]
+STALL = 100  # ms [ST-26]
+FIRST_BACK_OFF, LONGEST_BACK_OFF = 100, 1000  # ms [ST-32]
 # values of Send.waiting_for
-ROUTE, TEMPLATE, FRESH_ROUTE, PAUSE = "route", "template", "fresh route", "pause"
+ROUTE, TEMPLATE, FRESH_ROUTE, BACK_OFF = "route", "template", "fresh route", "back-off"
 
 # Error codes of brokers.
 GO_AWAY = 1500  # the broker asks for a new connection [ST-33]
@@ -63,7 +63,7 @@ class Attempt:
     limit: int
     returns: bool  # the send had tried this broker before [ST-25]
     repetition: bool  # [ST-33]
-    held_up: bool = False  # [ST-26]
+    stalled: bool = False  # [ST-26]
     what: str = ""  # how the attempt ended
 
 
@@ -77,13 +77,15 @@ class Send:
         retries = event.integer("retries", 2)
         if retries > MOST_RETRIES:
             raise Fault("bad_event", "retries")
-        self.may_pause = retries > 0  # [ST-32]
+        self.may_back_off = retries > 0  # [ST-32]
         self.retry_not_ok = event.flag("retry_not_ok", False)
         self.named_queue = event.queue("queue")
         # that may reach a broker [ST-19]
         self.attempts_left = 1 if self.oneway or retries < 0 else 1 + retries
         # [ST-20]
-        self.cap = max(LEAST_TIME, cap if cap > 0 else self.timeout // self.attempts_left)
+        self.attempt_timeout = max(
+            LEAST_TIME, cap if cap > 0 else self.timeout // self.attempts_left
+        )
         self.began = self.timer_due = port.now
 
         self.tried = []  # the broker of each attempt
@@ -95,10 +97,10 @@ class Send:
         # the latest store status other than OK: the message is stored [ST-27]
         self.status = None
 
-        self.waiting_for = self.waiting_until = None  # a route query or a pause
+        self.waiting_for = self.waiting_until = None  # a route query or a back-off
         self.route_query_failure = None
-        self.next_pause = FIRST_PAUSE
-        self.rested = 0  # how many attempts were made before the latest pause
+        self.next_back_off = FIRST_BACK_OFF
+        self.backed_off_after = 0  # how many attempts were made before the latest back-off
         self.stale = False  # [ST-31]
         # which action asks for an early refresh of the route [ST-30]
         self.refresh = self.refresh_at_finish = False
@@ -185,10 +187,10 @@ class Send:
         return self.next_step()
 
     def check_delay(self):
-        """A late event shows that the client itself was held up. [ST-26]"""
-        if self.port.now > self.timer_due + HELD_UP:
+        """A late event shows that the client itself stalled. [ST-26]"""
+        if self.port.now > self.timer_due + STALL:
             for attempt in self.open:
-                attempt.held_up = True
+                attempt.stalled = True
 
     # ---- results ----
 
@@ -196,13 +198,13 @@ class Send:
         """Records the result of an attempt in the fault table. [ST-25]"""
         self.open.remove(attempt)
         # [ST-26]
-        if (result == REJECTED and attempt.returns) or (result == UNANSWERED and attempt.held_up):
+        if (result == REJECTED and attempt.returns) or (result == UNANSWERED and attempt.stalled):
             result = NEUTRAL
         if self.oneway:
             if result == NEUTRAL:
                 return
             self.port.table.start(attempt.broker, attempt.since)
-        latency = 0 if attempt.held_up else self.waited(attempt)
+        latency = 0 if attempt.stalled else self.waited(attempt)
         self.port.table.record(attempt.broker, result, latency, self.port.now)
         if result in (STORED, UNSAFE):  # [ST-36]
             self.port.table.usual_wait = min(latency, LONGEST)
@@ -297,12 +299,12 @@ class Send:
         )
         if self.stale and (failed_last or last_chance):  # [ST-31]
             return self.query_fresh_route()
-        if last_attempt > self.rested and (
+        if last_attempt > self.backed_off_after and (
             self.failed.what != "closed_reused"
             if failed_last
             else self.failed.what in REACHED_NO_BROKER
         ):
-            return self.pause() if self.may_pause else self.fail(self.error)  # [ST-32]
+            return self.back_off() if self.may_back_off else self.fail(self.error)  # [ST-32]
         self.attempts_left -= 1
         return self.start(
             self.named_queue or selection.use(info, self.port.table, choice),
@@ -317,10 +319,12 @@ class Send:
         item = table.item(broker)
         age = math.inf if item.attempted_at is None else now - item.attempted_at
         quick = item.last is not None and waited > table.acceptable(item.expected_cost(now))
-        patience = min(self.cap, self.remaining())
-        if waited < 3 * patience:
+        effective_timeout = min(self.attempt_timeout, self.remaining())
+        if waited < 3 * effective_timeout:
             other = table.item(newest.broker)
-            other_hangs = not other.has_stored() and other.expected_cost(now) >= 2 * patience
+            other_hangs = (
+                not other.has_stored() and other.expected_cost(now) >= 2 * effective_timeout
+            )
             return quick and age < 2 * waited and (other_hangs or not item.was_busy(now))
         known = item.has_stored() or item.silent_since is not None or age < waited
         return quick or not known
@@ -329,7 +333,9 @@ class Send:
 
     def start(self, queue, broker, returns, repetition=False):
         # [ST-21]
-        limit = min(self.cap, self.remaining() * 3 // 4 if self.tried else self.remaining())
+        limit = min(
+            self.attempt_timeout, self.remaining() * 3 // 4 if self.tried else self.remaining()
+        )
         self.tried.append(broker)
         self.open.append(
             Attempt(len(self.tried), queue, broker, self.port.now, limit, returns, repetition)
@@ -364,14 +370,16 @@ class Send:
             "route_query": {"topic": topic, "template": which == TEMPLATE, **self.set_timer(limit)}
         }
 
-    def pause(self):  # [ST-32]
-        limit = min(self.next_pause, self.remaining() // 2)
-        self.next_pause, self.rested = min(2 * self.next_pause, LONGEST_PAUSE), len(self.tried)
-        self.waiting_for, self.waiting_until = PAUSE, self.port.now + limit
+    def back_off(self):  # [ST-32]
+        limit = min(self.next_back_off, self.remaining() // 2)
+        self.next_back_off, self.backed_off_after = min(
+            2 * self.next_back_off, LONGEST_BACK_OFF
+        ), len(self.tried)
+        self.waiting_for, self.waiting_until = BACK_OFF, self.port.now + limit
         return self.wait(limit)
 
     def select_later(self):  # [ST-23]
-        return self.wait(max(LEAST_TIME, min(self.cap, self.remaining()) // 10))
+        return self.wait(max(LEAST_TIME, min(self.attempt_timeout, self.remaining()) // 10))
 
     def wait(self, limit):
         return {"wait": True, **self.set_timer(min(limit, self.remaining())), **self.take_refresh()}

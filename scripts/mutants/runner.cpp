@@ -28,7 +28,7 @@ using namespace sidestep;
 constexpr int kRuns = 3;
 constexpr int kUnnoticed = 0, kNoticed = 1;  ///< the exit codes of a mutant's process
 /// seconds of processor time, in case that an endless loop passes no switch
-constexpr unsigned kPatience = 120;
+constexpr unsigned kCpuSeconds = 120;
 
 constexpr std::size_t kStories = 2000;  ///< each mutant that no property notices plays them all
 
@@ -92,7 +92,7 @@ bool succeeds(const Step& step) {
 /// The process of a mutant. The parent reads in `at` how far the process came.
 [[noreturn]] void run_steps(const std::vector<Step>& steps, int mutant, std::size_t* at) {
   // SIGXCPU comes first, so that no mutant causes a SIGKILL
-  const rlimit limit{kPatience, kPatience + 10};
+  const rlimit limit{kCpuSeconds, kCpuSeconds + 10};
   setrlimit(RLIMIT_CPU, &limit);
   std::set_terminate(std::abort);  // says nothing, because a crash is a usual end
   active = mutant;

@@ -7,7 +7,7 @@ sidestep_library(producer
   io/asio_environment.cpp
   io/asio_streams.cpp
   io/connection.cpp
-  io/connection_checks.cpp
+  io/connection_probes.cpp
   io/connections.cpp
   io/host_resolver.cpp
   io/process.cpp

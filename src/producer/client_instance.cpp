@@ -47,16 +47,16 @@ ClientInstance::ClientInstance(Environment& environment, SendQueue& queue, Setti
       signer_(settings_.credentials),
       preparer_(settings_, signer_, std::move(origin)),
       connections_(environment, {.connect = settings_.connect_timeout}, &signer_),
-      checks_(environment, connections_, signer_, {client_id_, {settings_.group}}),
+      probes_(environment, connections_, signer_, {client_id_, {settings_.group}}),
       name_servers_(environment, connections_, {}, settings_.name_server_timeout,
                     settings_.timeout),
       routes_(environment, rule_, brokers_, name_servers_, signer_, {.poll = settings_.poll},
               settings_.default_queue_nums),
       sends_({environment, settings_, queue, preparer_, rule_, routes_, brokers_, connections_,
-              checks_, signer_}),
+              probes_, signer_}),
       detector_(environment, rule_, brokers_, connections_, settings_.detect,
-                core::strict_cap(core::Mode::sync, settings_.retries, settings_.attempt_cap,
-                                 settings_.timeout),
+                core::strict_attempt_timeout(core::Mode::sync, settings_.retries,
+                                             settings_.attempt_cap, settings_.timeout),
                 {client_id_, {settings_.group}}) {}
 
 void ClientInstance::start(std::vector<Address> name_servers,
@@ -77,7 +77,7 @@ void ClientInstance::shut_down(std::function<void()> done) {
   const bool was_running = std::exchange(is_started_, false);
   periodic_timer_.reset();
   isolated_timer_.reset();
-  checks_.stop();
+  probes_.stop();
   detector_.stop();
   routes_.stop();
   name_servers_.stop();
@@ -112,12 +112,12 @@ void ClientInstance::close_unused_connections() {
   std::set<Address> known = brokers_.masters();
   known.insert(name_servers_.list().begin(), name_servers_.list().end());
   for (const Address& address : connections_.open_addresses()) {
-    if (!known.contains(address)) connections_.retire(address);
+    if (!known.contains(address)) connections_.drain(address);
   }
 }
 
 void ClientInstance::send_heartbeats() {
-  for (const auto& connection : broker_connections()) checks_.send_heartbeat(connection);
+  for (const auto& connection : broker_connections()) probes_.send_heartbeat(connection);
   next_heartbeat_ = environment_.now() + settings_.heartbeat;
 }
 

@@ -47,7 +47,7 @@ class ClientInstance {
   Signer signer_;
   Preparer preparer_;
   Connections connections_;
-  ConnectionChecks checks_;
+  ConnectionProbes probes_;
   NameServers name_servers_;
   Routes routes_;
   Sends sends_;

@@ -17,7 +17,7 @@ constexpr std::int64_t kMaxBodySize = 16777216;  ///< the size of the largest fr
 /// a broker adds bytes to each message, and refuses a batch that then exceeds 4 MiB
 constexpr std::int64_t kMaxBatchSize = 1048576;
 constexpr Millis kLongestLinger = 500;
-constexpr Millis kAsyncTimeout = 30000, kLongestAsyncCap = 1000;
+constexpr Millis kAsyncTimeout = 30000, kLongestAsyncAttemptTimeout = 1000;
 
 bool is_strict(const Settings& settings) { return settings.rule == std::string_view("strict"); }
 
@@ -85,13 +85,14 @@ Millis timeout_of(const Settings& settings, bool blocks) {
   return settings.async_timeout.value_or(is_strict(settings) ? kAsyncTimeout : settings.timeout);
 }
 
-/// [PR-1] The cap is a share of the whole timeout, even if a part of it has passed. Otherwise a
-/// second copy would start too early.
-Millis cap_of(const Settings& settings, core::Mode mode, Millis timeout) {
+/// [PR-1] The per-attempt timeout is a share of the whole timeout, even if a part of it has passed.
+/// Otherwise the send would hedge too early.
+Millis attempt_timeout_of(const Settings& settings, core::Mode mode, Millis timeout) {
   if (!is_strict(settings)) return settings.attempt_cap;
   const bool has_default = mode == core::Mode::async && settings.attempt_cap <= 0;
-  const Millis cap = has_default ? std::min(timeout / 3, kLongestAsyncCap) : settings.attempt_cap;
-  return core::strict_cap(mode, settings.retries, cap, timeout);
+  const Millis cap =
+      has_default ? std::min(timeout / 3, kLongestAsyncAttemptTimeout) : settings.attempt_cap;
+  return core::strict_attempt_timeout(mode, settings.retries, cap, timeout);
 }
 
 core::Settings rule_settings(const Settings& settings) {

@@ -130,7 +130,7 @@ std::vector<Address> check_name_servers(const std::string& list);
 
 /// What the settings mean for one send [PR-70]. `blocks`: its caller waits for the result.
 Millis timeout_of(const Settings& settings, bool blocks);
-Millis cap_of(const Settings& settings, core::Mode mode, Millis timeout);
+Millis attempt_timeout_of(const Settings& settings, core::Mode mode, Millis timeout);
 
 /// The part of the settings that the rule needs.
 core::Settings rule_settings(const Settings& settings);

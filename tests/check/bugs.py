@@ -177,7 +177,7 @@ class NeverAvoidsASlowBroker(Client):
 
 
 class ImpatientWithSlowBrokers(Client):
-    PATIENCE = 0.7
+    TIMEOUT = 0.7
 
 
 class CopiesWhenAllAreSlow(Client):
@@ -203,7 +203,7 @@ class KeepsAConnectionAfterATimeout(Client):
 class ConnectsWithoutATimeout(Client):
     def connect(self, host, port):
         connection = socket.create_connection((host.encode(), port))
-        connection.settimeout(self.PATIENCE)
+        connection.settimeout(self.TIMEOUT)
         return connection
 
 

@@ -31,7 +31,7 @@ CASES = json.loads(content(os.path.join(ROOT, "tools", "check", "cases.json")))
 MORE_CASES = ["--cases", os.path.join(HERE, "cases")]
 STARTING = threading.Lock()
 COMPILED = tempfile.TemporaryDirectory()  # else each of 1,000 processes would compile the client
-PATIENCE = 900  # seconds in which a test tries again while the machine is too busy
+TIMEOUT = 900  # seconds in which a test tries again while the machine is too busy
 long = unittest.skipUnless(os.environ.get("SIDESTEP_LONG_TESTS"), "needs SIDESTEP_LONG_TESTS")
 TOO_BUSY = "the machine was too busy to judge"
 START, SEND = {"do": "start"}, {"do": "send", "count": 6, "expect": ["stored"]}
@@ -181,7 +181,7 @@ def has_raw_sockets():
 
 def tries():
     """Yields again and again, until a busy machine has had enough time."""
-    until = time.monotonic() + PATIENCE
+    until = time.monotonic() + TIMEOUT
     while time.monotonic() < until:
         yield
 
@@ -245,7 +245,7 @@ class Checking(Scratch):
 
     def once(self, *arguments):
         process = self.start(*arguments)
-        self.out, self.err = process.communicate(timeout=PATIENCE)
+        self.out, self.err = process.communicate(timeout=TIMEOUT)
         self.assertTrue(eventually(lambda: not self.processes()), "a process is left behind")
         return process.returncode
 

@@ -49,7 +49,7 @@ class Send:
 
 class Client:
     ATTEMPTS = 3
-    PATIENCE = 2.5  # seconds for one attempt
+    TIMEOUT = 2.5  # seconds for one attempt
     ROUTE_AGE = 2  # seconds; real clients take 30
 
     def __init_subclass__(cls):
@@ -270,7 +270,7 @@ class Client:
             return self.connect(host, int(port))
 
     def connect(self, host, port):
-        return socket.create_connection((host.encode(), port), self.PATIENCE)
+        return socket.create_connection((host.encode(), port), self.TIMEOUT)
 
     def keep(self, address, connection):
         self.idle[address].append(connection)

@@ -11,7 +11,7 @@ from client import Client, Failed
 class OutlierEjection(Client):
     """Five failures in a row isolate a broker for 30 s times the number of its isolations."""
 
-    PATIENCE, ROUTE_AGE = 2, 30
+    TIMEOUT, ROUTE_AGE = 2, 30
     failures, isolations = collections.Counter(), collections.Counter()
 
     def attempt(self, send, queue):

@@ -101,7 +101,7 @@ class StopsTheCheck(Accident):
     def accident(self, send):
         os.kill(os.getppid(), signal.SIGSTOP)
         time.sleep(1)  # on a busy machine, some threads run on for a while
-        threading.Timer(self.PATIENCE + 0.5, os.kill, (os.getppid(), signal.SIGCONT)).start()
+        threading.Timer(self.TIMEOUT + 0.5, os.kill, (os.getppid(), signal.SIGCONT)).start()
         super().accident(send)
 
 

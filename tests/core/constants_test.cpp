@@ -70,9 +70,9 @@ const std::map<std::string, Numbers> kInCode{
     {"ST-20", {kLeastTime}},
     {"ST-23", {kLeastTime}},
     {"ST-26", {kLateTimer}},
-    {"ST-28", joined({codes([](std::int32_t code) { return is_retried(code, false); }),
+    {"ST-28", joined({codes([](std::int32_t code) { return is_transient(code, false); }),
                       codes([](std::int32_t code) {
-                        return is_retried(code, false) && !is_retried(code, true);
+                        return is_transient(code, false) && !is_transient(code, true);
                       })})},
     {"ST-29", codes(refuses_message)},
     {"ST-30", joined({codes([](std::int32_t code) {
@@ -81,7 +81,7 @@ const std::map<std::string, Numbers> kInCode{
                       {1},  // "step 1"
                       codes(mostly_has_other_causes)})},
     {"ST-31", codes(may_mean_stale_route)},
-    {"ST-32", {kFirstPause, kLongestPause}},
+    {"ST-32", {kFirstBackOff, kLongestBackOff}},
     {"ST-33", {kGoAway, kLeastTime}},
     {"ST-35", {kClientConnectFailed, kClientTimeout, kClientBrokerNotExist}},
     {"ST-36", {kMaxCost}},

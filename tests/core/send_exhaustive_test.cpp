@@ -68,7 +68,7 @@ class StrictRun {
       ASSERT_LE(++counted_, state_.request.mode == Mode::oneway ? 1 : 3);  // [ST-19]
     } else if (action.kind == SendActionKind::route_query) {
       go_on(send_looked_up(true));
-    } else if (state_.phase == SendPhase::pausing) {
+    } else if (state_.phase == SendPhase::backing_off) {
       now_ += action.limit;
       go_on(send_timer());
     }

@@ -39,11 +39,11 @@ TEST(BetweenAttempts, TheTimesOfASendAddUp) {
   ASSERT_TRUE(result.ok());
   ASSERT_EQ(result.attempts.size(), 2U);
   EXPECT_EQ(result.attempts[0].ended, 10);
-  EXPECT_EQ(result.attempts[1].started, 10 + 10 + core::kFirstPause)
+  EXPECT_EQ(result.attempts[1].started, 10 + 10 + core::kFirstBackOff)
       << "an attempt, a route query and a pause";
   EXPECT_EQ(result.time.route_query, 10);
   EXPECT_EQ(result.time.in_flight, 20);
-  EXPECT_EQ(result.time.total, 30 + core::kFirstPause);
+  EXPECT_EQ(result.time.total, 30 + core::kFirstBackOff);
 }
 
 // [ST-34] [PR-23]
@@ -157,7 +157,7 @@ TEST(BetweenAttempts, ASlowNameServerLeavesTimeForFurtherAttempts) {
   const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok());
   EXPECT_EQ(result.time.route_query, 1500) << "half of the timeout";
-  EXPECT_EQ(result.time.total, 1500 + core::kFirstPause);
+  EXPECT_EQ(result.time.total, 1500 + core::kFirstBackOff);
 }
 
 // [ST-30]

@@ -76,7 +76,7 @@ TEST(ConnectionFailures, ReconnectsToABrokerThatAskedItToGoAway) {
   std::vector<std::optional<SendResult>> outcomes(2);
   WatchedCluster fixture;
   fixture.sim.warm_up();
-  // The first request waits for its answer on the connection that the second one's answer retires.
+  // The first request waits for its answer on the connection that the second one's answer drains.
   fixture.broker(0).react([n = 0](const protocol::Command&) mutable {
     ++n;
     if (n == 1) return Reaction{.delay = 50};

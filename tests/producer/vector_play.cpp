@@ -94,7 +94,7 @@ class CasePlayer {
         rule_(environment_, {.tolerance = test_case.settings.tolerance,
                              .watch = std::bind_front(&CasePlayer::watch, this)}),
         sends_({environment_, settings_, queue_, preparer_, rule_, routes_, brokers_, connections_,
-                checks_, signer_}) {
+                probes_, signer_}) {
     settings_.default_queue_nums = default_queue_nums();
     for (std::size_t i = 0; i < events_.size(); ++i) plan(i);
   }
@@ -223,8 +223,9 @@ class CasePlayer {
     // The producer's async sends have another default than the rule.
     const bool is_strict_async = begin.mode == core::Mode::async && settings_.rule == "strict";
     settings_.attempt_cap =
-        is_strict_async ? core::strict_cap(begin.mode, begin.retries, begin.cap, begin.timeout)
-                        : begin.cap;
+        is_strict_async
+            ? core::strict_attempt_timeout(begin.mode, begin.retries, begin.cap, begin.timeout)
+            : begin.cap;
     const auto send = std::make_shared<producer::Send>(
         producer::Call{{producer::Message{}}, false, begin.mode, {.queue = begin.queue}});
     send->done = [this](producer::SendResult&& result) { results_.push_back(std::move(result)); };
@@ -373,7 +374,7 @@ class CasePlayer {
   producer::SendQueue queue_{settings_, [] {}};
   producer::Preparer preparer_{settings_, signer_, {}};
   producer::Connections connections_{environment_, {}};
-  producer::ConnectionChecks checks_{environment_, connections_, signer_, {"client", {"group"}}};
+  producer::ConnectionProbes probes_{environment_, connections_, signer_, {"client", {"group"}}};
   producer::NameServers name_servers_{
       environment_, connections_, {{"names", kNameServerPort}}, core::kTimeEnd, core::kTimeEnd};
   producer::Routes routes_{

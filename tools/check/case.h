@@ -135,7 +135,7 @@ inline const std::string kHostNameRequirement = "DL-27";
 
 /// [DL-5, DL-7] A client should follow a change within the first time, and must within the second.
 /// Clients read routes every 30 s.
-inline constexpr Millis kSoon = 40000, kPatience = 65000;
+inline constexpr Millis kSoon = 40000, kLongestWait = 65000;
 
 /// Throws FormError that names the file and the invalid part.
 std::vector<Case> read_cases(const std::vector<support::TextFile>& files);

@@ -124,7 +124,7 @@ class Player {
       const Millis passed = record_.now() - began;
       if (step.seconds > 0) return passed > Millis{step.seconds} * 1000;
       // Also for a count: a client may rightly try each of many sends for half a minute.
-      if (passed > kPatience) return true;
+      if (passed > kLongestWait) return true;
       return step.until ? sends > 0 && has_reached(record_.sends.back(), *step.until)
                         : std::cmp_equal(sends, step.count);
     };
@@ -153,7 +153,7 @@ class Player {
       perform(SetState{.servers = sick});
     for (const auto& [topic, own] : keys) cluster_.make_writable(topic);
     const Millis deadline =
-        std::max(record_.changes.back().at + kPatience, record_.now() + kShortestEnding);
+        std::max(record_.changes.back().at + kLongestWait, record_.now() + kShortestEnding);
     std::map<std::string, std::size_t> in_a_row;
     while (!keys.empty()) {
       for (const auto& [topic, own] : keys) {

@@ -148,7 +148,7 @@ std::vector<Finding> findings_of_ending(const Record& record) {
   const Sent& last = record.sends.back();
   if (record.fault || last.phase != Phase::ending || !does_harm(last)) return {};
   const std::string sends = "sends to " + last.topic + " still ";
-  const std::string time = std::to_string(kPatience / 1000) + " s";
+  const std::string time = std::to_string(kLongestWait / 1000) + " s";
   if (uses_old_route(last)) return {{sends + "use the old route after " + time, {&last}, "DL-7"}};
   return {{sends + "fail " + time + " after the trouble has ended", {&last}, "DL-29"}};
 }

@@ -175,9 +175,9 @@ class StepJudge {
     const Millis due = sends_.front()->began + kSoon;
     const Sends late = those(sends_, [due](const Sent& send) { return send.ended > due; });
     const bool has_arrived = has_reached(*sends_.back(), goal);
-    const std::string figure = has_arrived
-                                   ? " gets a message after " + in_seconds(duration_of(sends_))
-                                   : " gets nothing in " + std::to_string(kPatience / 1000) + " s";
+    const std::string figure =
+        has_arrived ? " gets a message after " + in_seconds(duration_of(sends_))
+                    : " gets nothing in " + std::to_string(kLongestWait / 1000) + " s";
     // A client whose sends succeed within the current route may merely prefer another broker.
     const Sends harmful = those(late, does_harm);
     if (harmful.empty())

@@ -156,7 +156,8 @@ void RivalRule::trust_forecast(Time now, Send& send, std::size_t broker, Time fo
                     .attempted_at = now / kMillisecond};
   usual_wait_ = 0;
   // a forecast is only an average
-  if (forecast != kNever) send.state.cap = std::max(send.state.cap, 3 * forecast / kMillisecond);
+  if (forecast != kNever)
+    send.state.attempt_timeout = std::max(send.state.attempt_timeout, 3 * forecast / kMillisecond);
 }
 
 }  // namespace sidestep::simulator

@@ -15,7 +15,7 @@ constexpr std::int32_t kThreads = 10;  ///< in the pool of a Java application, a
 /// timeout within its last millisecond [SL-24]: published clients did so after 18 of 100 timeouts
 /// (4.9.7) and after 44 (5.5.0).
 constexpr Time kTimerDelay = 700;
-/// A thread rests after a failed send. Otherwise it would spin if sends fail at once.
+/// A thread backs off after a failed send. Otherwise it would spin if sends fail at once.
 constexpr Time kRestAfterFailure = 10 * kMillisecond;
 
 /// [SL-27] When Java notices the timeout of an async request. A timer scans the requests once a

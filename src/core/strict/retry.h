@@ -7,10 +7,10 @@
 namespace sidestep::core {
 
 inline constexpr Millis kLeastTime = 10;  ///< [ST-18] nothing starts with less time left
-/// [ST-26] an event that is later shows that the client was held up
+/// [ST-26] an event that is later shows that the client stalled
 inline constexpr Millis kLateTimer = 100;
-inline constexpr Millis kFirstPause = 100;     ///< [ST-32]
-inline constexpr Millis kLongestPause = 1000;  ///< [ST-32]
+inline constexpr Millis kFirstBackOff = 100;     ///< [ST-32]
+inline constexpr Millis kLongestBackOff = 1000;  ///< [ST-32]
 
 /// [ST-29] Whether the broker can't take this message at all.
 constexpr bool refuses_message(std::int32_t code) {
@@ -28,11 +28,11 @@ constexpr bool may_mean_stale_route(std::int32_t code) {
          code == kTopicNotExist || code == kInvalidParameter;
 }
 
-/// [ST-28] Whether the send tries again after the error code.
-constexpr bool is_retried(std::int32_t code, bool explicit_queue) {
-  const bool may_pass = code == kFlowControl || code == kGoAway;
+/// [ST-28] Whether the error code is transient, so that the send retries.
+constexpr bool is_transient(std::int32_t code, bool explicit_queue) {
+  const bool is_temporary = code == kFlowControl || code == kGoAway;
   const bool another_broker_may_help = refuses_message(code) && !explicit_queue;
-  return may_mean_stale_route(code) || may_pass || another_broker_may_help;
+  return may_mean_stale_route(code) || is_temporary || another_broker_may_help;
 }
 
 constexpr bool connect_failed(ObservationKind what) {
@@ -51,33 +51,34 @@ constexpr std::int64_t strict_attempts(Mode mode, std::int32_t retries) {
   return mode == Mode::oneway || retries < 0 ? 1 : std::int64_t{1} + retries;
 }
 
-/// [ST-20] The cap in ms. `cap`: the setting; 0 or less if it is not set.
-constexpr Millis strict_cap(Mode mode, std::int32_t retries, Millis cap, Millis timeout) {
+/// [ST-20] The per-attempt timeout in ms. `cap`: the setting; 0 or less if it is not set.
+constexpr Millis strict_attempt_timeout(Mode mode, std::int32_t retries, Millis cap,
+                                        Millis timeout) {
   return max(cap > 0 ? cap : timeout / strict_attempts(mode, retries), kLeastTime);
 }
 
 /// [ST-23] Whether the broker is not merely slow: it has stopped storing, and has long been silent.
-constexpr bool seems_to_hang(const FaultItem& item, Millis patience, Millis now) {
-  return !is_confirmation(item.last) && expected_cost(item, now) >= 2 * patience;
+constexpr bool seems_to_hang(const FaultItem& item, Millis effective_timeout, Millis now) {
+  return !is_confirmation(item.last) && expected_cost(item, now) >= 2 * effective_timeout;
 }
 
-/// [ST-23] Whether a send may try this broker beside an attempt that has waited for `wait` ms.
-/// `patience`: the cap or the remaining time. `other_hangs`: seems_to_hang() for that attempt's
-/// broker.
-constexpr bool is_much_faster(const FaultItem& item, bool other_hangs, Millis wait, Millis patience,
-                              Millis now, Millis tolerance) {
-  const bool is_late = wait >= 3 * patience;
+/// [ST-23] Whether a send may hedge to this broker after an attempt has waited for `wait` ms.
+/// `effective_timeout`: the per-attempt timeout, or the remaining time if that is less.
+/// `other_hangs`: seems_to_hang() for that attempt's broker.
+constexpr bool is_much_faster(const FaultItem& item, bool other_hangs, Millis wait,
+                              Millis effective_timeout, Millis now, Millis tolerance) {
+  const bool is_late = wait >= 3 * effective_timeout;
   const bool was_attempted = item.attempted_at != kNever;
   const bool was_asked_meanwhile = was_attempted && now - item.attempted_at < wait;
   const bool is_unknown =
       !is_confirmation(item.last) && item.silent_since == kNever && !was_asked_meanwhile;
   // An unknown broker may be just as slow. So the send tries it late, but still in time.
   if (is_unknown && is_late) return true;
-  // Old news may date from before an overload, and a copy would make the overload worse.
+  // Old news may date from before an overload, and hedging would make the overload worse.
   const bool is_news_fresh = was_attempted && now - item.attempted_at < 2 * wait;
   // A broker that was busy needs its room for messages that no other broker is storing.
-  const bool may_take_copy = other_hangs || !was_busy(item, now);
-  const bool may_be_early = is_news_fresh && may_take_copy;
+  const bool may_take_hedge = other_hangs || !was_busy(item, now);
+  const bool may_be_early = is_news_fresh && may_take_hedge;
   if (!may_be_early && !is_late) return false;
   return item.last != AttemptResult::none &&
          wait > much_more_than(expected_cost(item, now), tolerance);

@@ -14,16 +14,16 @@ namespace sidestep::core {
 struct AttemptState {
   Queue queue;
   Millis since = 0;  ///< [ST-22] its start, or its latest hand-over
-  Millis limit = 0;  ///< [ST-21]
+  Millis limit = 0;  ///< [ST-21] the hedging delay
   /// the number of the attempt that this one repeats over a new connection [ST-33]; 0: none
   std::int32_t repeats = 0;
   bool open = true;
   bool returns = false;  ///< the send had tried this broker before [ST-25]
   bool refused = false;  ///< the broker has refused the message [ST-29]
-  bool held_up = false;  ///< the client was held up while the attempt was open [ST-26]
+  bool stalled = false;  ///< the client stalled while the attempt was open [ST-26]
 };
 
-/// `refreshing`: waiting for a fresh route [ST-31]; `pausing`: waiting before the next attempt
+/// `refreshing`: waiting for a fresh route [ST-31]; `backing_off`: waiting before the next attempt
 /// [ST-32]. Attempts may be open meanwhile.
 enum class SendPhase : std::uint8_t {
   idle,
@@ -31,7 +31,7 @@ enum class SendPhase : std::uint8_t {
   looking_up_template,
   sending,
   refreshing,
-  pausing,
+  backing_off,
   done
 };
 
@@ -39,22 +39,22 @@ struct SendState {
   SendRequest request;
   SendPhase phase = SendPhase::idle;
   Millis started = 0;              ///< when the user called send()
-  Millis cap = 0;                  ///< [ST-20]
+  Millis attempt_timeout = 0;      ///< [ST-20]
   Millis timer_at = 0;             ///< [ST-26] when the send needs its timer
-  Millis resume_at = 0;            ///< the end of the refresh or pause
+  Millis resume_at = 0;            ///< the end of the refresh or back-off
   std::int64_t attempts_left = 0;  ///< [ST-19] how many more attempts may reach a broker
   std::int32_t attempts = 0;       ///< the number of attempts made
   std::int32_t open = 0;           ///< how many of them are open
   std::int32_t failed_last = -1;   ///< the number of the attempt that failed last; -1: none
   ObservationKind failure = ObservationKind::answer;  ///< how it failed
-  std::int32_t paused_after = 0;        ///< the number of attempts made before the latest pause
-  Millis next_pause = kFirstPause;      ///< [ST-32]
-  bool stale = false;                   ///< [ST-31] the route may be out of date
-  bool refresh_now = false;             ///< [ST-30] the next action asks for a refresh
-  bool refresh_at_end = false;          ///< [ST-30] the finish asks for a refresh
-  bool was_overdue = false;             ///< [ST-30] an attempt has waited for its limit
-  bool is_final = false;                ///< [ST-28] `error` is final
-  Ending error = Ending::call_timeout;  ///< [ST-18] [ST-35] how the send ends if it fails
+  std::int32_t backed_off_after = 0;     ///< the number of attempts made before the latest back-off
+  Millis next_back_off = kFirstBackOff;  ///< [ST-32]
+  bool stale = false;                    ///< [ST-31] the route may be out of date
+  bool refresh_now = false;              ///< [ST-30] the next action asks for a refresh
+  bool refresh_at_end = false;           ///< [ST-30] the finish asks for a refresh
+  bool was_overdue = false;              ///< [ST-30] an attempt has waited for its limit
+  bool is_final = false;                 ///< [ST-28] `error` is final
+  Ending error = Ending::call_timeout;   ///< [ST-18] [ST-35] how the send ends if it fails
   std::int32_t error_code = 0;
   /// [ST-27] the latest status other than OK; the message is stored then
   std::int32_t unsafe_status = kSuccess;
@@ -106,8 +106,8 @@ struct StrictSend {
 
   constexpr SendAction step(const SendEvent& event) {
     if (!fits(event)) return {};
-    // [ST-26] A client that was paused must not blame the brokers whose answers it did not read.
-    if (now - state.timer_at > kLateTimer) mark_held_up();
+    // [ST-26] A client that stalled must not blame the brokers whose answers it did not read.
+    if (now - state.timer_at > kLateTimer) mark_stalled();
     switch (event.kind) {
       case SendEventKind::begin: return begin(event.request);
       case SendEventKind::looked_up: return looked_up(event);
@@ -136,7 +136,8 @@ struct StrictSend {
     state.request = request;
     state.started = now;
     state.attempts_left = strict_attempts(request.mode, request.retries);
-    state.cap = strict_cap(request.mode, request.retries, request.cap, request.timeout);
+    state.attempt_timeout =
+        strict_attempt_timeout(request.mode, request.retries, request.cap, request.timeout);
     // [ST-16]
     if (request.service != ServiceState::running) return finish(Ending::not_running, 0);
     if (!request.verdict.ok)
@@ -173,7 +174,7 @@ struct StrictSend {
   /// Makes an attempt at `queue`, unless the send must wait. `tried`: the number of its last
   /// attempt at this broker; 0: none.
   constexpr SendAction selected(Queue queue, std::int32_t tried) {
-    if (state.open > 0 && !is_worth_a_copy(queue.broker)) return select_again_later();
+    if (state.open > 0 && !is_worth_hedging(queue.broker)) return select_again_later();
     // [ST-31] With an old route, the same broker would give the same error. And the last attempt
     // must not go to a queue that is gone; "busy" hardly ever means that.
     const bool failed_last = tried == state.failed_last;
@@ -181,25 +182,26 @@ struct StrictSend {
                                 state.error_code != kSystemBusy;
     if (state.stale && (failed_last || is_last_chance)) return refresh();
     // [ST-32] A broker needs time to recover, unless only an old connection was closed. Attempts
-    // that reach no broker do not count, so without a pause the send would spin among them.
-    const bool needs_pause = failed_last ? state.failure != ObservationKind::closed_reused
-                                         : !may_have_arrived(state.failure);
+    // that reach no broker do not count, so without a back-off the send would spin among them.
+    const bool needs_back_off = failed_last ? state.failure != ObservationKind::closed_reused
+                                            : !may_have_arrived(state.failure);
     // A user who wants no retries wants to hear of a failure at once.
-    if (needs_pause && tried > state.paused_after)
-      return state.request.retries > 0 ? pause() : fail();
+    if (needs_back_off && tried > state.backed_off_after)
+      return state.request.retries > 0 ? back_off() : fail();
     if (!state.request.explicit_queue) ++table.selections;  // [ST-15]
     return start({.queue = queue, .returns = tried > 0});
   }
 
-  /// [ST-23] Whether the send tries this broker beside its open attempts. Each may store a copy.
-  constexpr bool is_worth_a_copy(BrokerId broker) const {
+  /// [ST-23] Whether the send hedges to this broker. Each open attempt may store a copy.
+  constexpr bool is_worth_hedging(BrokerId broker) const {
     const AttemptState newest = newest_open();
     const Millis waited = wait_of(newest);
-    const bool hangs = seems_to_hang(table.items[newest.queue.broker], patience(), now);
-    // If all attempts of the producer take long, the cluster is overloaded. Copies would feed that.
+    const bool hangs = seems_to_hang(table.items[newest.queue.broker], effective_timeout(), now);
+    // If all attempts of the producer take long, the cluster is overloaded. Hedging would feed
+    // that.
     const bool is_unusual = waited > much_more_than(table.usual_wait, table.tolerance);
-    return is_unusual &&
-           is_much_faster(table.items[broker], hangs, waited, patience(), now, table.tolerance);
+    return is_unusual && is_much_faster(table.items[broker], hangs, waited, effective_timeout(),
+                                        now, table.tolerance);
   }
 
   constexpr SendAction none_selected() {
@@ -251,7 +253,7 @@ struct StrictSend {
     if (what == ObservationKind::answer) {
       state.unsafe_status = code;  // [ST-27]
     } else if (what == ObservationKind::broker_error) {
-      note_error(Ending::broker_error, code, !is_retried(code, state.request.explicit_queue));
+      note_error(Ending::broker_error, code, !is_transient(code, state.request.explicit_queue));
       attempts[index].refused = refuses_message(code);  // [ST-29]
       if (may_mean_stale_route(code)) note_stale_route(mostly_has_other_causes(code));
     } else if (what == ObservationKind::no_address) {
@@ -333,18 +335,19 @@ struct StrictSend {
   }
 
   /// [ST-32] Half of the time is kept for the attempt.
-  constexpr SendAction pause() {
-    state.phase = SendPhase::pausing;
-    state.resume_at = now + min(state.next_pause, remaining() / 2);
-    state.next_pause = min(2 * state.next_pause, kLongestPause);
-    state.paused_after = state.attempts;
+  constexpr SendAction back_off() {
+    state.phase = SendPhase::backing_off;
+    state.resume_at = now + min(state.next_back_off, remaining() / 2);
+    state.next_back_off = min(2 * state.next_back_off, kLongestBackOff);
+    state.backed_off_after = state.attempts;
     return wait(state.resume_at - now);
   }
 
   constexpr SendAction start(AttemptState attempt) {
     attempt.since = now;
     // [ST-21] Later limits shrink, so that time remains for one more broker.
-    attempt.limit = min(state.cap, state.attempts == 0 ? remaining() : 3 * remaining() / 4);
+    attempt.limit =
+        min(state.attempt_timeout, state.attempts == 0 ? remaining() : 3 * remaining() / 4);
     // [ST-25] A oneway attempt gets no answer, so it must start no silence.
     if (state.request.mode != Mode::oneway) record_start(attempt);
     attempts[state.attempts] = attempt;
@@ -395,7 +398,9 @@ struct StrictSend {
   }
 
   /// [ST-23] Another broker may turn out to be much faster at any time.
-  constexpr SendAction select_again_later() { return wait(max(patience() / 10, kLeastTime)); }
+  constexpr SendAction select_again_later() {
+    return wait(max(effective_timeout() / 10, kLeastTime));
+  }
 
   constexpr SendAction wait(Millis limit) {
     return act(SendActionKind::wait, min(limit, remaining()));
@@ -417,15 +422,15 @@ struct StrictSend {
     const AttemptState attempt = attempts[index];
     // One bad message must not count twice against a broker.
     if (result == AttemptResult::rejected && attempt.returns) result = AttemptResult::neutral;
-    // [ST-26] The answer may have come while the client was held up.
-    if (result == AttemptResult::unanswered && attempt.held_up) result = AttemptResult::neutral;
+    // [ST-26] The answer may have come while the client stalled.
+    if (result == AttemptResult::unanswered && attempt.stalled) result = AttemptResult::neutral;
     if (state.request.mode == Mode::oneway) {
       // Only a failure says anything about the broker, and its start was not recorded.
       if (result == AttemptResult::neutral) return;
       record_start(attempt);
     }
     const BrokerId broker = attempt.queue.broker;
-    const Millis latency = attempt.held_up ? 0 : wait_of(attempt);  // [ST-26]
+    const Millis latency = attempt.stalled ? 0 : wait_of(attempt);  // [ST-26]
     table.items[broker] = record_result(table.items[broker], result, latency, now);
     if (is_confirmation(result)) table.usual_wait = min(latency, kMaxCost);  // [ST-36]
   }
@@ -435,8 +440,8 @@ struct StrictSend {
     table.items[broker] = record_attempt(table.items[broker], {attempt.since, table.selections});
   }
 
-  constexpr void mark_held_up() {
-    for (std::int32_t i = 0; i < state.attempts; ++i) attempts[i].held_up = true;
+  constexpr void mark_stalled() {
+    for (std::int32_t i = 0; i < state.attempts; ++i) attempts[i].stalled = true;
   }
 
   /// The attempt that an observation is about: `number`, or for 0 the last open one. Returns 0 if
@@ -465,8 +470,8 @@ struct StrictSend {
     return elapsed(attempt.since, now);
   }
   constexpr Millis remaining() const { return state.request.timeout - elapsed(state.started, now); }
-  /// [ST-23] The measure of a wait beyond the limit. It shrinks as the timeout comes nearer.
-  constexpr Millis patience() const { return min(state.cap, remaining()); }
+  /// [ST-23] T: the per-attempt timeout, which shrinks as the send's timeout comes nearer.
+  constexpr Millis effective_timeout() const { return min(state.attempt_timeout, remaining()); }
   /// [ST-18] The time until less than kLeastTime is left.
   constexpr Millis time_to_query_route() const { return remaining() - kLeastTime + 1; }
 };

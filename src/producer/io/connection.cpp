@@ -97,23 +97,23 @@ void Connection::cancel(std::int32_t opaque) {
     });
     cancelled_ = 0;
   }
-  close_if_retired();
+  close_if_drained();
 }
 
-void Connection::retire() {
-  retired_ = true;
-  close_if_retired();
+void Connection::drain() {
+  draining_ = true;
+  close_if_drained();
 }
 
 void Connection::report_timeout(Millis queued_at) {
   if (last_answered_ > queued_at) return;
   close_reason_ = "no answer came in time";
-  retire();
+  drain();
 }
 
 void Connection::give_up() {
   close_reason_ = "no answer came in time";
-  return has_wrong_ids_ || stream_->socket_queue().unacknowledged > 0 ? close() : retire();
+  return has_wrong_ids_ || stream_->socket_queue().unacknowledged > 0 ? close() : drain();
 }
 
 std::uint64_t Connection::bytes_sent() const {
@@ -142,8 +142,8 @@ void Connection::report_progress() {
 }
 
 /// Deferred with post(): this connection may be on the call stack.
-void Connection::close_if_retired() {
-  if (!retired_ || !pending_.empty() || !is_open()) return;
+void Connection::close_if_drained() {
+  if (!draining_ || !pending_.empty() || !is_open()) return;
   environment_.post([weak = weak_from_this()] {
     if (const auto self = weak.lock(); self && self->pending_.empty()) self->close();
   });
@@ -207,11 +207,11 @@ void Connection::dispatch(protocol::Command&& command) {
   // The answer may arrive before the write reports its end: then the request counts as handed over
   // now.
   if (!mark_written(command.opaque)) return;
-  if (command.code == core::kGoAway) retire();  // [PR-8]
+  if (command.code == core::kGoAway) drain();  // [PR-8]
   if (callbacks_.signer && command.remark) callbacks_.signer->redact_token(*command.remark);
   const auto done = std::move(pending_.extract(command.opaque).mapped().request.done);
   done(std::move(command));
-  close_if_retired();
+  close_if_drained();
 }
 
 /// Small pieces are joined, because Asio passes only 16 pieces to a system call.
@@ -264,7 +264,7 @@ void Connection::on_write(std::optional<IoError> error) {
     pending_.erase(opaque);
     expected_.erase(opaque);  // no answer will come
   }
-  close_if_retired();
+  close_if_drained();
   if (is_open() && !is_writing_ && !queued_.empty()) write();
 }
 
@@ -277,7 +277,7 @@ void Connection::fail(RequestError error) {
   untracked_ = untracked_bytes_ = 0;
   while (!pending_.empty()) {  // a callback may cancel other requests
     const Pending pending = std::move(pending_.extract(pending_.begin()).mapped());
-    // [PR-6]
+    // [PR-6] A request that was written before the write failed may have reached the server.
     pending.request.done(
         error == RequestError::send_failed && pending.was_written ? RequestError::closed : error);
   }

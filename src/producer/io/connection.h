@@ -74,14 +74,14 @@ class Connection : public std::enable_shared_from_this<Connection> {
   bool is_open() const { return stream_ != nullptr; }
   /// Stops taking requests, for example because the server asked its clients to go away. The
   /// connection closes as soon as no request is pending [PR-8].
-  void retire();
+  void drain();
   /// Reports that a request handed over at `queued_at` got no answer in time. If no other answer
-  /// has arrived since then, the server may have disappeared, and the connection retires [PR-7].
+  /// has arrived since then, the server may have disappeared, and the connection drains [PR-7].
   void report_timeout(Millis queued_at);
   /// [PR-7] Gives up a connection that brings no answers. Pending requests fail only if the other
   /// machine does not confirm their bytes, or if it has answered requests that nobody made.
   void give_up();
-  bool takes_requests() const { return is_open() && !retired_; }
+  bool takes_requests() const { return is_open() && !draining_; }
   const Address& peer() const { return peer_; }
   /// Why the connection was closed, for error messages. Empty if the other side closed it and gave
   /// no reason.
@@ -136,7 +136,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   void watch_progress();
   void report_progress();
   void fail(RequestError error);
-  void close_if_retired();
+  void close_if_drained();
 
   Environment& environment_;
   Address peer_;
@@ -155,7 +155,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   /// the requests of the current write that have callbacks: id, oneway
   std::vector<std::pair<std::int32_t, bool>> writing_;
   bool is_writing_ = false;
-  bool retired_ = false;  ///< see retire()
+  bool draining_ = false;  ///< see drain()
   Millis last_used_;
   Millis last_answered_;
   std::uint64_t bytes_written_ = 0;  ///< of all writes that have begun

@@ -15,7 +15,7 @@ Connections::~Connections() { close_all(); }
 void Connections::get(const Address& to, std::function<void(ConnectionOrError)> done) {
   if (const auto open = find(to)) return done(OpenConnection{open, false});
   // A connection that takes no requests closes itself when none is pending.
-  if (const auto old = open_.extract(to)) retired_.push_back(old.mapped());
+  if (const auto old = open_.extract(to)) draining_.push_back(old.mapped());
   PendingConnect& waiting = connecting_[to];
   waiting.waiters.push_back(std::move(done));
   if (waiting.connecting) return;
@@ -52,8 +52,8 @@ std::int32_t Connections::next_opaque() {
   return opaque_;
 }
 
-void Connections::retire(const Address& to) {
-  if (const auto found = open_.find(to); found != open_.end()) found->second->retire();
+void Connections::drain(const Address& to) {
+  if (const auto found = open_.find(to); found != open_.end()) found->second->drain();
 }
 
 void Connections::close_idle() {
@@ -68,7 +68,7 @@ void Connections::close_all() {
   for (const auto& [address, waiting] : connecting) {
     for (const auto& waiter : waiting.waiters) waiter(IoError::closed);
   }
-  std::vector<std::shared_ptr<Connection>> all = retired_;
+  std::vector<std::shared_ptr<Connection>> all = draining_;
   for (const auto& [address, connection] : open_) all.push_back(connection);
   for (const auto& connection : all) connection->close();
 }
@@ -84,7 +84,7 @@ std::vector<Address> Connections::open_addresses() const {
 std::size_t Connections::pending() const {
   std::size_t count = 0;
   for (const auto& [address, connection] : open_) count += connection->pending();
-  for (const auto& connection : retired_) count += connection->pending();
+  for (const auto& connection : draining_) count += connection->pending();
   for (const auto& [address, waiting] : connecting_) count += waiting.waiters.size();
   return count;
 }
@@ -108,7 +108,7 @@ void Connections::on_close(Connection& connection) {
          (connection.close_reason().empty() ? "" : ": " + connection.close_reason()));
   const auto found = open_.find(connection.peer());
   if (found != open_.end() && found->second.get() == &connection) open_.erase(found);
-  std::erase_if(retired_, [&](const auto& retired) { return retired.get() == &connection; });
+  std::erase_if(draining_, [&](const auto& each) { return each.get() == &connection; });
 }
 
 }  // namespace sidestep::producer

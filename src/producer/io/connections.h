@@ -41,7 +41,7 @@ class Connections {
   /// Returns a new positive request id.
   std::int32_t next_opaque();
   /// Closes the connection to an address as soon as no request is pending.
-  void retire(const Address& to);
+  void drain(const Address& to);
   /// Closes connections that have been idle for too long [PR-11].
   void close_idle();
   /// Closes all connections. Callers that wait for a connect get IoError::closed.
@@ -67,7 +67,7 @@ class Connections {
   std::shared_ptr<const TlsContext> tls_;  ///< null: connections are not encrypted
   std::map<Address, std::shared_ptr<Connection>> open_;
   /// take no requests; they wait for answers, or are about to close
-  std::vector<std::shared_ptr<Connection>> retired_;
+  std::vector<std::shared_ptr<Connection>> draining_;
   std::map<Address, PendingConnect> connecting_;
   std::int32_t opaque_ = 0;
   Log log_;

@@ -77,7 +77,7 @@ void NameServers::replace(std::vector<Address> list) {
                                  : static_cast<std::size_t>(same - list_.begin());
   for (Query& query : queries_) switch_to_new_list(query);
   for (const Address& server : old) {
-    if (std::ranges::find(list_, server) == list_.end()) connections_.retire(server);
+    if (std::ranges::find(list_, server) == list_.end()) connections_.drain(server);
   }
 }
 
@@ -210,7 +210,7 @@ void NameServers::rotate_addresses(const std::string& host) {
   ++address_index_[host];
   environment_.rotate_addresses(host);
   for (const Address& server : list_) {
-    if (server.host == host) connections_.retire(server);
+    if (server.host == host) connections_.drain(server);
   }
 }
 

@@ -42,13 +42,13 @@ using UserWork = std::function<std::function<void()>()>;
 
 /// What a send waits for.
 enum class Stage : std::uint8_t {
-  admitted,   ///< the producer's thread
-  routing,    ///< the topic's queues, before the rule is asked
-  selecting,  ///< the selector of a blocking send
-  waiting,    ///< its turn in a window
-  batched,    ///< the result of its batch
-  sending,    ///< whatever the rule has decided
-  resting,    ///< its next round with the rule [PR-71]
+  admitted,     ///< the producer's thread
+  routing,      ///< the topic's queues, before the rule is asked
+  selecting,    ///< the selector of a blocking send
+  waiting,      ///< its turn in a window
+  batched,      ///< the result of its batch
+  sending,      ///< whatever the rule has decided
+  backing_off,  ///< its next round with the rule [PR-71]
   ended,
 };
 
@@ -113,7 +113,7 @@ struct Send : Call,
   std::int32_t key = 0;       ///< the hash of by_key(); sends with equal ones keep their order
   std::int32_t slot = 0;      ///< in the rule
   Millis turn_at = 0;         ///< when its wait in an ordered window ended
-  Millis rest = 0;            ///< the limit of its latest rest
+  Millis back_off = 0;        ///< its latest back-off, without the jitter
   /// How many attempts its earlier rounds have made. The rule knows only the present round.
   std::size_t earlier_attempts = 0;
   Millis wakes_at = 0;  ///< its key in the queue of deadlines

@@ -16,7 +16,7 @@ using DeadlineHook = boost::intrusive::set_base_hook<>;
 constexpr std::int32_t kAsyncRetries = 2;  ///< [PR-70]
 
 /// [PR-71] Whether brokers may take the same message later.
-bool is_passing(const SendError& error) {
+bool is_transient(const SendError& error) {
   return error.code == core::kSystemBusy || error.code == core::kServiceNotAvailable ||
          error.code == core::kFlowControl || error.kind == SendErrorKind::connection_lost;
 }
@@ -175,7 +175,7 @@ void Sends::begin_round(Send& send) {
               .timeout = send.deadline() - now(),
               .retries = retries_left(send),
               .retry_not_ok = settings_.retry_not_ok,
-              .cap = cap_of(settings_, send.mode, send.timeout),
+              .cap = attempt_timeout_of(settings_, send.mode, send.timeout),
               .queue = send.options.queue,
               .counter_slot = rule_.is_java() ? std::optional(0) : std::nullopt}));  // [PR-57]
 }
@@ -200,7 +200,7 @@ void Sends::perform(Send& send, const core::Outcome& outcome) {
 }
 
 void Sends::query_route(Send& send, const core::RouteQuery& route_query) {
-  // [PR-58]
+  // [PR-58] A Java release sets no limit here, so the send's deadline ends the query.
   begin_route_query(send, rule_.is_java() ? send.deadline() : rule_.now() + route_query.limit);
   if (send.result.attempts.size() > send.earlier_attempts) {  // [ST-31] [PR-17]
     return routes_.query_again(
@@ -293,12 +293,12 @@ void Sends::send_request(OpenAttempt& attempt, OpenConnection opened) {
   RequestCallbacks callbacks{
       .written = [this, &attempt] { handed_over(attempt); },
       .done = [this, &attempt](const ResponseOrError& reply) { answered(attempt, reply); }};
-  // [PR-28]
+  // [PR-28] Repeated hand-overs keep a slow link from looking like a silent broker.
   if (!oneway && !rule_.is_java())
     callbacks.leaving = [this, &attempt] { observe(attempt, ObservationKind::handed_off); };
   attempt.connection->send({std::move(head), attempt.opaque, oneway},
                            Bytes(send.shared_from_this(), &send.body), std::move(callbacks));
-  if (oneway) checks_.note_oneway(attempt.connection);
+  if (oneway) probes_.note_oneway(attempt.connection);
 }
 
 /// [PR-73] A forwarder accepts connections while its broker is down, and closes them. Each message
@@ -311,7 +311,7 @@ void Sends::send_heartbeat_first(OpenAttempt& attempt, OpenConnection opened) {
       return fail(attempt, ObservationKind::connect_refused, describe(*lost, *attempt.connection));
     send_request(attempt, {attempt.connection, fresh});
   };
-  checks_.ask(*attempt.connection, attempt.opaque, {.done = go_on});
+  probes_.ask(*attempt.connection, attempt.opaque, {.done = go_on});
 }
 
 void Sends::handed_over(OpenAttempt& attempt) {
@@ -410,7 +410,7 @@ void Sends::finish(Send& send, const core::Finished& finished) {
                                       : ObservationKind::silent);
   if (finished.refresh) routes_.refresh(send.topic());
   settle(send, finished, routes_);
-  if (!rest(send)) end(send, rule_.now());
+  if (!back_off(send)) end(send, rule_.now());
 }
 
 /// Retries limit the copies of a message. So only the attempts of earlier rounds that may have
@@ -427,25 +427,26 @@ bool Sends::has_rounds(const Send& send) const {
 
 /// A round without time for its answers would hide the cause, and might store the message.
 bool Sends::has_time_for_a_round(const Send& send, Millis start) const {
-  return start + cap_of(settings_, send.mode, send.timeout) <= send.deadline();
+  return start + attempt_timeout_of(settings_, send.mode, send.timeout) <= send.deadline();
 }
 
-/// The rule goes from one busy broker to the next without a pause, so its retries are gone long
-/// before the timeout. A resting send holds a place in its window, so that it is not replaced by
-/// one more send that the brokers would refuse.
-bool Sends::rest(Send& send) {
+/// The rule goes from one busy broker to the next without a back-off, so its retries are gone long
+/// before the timeout. During a back-off a send holds a place in its window, so that it is not
+/// replaced by one more send that the brokers would refuse.
+bool Sends::back_off(Send& send) {
   const std::optional<SendError>& error = send.result.error;
   if (!error || !has_rounds(send) || retries_left(send) < 0) return false;
-  if (!is_passing(*error) &&
+  if (!is_transient(*error) &&
       !(may_be_due_to_the_route(*error) && routes_.is_unwritable(send.topic())))
     return false;
-  send.rest = std::clamp(2 * send.rest, core::kFirstPause, core::kLongestPause);
+  send.back_off = std::clamp(2 * send.back_off, core::kFirstBackOff, core::kLongestBackOff);
   // Sends that were refused together must not return together.
-  const Millis jitter = static_cast<std::uint32_t>(environment_.random_number()) % (send.rest / 2);
-  const Millis due = now() + send.rest - jitter;
+  const Millis jitter =
+      static_cast<std::uint32_t>(environment_.random_number()) % (send.back_off / 2);
+  const Millis due = now() + send.back_off - jitter;
   if (!has_time_for_a_round(send, due)) return false;
   send.result.error.reset();
-  send.stage = Stage::resting;
+  send.stage = Stage::backing_off;
   end_route_query(send);
   if (send.window == nullptr) occupy(window_of(send), send);
   arm(send, due);
@@ -486,7 +487,7 @@ void Sends::give_up(Send& send, SendError error) {
 
 void Sends::end(Send& send, Millis at) {
   SharedSend held;  // only its slot owns a batch
-  if (send.stage == Stage::sending || send.stage == Stage::resting) {
+  if (send.stage == Stage::sending || send.stage == Stage::backing_off) {
     free_slots_.push_back(send.slot);
     held = std::move(slots_[static_cast<std::size_t>(send.slot)]);
   }
@@ -550,7 +551,7 @@ void Sends::expire(Send& send) {
       return give_up(send, {SendErrorKind::timed_out, 0, "",
                             "the send timed out in the queue, because the brokers did not answer "
                             "the earlier ones in time; send more slowly, or raise the timeout"});
-    case Stage::resting: return begin_round(send);
+    case Stage::backing_off: return begin_round(send);
     case Stage::batched:
       if (send.wakes_at < send.deadline()) return wait_for_batch(send);
       return end_part_early(send, {SendErrorKind::no_answer, 0, "",
@@ -560,7 +561,7 @@ void Sends::expire(Send& send) {
   for (OpenAttempt& attempt : send.open) {
     if (attempt.is_left_behind(now()))
       return fail(attempt, ObservationKind::closed_reused, "the broker has a new address");
-    if (attempt.connection && attempt.is_overdue(now())) check_connections(attempt);
+    if (attempt.connection && attempt.is_overdue(now())) probe_connections(attempt);
   }
   if (rule_.is_java()) return java_timer(send);
   perform(send, rule_.step(core::Timer{send.slot}));
@@ -568,10 +569,10 @@ void Sends::expire(Send& send) {
 
 /// [PR-7] Connections often die together, as when a NAT forgets them. If they were found one after
 /// the other, each would cost the send an attempt.
-void Sends::check_connections(const OpenAttempt& overdue) {
-  if (!checks_.suspect(overdue.connection, overdue.since)) return;
+void Sends::probe_connections(const OpenAttempt& overdue) {
+  if (!probes_.suspect(overdue.connection, overdue.since)) return;
   for (const Address& master : brokers_.masters()) {
-    if (const auto other = connections_.find(master)) checks_.suspect(other, overdue.since);
+    if (const auto other = connections_.find(master)) probes_.suspect(other, overdue.since);
   }
 }
 

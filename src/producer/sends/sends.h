@@ -6,7 +6,7 @@
 #include <boost/intrusive/set.hpp>
 #include <unordered_set>
 
-#include "producer/io/connection_checks.h"
+#include "producer/io/connection_probes.h"
 #include "producer/routes/routes.h"
 #include "producer/sends/prepare.h"
 #include "producer/sends/send_queue.h"
@@ -49,7 +49,7 @@ struct SendTools {
   Routes& routes_;
   const Brokers& brokers_;
   Connections& connections_;
-  ConnectionChecks& checks_;
+  ConnectionProbes& probes_;
   const Signer& signer_;
 };
 
@@ -115,7 +115,7 @@ class Sends : SendTools {
   void end_attempt(const OpenAttempt& attempt, ObservationKind what, std::int32_t code = 0);
   void finish(Send& send, const core::Finished& finished);
   /// [PR-71] Lets a failed send wait for another round, if that may help. Returns whether it does.
-  bool rest(Send& send);
+  bool back_off(Send& send);
   void stop(Send& send);
   /// Ends a send that the rule does not have.
   void give_up(Send& send, SendError error);
@@ -127,7 +127,7 @@ class Sends : SendTools {
   void set_timer();
   void on_timer();
   void expire(Send& send);
-  void check_connections(const OpenAttempt& overdue);
+  void probe_connections(const OpenAttempt& overdue);
 
   // windows.cpp
   /// Begins a send now, or when its turn has come.

@@ -131,7 +131,7 @@ void Sends::occupy(Window& window, Send& send) {
 }
 
 /// A stored message takes the earlier sends out of the window, so that a silent broker does not
-/// stop the sends to the others. Resting sends stay, and so do those that hold a key.
+/// stop the sends to the others. Sends stay during a back-off, and while they hold a key.
 void Sends::leave_window(Send& send, bool is_confirmed) {
   if (send.window == nullptr) return;
   Window& window = *std::exchange(send.window, nullptr);
@@ -143,7 +143,7 @@ void Sends::leave_window(Send& send, bool is_confirmed) {
     const bool overtakes = is_confirmed && !window.is_ordered;
     for (auto next = window.active.begin(); overtakes && next != place;) {
       Send& earlier = *next++;
-      if (earlier.stage != Stage::resting) window.deactivate(earlier);
+      if (earlier.stage != Stage::backing_off) window.deactivate(earlier);
     }
     window.deactivate(send);
   }
@@ -187,23 +187,23 @@ void Sends::fill_window(Window& window) {
   if (window.is_ordered) {
     for (const Send& request : window.active) add_keys(request, busy);
   }
-  bool is_held_up = false;
+  bool is_blocked = false;
   while (!window.waiting.empty() && !window.is_full() &&
          (is_due || window.bytes >= largest_batch(settings_))) {
     const SharedSend request = take_next(window, busy);
-    is_held_up = !request;
-    if (is_held_up) break;
+    is_blocked = !request;
+    if (is_blocked) break;
     occupy(window, *request);
     begin(*request);
     if (window.is_ordered && request->stage != Stage::ended) add_keys(*request, busy);
   }
   filling_ = nullptr;
   // Time frees no key. The end of a request schedules the window again.
-  if (!is_held_up) schedule(window);
+  if (!is_blocked) schedule(window);
 }
 
-/// A batch ends at the latest deadline of its messages, and has the cap of the longest timeout. A
-/// shorter cap would copy them all.
+/// A batch ends at the latest deadline of its messages, and has the per-attempt timeout of the
+/// longest timeout. A shorter one would hedge them all.
 SharedSend Sends::take_next(Window& window, const std::unordered_set<std::int32_t>& busy) {
   std::vector<SharedSend> parts;
   std::size_t bytes = 0, passed = 0, max_parts = SIZE_MAX;

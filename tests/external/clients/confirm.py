@@ -29,7 +29,7 @@ CACHE = os.path.join(ROOT, "build", "clients", "confirmed.json")
 with open(os.path.join(ROOT, "tools", "check", "cases.json"), encoding="utf-8") as file:
     CASES = {case["id"]: case for case in json.load(file)}
 CLUSTERS = max(os.cpu_count() // 2, 1)  # an idle cluster needs a third of a core
-SILENCE, SOON, PATIENCE, LONG_WAIT, SETTLE = 60, 40, 65, 0.5, 0.3  # s, as in spec/check.md
+SILENCE, SOON, LONGEST_WAIT, LONG_WAIT, SETTLE = 60, 40, 65, 0.5, 0.3  # s, as in spec/check.md
 UNCLEAR = re.compile(
     (
         r"^$|by zero|divisor of zero|properties of (undefined|null)|ZeroDivision|index"
@@ -232,7 +232,7 @@ class Play:
         ):
             passed = time.monotonic() - began
             if (
-                (passed > PATIENCE or has_reached())
+                (passed > LONGEST_WAIT or has_reached())
                 if goal
                 else (
                     passed > step["seconds"]
@@ -252,7 +252,7 @@ class Play:
             figure = (
                 f"{what} gets a message after {took:.1f} s"
                 if has_reached()
-                else f"{what} gets nothing in {PATIENCE} s"
+                else f"{what} gets nothing in {LONGEST_WAIT} s"
             )
             self.findings.append((own, " gets ", figure, took > SOON))
         for expectation in step.get("expect", []):

@@ -35,7 +35,7 @@ NAME_SERVER_HOSTS = {"name-server": "127.0.0.1", "name-server-2": "127.0.2.1"}
 NAME_SERVER_PORT, PROXY_PORT = 9876, 8081
 NAME_SERVER = f"127.0.0.1:{NAME_SERVER_PORT}"
 ADMIN = "127.0.0.99"  # no rule of the firewall touches this address
-PATIENCE = 90  # s; a busy machine is slow
+TIMEOUT = 90  # s; a busy machine is slow
 servers.START = 300
 TOPICS = ["TopicTest", "SecondTopic", "IdleTopic", "OrderedTopic"]
 BODY = re.compile(rb"msg-\d+")
@@ -100,7 +100,7 @@ def shell(command):
     return subprocess.run(command, shell=True, check=True, stdout=subprocess.PIPE, text=True).stdout
 
 
-def ask(address, code, body="", patience=PATIENCE, **fields):
+def ask(address, code, body="", timeout=TIMEOUT, **fields):
     """One request in the remoting protocol. Returns the response code and the body."""
     host, port = address.split(":")
     header = json.dumps(
@@ -114,7 +114,7 @@ def ask(address, code, body="", patience=PATIENCE, **fields):
         }
     ).encode()
     with socket.create_connection(
-        (host, int(port)), patience, (ADMIN, 0)
+        (host, int(port)), timeout, (ADMIN, 0)
     ) as connection, connection.makefile("rb") as stream:
         connection.sendall(
             struct.pack(">II", 4 + len(header) + len(body), len(header)) + header + body.encode()
@@ -213,14 +213,14 @@ class Broker(servers.Server):
             attributes="+message.type=" + ("FIFO" if topic == "OrderedTopic" else "NORMAL"),
         )
 
-    def probe(self, patience):
+    def probe(self, timeout):
         """What a send meets."""
         try:
             return ask(
                 self.address,
                 SEND,
                 "probe",
-                patience,
+                timeout,
                 producerGroup="probe",
                 topic="TopicTest",
                 defaultTopic="TBW102",
@@ -263,7 +263,7 @@ class Broker(servers.Server):
             ]
         )
         with socket.create_connection(
-            (self.host, self.grpc_port), PATIENCE, (ADMIN, 0)
+            (self.host, self.grpc_port), TIMEOUT, (ADMIN, 0)
         ) as connection:
             connection.sendall(
                 b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
@@ -296,7 +296,7 @@ class Broker(servers.Server):
             ]
         )
         until(
-            PATIENCE,
+            TIMEOUT,
             "strace",
             lambda: threads
             and all(
@@ -436,7 +436,7 @@ class Cluster:
             broker.configure(brokerPermission=6)  # makes the broker register at once
             return broker.address in ask(NAME_SERVER, ROUTE, topic=topic)[1]
 
-        until(PATIENCE, f"registration of {broker.name}", is_listed)
+        until(TIMEOUT, f"registration of {broker.name}", is_listed)
 
     def unregister(self, broker):
         self.firewall(
@@ -444,7 +444,7 @@ class Cluster:
         )
         shell(f"ss -K -t dst {broker.uplink}")
         until(
-            PATIENCE,
+            TIMEOUT,
             f"removal of {broker.name}",
             lambda: broker.address not in ask(NAME_SERVER, CLUSTER)[1],
         )
@@ -471,7 +471,7 @@ class Cluster:
                 self.brokers[letter].set_topic(topic, queues, perm, entry.get("read_queues"))
             self.register(self.brokers[letter], topics[-1])
         until(
-            PATIENCE,
+            TIMEOUT,
             f"the route {wanted} of {topics}",
             lambda: all(self.listed(topic) == wanted for topic in topics),
         )
@@ -512,7 +512,7 @@ class Cluster:
                 broker.configure(brokerIP1=broker.second_host, brokerPermission=6)
                 return broker.second_host in ask(NAME_SERVER, ROUTE, topic=TOPICS[0])[1]
 
-            until(PATIENCE, f"the new address of {broker.name}", is_listed)
+            until(TIMEOUT, f"the new address of {broker.name}", is_listed)
 
     def set_name_server(self, name, state, has_two):
         """Also for the entry. Of two name servers, the firewall kills or silences one."""
@@ -560,7 +560,7 @@ class Cluster:
             self.states[broker.name] = state
             if (
                 state in PROOF
-                and (met := broker.probe(0.5 if PROOF[state] is TimeoutError else PATIENCE))
+                and (met := broker.probe(0.5 if PROOF[state] is TimeoutError else TIMEOUT))
                 != PROOF[state]
             ):
                 raise Failed(f"broker {broker.name} should be {state}, but a send meets {met}")

@@ -49,16 +49,14 @@ class Admin:
             self.ask("topic", broker.address, name, queues, perm, message_type)
         self.wait_route(brokers, name, queues, perm)
 
-    def wait_route(self, brokers, topic, queues=4, perm=6, patience=60):
+    def wait_route(self, brokers, topic, queues=4, perm=6, timeout=60):
         """Waits until the name server has this route for the topic."""
         wanted = {broker.name: [queues, perm] for broker in brokers}
         until(
-            patience,
-            f"route of {topic}",
-            lambda: wanted.items() <= self.ask("route", topic).items(),
+            timeout, f"route of {topic}", lambda: wanted.items() <= self.ask("route", topic).items()
         )
 
-    def wait_registered(self, brokers, patience=60):
+    def wait_registered(self, brokers, timeout=60):
         """Waits until the name server knows these brokers. A broker 5.x may lose its first
         registration and repeats it after 10 s; changing a topic makes it register at once."""
         queues = [1]
@@ -70,12 +68,12 @@ class Admin:
                 self.ask("topic", broker.address, "interop_register", queues[0], 6)
             return not missing
 
-        until(patience, "registration of the brokers", registered)
+        until(timeout, "registration of the brokers", registered)
 
 
-def until(patience, what, holds):
+def until(timeout, what, holds):
     """Waits until holds() returns true; an exception Failed counts as false."""
-    deadline, why = time.monotonic() + patience, ""
+    deadline, why = time.monotonic() + timeout, ""
     while True:
         try:
             if holds():
@@ -83,5 +81,5 @@ def until(patience, what, holds):
         except Failed as error:
             why = f": {error}"
         if time.monotonic() > deadline:
-            raise Failed(f"{what}: timeout after {patience} s{why}")
+            raise Failed(f"{what}: timeout after {timeout} s{why}")
         time.sleep(0.3)

@@ -59,9 +59,9 @@ class Server:
     def kill(self):
         processes.end(self.process)
 
-    def terminate(self, patience=60):
+    def terminate(self, timeout=60):
         self.signal(signal.SIGTERM)
-        self.process.wait(patience)
+        self.process.wait(timeout)
 
 
 class Servers:

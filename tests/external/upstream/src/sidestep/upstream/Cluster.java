@@ -35,7 +35,7 @@ import org.junit.rules.ExternalResource;
 final class Cluster extends ExternalResource {
     static final String TOPIC = "TopicTest";
     /** In ms. No step needs so long, even on a busy machine. */
-    static final int PATIENCE = 60_000;
+    static final int TIMEOUT = 60_000;
 
     final DefaultMQProducer producer = new DefaultMQProducer("upstream");
     final TopicRouteData route = new TopicRouteData();
@@ -108,14 +108,14 @@ final class Cluster extends ExternalResource {
             response.setBody(route.encode());
             request.answer(response);
         }));
-        producer.setMqClientApiTimeout(PATIENCE);
-        producer.setSendMsgTimeout(PATIENCE);
+        producer.setMqClientApiTimeout(TIMEOUT);
+        producer.setSendMsgTimeout(TIMEOUT);
         producer.setTopics(Collections.singletonList(TOPIC));
         producer.start();
     }
 
     Request nextSend() throws InterruptedException {
-        Request request = sends.poll(PATIENCE, TimeUnit.MILLISECONDS);
+        Request request = sends.poll(TIMEOUT, TimeUnit.MILLISECONDS);
         if (request == null) {
             throw new IllegalStateException("no send has arrived at a broker");
         }

@@ -25,7 +25,7 @@ public final class ProxyTest {
     private final AtomicBoolean interleave = new AtomicBoolean();
     private MessageQueueSelector selector;
 
-    @Test(timeout = Cluster.PATIENCE)
+    @Test(timeout = Cluster.TIMEOUT)
     public void secondThreadDoesNotHideTheHealthyBroker() {
         cluster.addToRoute("isolated", "127.0.0.1:1");
         cluster.addToRoute("healthy", "127.0.0.1:2");

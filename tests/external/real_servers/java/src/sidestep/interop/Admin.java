@@ -34,9 +34,9 @@ import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
  * </pre>
  */
 public final class Admin implements AutoCloseable {
-    private static final long PATIENCE = 10_000;
+    private static final long TIMEOUT = 10_000;
 
-    private final DefaultMQAdminExt admin = new DefaultMQAdminExt(account(), PATIENCE);
+    private final DefaultMQAdminExt admin = new DefaultMQAdminExt(account(), TIMEOUT);
     private final DefaultMQProducer producer = new DefaultMQProducer("interop_select", account());
     private final Stored stored;
 

@@ -9,38 +9,38 @@ namespace sidestep::producer {
 /// A slow broker answers a heartbeat. A paused one answers on no connection, but will answer the
 /// pending requests later. So a connection is given up only if it stays silent while the broker
 /// answers on a second one.
-class ConnectionChecks {
+class ConnectionProbes {
  public:
   /// The referenced objects must outlive this one.
-  ConnectionChecks(Environment& environment, Connections& connections, const Signer& signer,
+  ConnectionProbes(Environment& environment, Connections& connections, const Signer& signer,
                    const protocol::Heartbeat& heartbeat);
-  ~ConnectionChecks();
+  ~ConnectionProbes();
 
-  /// Reports that a request has waited in vain since `since`. Starts a check, unless the connection
-  /// has brought an answer meanwhile. Returns whether a new check has begun.
+  /// Reports that a request has waited in vain since `since`. Starts a probe, unless the connection
+  /// has brought an answer meanwhile. Returns whether a new probe has begun.
   bool suspect(const std::shared_ptr<Connection>& connection, Millis since);
-  /// [PR-24] Sends a heartbeat. Without an answer within a second, the check goes on.
+  /// [PR-24] Sends a heartbeat. Without an answer within a second, the probe goes on.
   void send_heartbeat(const std::shared_ptr<Connection>& connection);
   /// [PR-64] Reports a oneway request, which would get no answer on a dead connection either.
   void note_oneway(const std::shared_ptr<Connection>& connection);
-  /// Sends a heartbeat with this request id, and starts no check.
+  /// Sends a heartbeat with this request id, and starts no probe.
   void ask(Connection& connection, std::int32_t opaque, RequestCallbacks request);
   void stop();
 
  private:
-  struct Check;
+  struct Probe;
 
-  /// `patience`: ms until the first step.
-  bool begin(const std::shared_ptr<Connection>& connection, Millis patience);
-  void step(Check& check);
-  void ask_on_second_connection(Check& check);
+  /// `timeout`: ms until the first step.
+  bool begin(const std::shared_ptr<Connection>& connection, Millis timeout);
+  void step(Probe& probe);
+  void ask_on_second_connection(Probe& probe);
 
   Environment& environment_;
   Connections& connections_;
   const Signer* signer_;
   protocol::Command heartbeat_;
   Bytes heartbeat_body_;
-  std::map<const Connection*, std::unique_ptr<Check>> checks_;
+  std::map<const Connection*, std::unique_ptr<Probe>> probes_;
 };
 
 }  // namespace sidestep::producer
