@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>sidestep</groupId>
   <artifactId>sidestep-parent</artifactId>
-  <version>0.1.0</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <licenses><license><name>Apache-2.0</name></license></licenses>
   <modules><module>library</module><module>spring-boot-starter</module></modules>

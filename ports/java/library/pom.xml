@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>sidestep</groupId><artifactId>sidestep-parent</artifactId><version>0.1.0</version></parent>
+  <parent><groupId>sidestep</groupId><artifactId>sidestep-parent</artifactId><version>0.2.0</version></parent>
   <artifactId>sidestep-rocketmq</artifactId>
   <description>Lets a DefaultMQProducer avoid slow and failed brokers</description>
   <properties><module.name>sidestep</module.name></properties>

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>sidestep</groupId><artifactId>sidestep-parent</artifactId><version>0.1.0</version></parent>
+  <parent><groupId>sidestep</groupId><artifactId>sidestep-parent</artifactId><version>0.2.0</version></parent>
   <artifactId>sidestep-spring-boot-starter</artifactId>
   <description>Lets the producers of a Spring application avoid slow and failed brokers</description>
   <properties>
