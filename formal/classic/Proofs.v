@@ -6,10 +6,12 @@ From Sidestep Require Import Java Statements.
 Definition stepped c := if c =? int_max then 0 else Z.abs (c + 1).
 Lemma stepped_range c : is_i32 c -> 0 <= stepped c <= int_max /\ (0 <= c < int_max -> stepped c = c + 1).
 Proof. unfold stepped. done. Qed.
+(* java_abs() gives the absolute value, but leaves the smallest int as it is, like Java. *)
 Lemma abs_spec a : is_i32 a -> gives (java_abs a) (fun x => x = if a =? -2147483648 then a else Z.abs a).
 Proof. cbn. intros. run; arithmetic. Qed.
 Arguments java_abs : simpl never.
 
+(* get_and_increment() steps the counter, and returns its new value. *)
 Lemma increment_spec c : is_i32 (ThreadLocalIndex.value c) -> let x := stepped (ThreadLocalIndex.value c) in
   gives (ThreadLocalIndex_get_and_increment c) (eq (x, ThreadLocalIndex.make x)).
 Proof.
@@ -19,6 +21,7 @@ Proof.
 Qed.
 
 Notation position t x := (TopicPublishInfo_position_of t x).
+(* position_of() gives a position of the list: the remainder, if the index is not negative. *)
 Lemma position_spec t x : 0 < T.size t -> is_i32 x -> gives (position t x) (fun p => 0 <= p < T.size t /\ (0 <= x -> p = x mod T.size t)).
 Proof.
   intros N X. destruct (abs_spec x X) as [? Abs]. pose proof (Z.rem_bound_abs (value (java_abs x)) (T.size t)).
@@ -27,6 +30,7 @@ Proof.
   run; lia.
 Qed.
 Arguments TopicPublishInfo_position_of : simpl never.
+(* Probe number i is at a position of the list: the remainder of x + i, unless this sum overflows. *)
 Lemma probe_spec t x i : 0 < T.size t <= int_max -> 0 <= x <= int_max -> 0 <= i < T.size t -> safe (java_add x i) /\
   gives (position t (value (java_add x i))) (fun p => 0 <= p < T.size t /\ (x + i <= int_max -> p = (x + i) mod T.size t)).
 Proof.
@@ -36,6 +40,7 @@ Qed.
 
 Lemma counter_ok n t x : topic_ok n t -> 0 <= x <= int_max -> topic_ok n (with_counter t x).
 Proof. intros (? & ? & ? & ?) ?. split; [easy|]. do 2 (split; [done|]). easy. Qed.
+(* The plain selection steps the counter, and takes the queue at its position. *)
 Lemma plain_spec n t : topic_ok n t -> let x := stepped (counter t) in
   gives (TopicPublishInfo_select_one_message_queue_0 t) (fun r => r = (x mod T.size t, with_counter t x) /\ 0 <= x mod T.size t < T.size t).
 Proof.
@@ -71,12 +76,14 @@ Proof.
 Qed.
 
 Notation before f now a b := (LatencyFaultTolerance_sorts_before f a b now).
+(* sorts_before() follows `is_better`, and breaks a tie by the lots and then by the brokers' numbers. *)
 Lemma before_value f now a b : value (before f now a b) = is_better f now a b || negb (is_better f now b a) &&
   ((get (L.lots f) a <? get (L.lots f) b) || (get (L.lots f) a =? get (L.lots f) b) && (a <? b)).
 Proof.
   unfold is_better, LatencyFaultTolerance_sorts_before. generalize (LatencyFaultTolerance_is_available f a now).
   generalize (LatencyFaultTolerance_is_available f b now). intros [[] ?] [[] ?]; cbn; try easy; repeat (by_cases; cbn); lia.
 Qed.
+(* rank_of() counts the brokers with a fault item that sort before this broker. *)
 Lemma rank_spec f b now : table_ok f -> 0 <= b < L.brokers f ->
   gives (LatencyFaultTolerance_rank_of f b now) (eq (count (L.brokers f) (fun a => has_item f a && value (before f now a b)))).
 Proof.
@@ -87,6 +94,7 @@ Proof.
 Qed.
 Arguments LatencyFaultTolerance_sorts_before : simpl never. Arguments LatencyFaultTolerance_rank_of : simpl never.
 
+(* pick_one_at_least() gives a broker of the better half, the only broker, or none for an empty table. It changes no fault item. *)
 Lemma pick_spec f now : table_ok f -> let items := count (L.brokers f) (fun b => has_item f b) in
   gives (LatencyFaultTolerance_pick_one_at_least f now) (fun '(b, f') => 
     (table_ok f' /\ L.brokers f' = L.brokers f /\ L.fault_item_table f' = L.fault_item_table f) /\
@@ -118,6 +126,7 @@ Proof.
       repeat match goal with |- context [available ?f ?b ?t] => destruct (available f b t) end; cbn; lia.
 Qed.
 
+(* Statement 4 follows from `pick_spec`. *)
 Lemma pick_is_good : picks_from_the_better_half.
 Proof. intros f now Ok items. call pick_spec; [easy|]. now intros [b f'] [[] ?]. Qed.
 
@@ -125,7 +134,8 @@ Proof. intros f now Ok items. call pick_spec; [easy|]. now intros [b f'] [[] ?].
 
 Ltac probe t x i := let Safe := fresh in destruct (probe_spec t x i) as (? & Safe & ? & ?); [done..|]; cbn in Safe.
 
-(* The invariant of the loop: all queues that were probed belong to the last broker. *)
+(* Far from the overflow, a retry with the switch off avoids the last broker if the list has another one.
+   The invariant of the loop: all queues that were probed belong to the last broker. *)
 Lemma other_spec n t last : topic_ok n t -> gives (TopicPublishInfo_select_one_message_queue_1 t last) (fun '(pos, t') =>
   (topic_ok n t' /\ keeps_route t t') /\ 0 <= pos < T.size t' /\
   (far_from_overflow t -> last <> none -> some_queue t (fun b => b <> last) -> broker_at t' pos <> last)).
@@ -140,7 +150,8 @@ Proof.
     intros [] _ (p & P & Other). destruct (round_is_whole x _ p P) as (j & ? & <-). destruct Other. apply Seen; cbn; lia.
 Qed.
 
-(* The invariant of the loop: in a first attempt, all queues that were probed are isolated. The three cases at the end are those
+(* A selection keeps the state valid. Far from the overflow, it avoids the brokers that the statements 1 and 2 name.
+   The invariant of the loop: in a first attempt, all queues that were probed are isolated. The three cases at the end are those
    after the pick: no broker, a broker of the topic, and a broker of another topic. *)
 Lemma select_spec s last now : ok s -> gives (select s last now) (fun '(pos, s') =>
   ((ok s' /\ 0 <= pos < size s' /\ keeps_items s s') /\ keeps_route (S.tp_info s) (S.tp_info s')) /\
@@ -173,18 +184,23 @@ Proof.
       intros a. cbn. rewrite Items. unfold update. fold t. destruct (Z.eqb_spec a b) as [->|]; [right; split; [easy|lia]|now left].
 Qed.
 
+(* Statement 5: a selection, `is_available` and `remove` have no undefined behaviour, and keep the state valid. *)
 Lemma all_is_defined : no_undefined_behaviour.
 Proof.
   split.
   - intros s last now Ok. call select_spec; [easy|]. now intros [] [[[]]].
   - intros f b now Ok B. pose proof Ok as (_ & ? & _). split; [done|]. run. exact Ok.
 Qed.
+(* Statement 3: a selection may remove a fault item, but changes none. *)
 Lemma items_are_kept : selections_only_remove_items.
 Proof. intros s last now Ok. call select_spec; [easy|]. now intros [] [[(_ & _ & ?)]]. Qed.
+(* Statement 6: the chosen position is in the list, and the queues of the list stay in the route. *)
 Lemma queue_exists : chosen_queue_exists.
 Proof. intros s last now Ok. call select_spec; [easy|]. now intros [] [[(_ & ? & _)]]. Qed.
+(* Statement 1: under its conditions, a first attempt goes to an available broker. *)
 Lemma first_attempt_is_good : first_attempts_avoid_isolated_brokers.
 Proof. intros s now Ok On ? ?. call select_spec; [easy|]. rewrite On. intros [] []. auto. Qed.
+(* Statement 2: under its conditions, a retry avoids the last broker. *)
 Lemma retry_is_good : retries_avoid_the_last_broker.
 Proof. intros s last now Ok Off ? ? ?. call select_spec; [easy|]. rewrite Off. intros [] []. auto. Qed.
 
@@ -207,9 +223,11 @@ Proof.
   intros m ? M <-. now rewrite Step by lia.
 Qed.
 
+(* Statement 7: under its conditions, first attempts take the positions in turn. *)
 Lemma turns_with_the_switch_on : available_brokers_take_turns.
 Proof. repeat intro. now apply attempts_follow_the_counter. Qed.
 
+(* Statement 2: under its conditions, n first attempts in a row take n different positions. *)
 Lemma turns_are_good : first_attempts_take_turns.
 Proof.
   intros time s j k Ok Off Far J K. unfold far_from_overflow in Far. rewrite !attempts_follow_the_counter by (assumption || lia).
@@ -220,6 +238,7 @@ Qed.
 
 (* ---- Updates ---- *)
 
+(* Statement 3: with the switch on, an update isolates a broker as the tables say. With the switch off, it changes nothing. *)
 Lemma update_is_good : updates_isolate_as_the_tables_say.
 Proof.
   intros s b latency isolation now Ok B Now. pose proof Ok as ((? & ? & _) & _ & Levels).

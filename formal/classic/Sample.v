@@ -7,14 +7,17 @@ Definition sample switch counter := S.make
   (T.make (array_of (Queue.make 0 0) [Queue.make 0 1; Queue.make 1 0]) 3 (array_of 2 [1]) (ThreadLocalIndex.make counter))
   switch (array_of 50 [100; 550]) (array_of 0 [0; 30000]) 3.
 
+(* The sample is a valid state, with the switch on or off. *)
 Lemma sample_is_ok switch : ok (sample switch 2).
 Proof.
   repeat split; try easy;
     match goal with R : 0 <= ?i < _ |- _ => change (0 <= i < 3) in R; assert (i = 0 \/ i = 1 \/ i = 2) as [->|[->| ->]] by lia end; easy.
 Qed.
 
+(* Each queue of the sample's list is in its route. *)
 Lemma sample_queues_exist switch : queues_exist (S.tp_info (sample switch 2)).
 Proof. intros i I. change (0 <= i < 3) in I. now assert (i = 0 \/ i = 1 \/ i = 2) as [->|[->| ->]] by lia. Qed.
 
+(* After 30 s no broker of the sample is isolated. *)
 Lemma sample_recovers : nobody_is_isolated (sample true 2) 30000.
 Proof. intros i I. change (0 <= i < 3) in I. now assert (i = 0 \/ i = 1 \/ i = 2) as [->|[->| ->]] by lia. Qed.

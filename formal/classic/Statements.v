@@ -56,6 +56,7 @@ Definition selections_only_remove_items := forall s last now, ok s -> gives (sel
 
 (* ---- 4. pick_one_at_least returns a broker of the better half, the only broker, or none for an empty table. ---- *)
 
+(* Broker a is better than b: an available broker first, then the lower latency, then the earlier end of the isolation. *)
 Definition is_better f now a b :=
   let x := item f a in let y := item f b in
   if eqb (available f a now) (available f b now) then

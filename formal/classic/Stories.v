@@ -15,15 +15,18 @@ Definition topic_of (route : list Z) :=
   let queues_of broker := map (fun id => Queue.make broker (Z.of_nat id)) (seq 0 (Z.to_nat (nth (Z.to_nat broker) route 0))) in
   let queues := flat_map queues_of [a; b; c] in
   T.make (array_of (hd Queue.default queues) (tl queues)) (Z.of_nat (length queues)) (array_of (hd 0 route) (tl route)) ThreadLocalIndex.default.
+(* A strategy for three brokers, with the switch on, Java's tables and no fault items. *)
 Definition new_strategy := S.make
   (L.make (array_of FaultItem.default [FaultItem.default; FaultItem.default]) (array_of 0 [1; 2]) 3 ThreadLocalIndex.default)
   (topic_of []) true (array_of 50 [100; 550; 1000; 2000; 3000; 15000]) (array_of 0 [0; 30000; 60000; 120000; 180000; 600000]) 7.
 
 Record world := { strategy : S.t; topics : nat -> T.t; now : Z; chosen : list (Z * Z) }.
+(* Selects a queue for the topic, and appends it to the chosen queues. *)
 Definition attempt topic last w :=
   let '(pos, s) := value (select (S.set_tp_info (strategy w) (topics w topic)) last (now w)) in
   let queue := get (T.message_queue_list (S.tp_info s)) pos in
   Build_world s (fun t => if (t =? topic)%nat then S.tp_info s else topics w t) (now w) (chosen w ++ [(Queue.broker queue, Queue.id queue)]).
+(* The world after one step of a story. *)
 Definition perform w step := match step with
   | Fails broker latency =>
     Build_world (value (MQFaultStrategy_update_fault_item (strategy w) broker latency true (now w))) (topics w) (now w) (chosen w)

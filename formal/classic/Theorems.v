@@ -2,30 +2,38 @@
 From Sidestep Require Import Statements.
 From Sidestep Require Proofs.  (* not imported, so the proofs can't change the meaning of a word *)
 
-(* With the switch on, a first attempt goes to an available broker if the list has a queue of one. *)
+(* With the switch on and the counter far from its overflow, a first attempt goes to an available broker if the list has one. *)
 Theorem first_attempts_avoid_isolated_brokers : Statements.first_attempts_avoid_isolated_brokers.
 Proof. exact Proofs.first_attempt_is_good. Qed.
-(* With the switch off, n first attempts in a row take each of n positions once. *)
+
+(* With the switch off and the counter far from its overflow, n first attempts in a row take each of n positions once. *)
 Theorem first_attempts_take_turns : Statements.first_attempts_take_turns.
 Proof. exact Proofs.turns_are_good. Qed.
-(* With the switch off, a retry avoids the last broker if the list has another one. *)
+
+(* With the switch off and the counter far from its overflow, a retry avoids the last broker if the list has another one. *)
 Theorem retries_avoid_the_last_broker : Statements.retries_avoid_the_last_broker.
 Proof. exact Proofs.retry_is_good. Qed.
-(* An update isolates a broker for exactly the time that the two tables give. *)
+
+(* With the switch on, an update isolates a broker for exactly the time that the two tables give. *)
 Theorem updates_isolate_as_the_tables_say : Statements.updates_isolate_as_the_tables_say.
 Proof. exact Proofs.update_is_good. Qed.
-(* A selection changes no fault item, but may remove that of a broker of another topic. *)
+
+(* A selection changes no fault item, but may remove that of a broker on which the topic has no queue. *)
 Theorem selections_only_remove_items : Statements.selections_only_remove_items.
 Proof. exact Proofs.items_are_kept. Qed.
-(* A pick returns a broker of the better half of the fault table. *)
+
+(* A pick returns a broker of the better half of the fault table, the only broker, or none for an empty table. *)
 Theorem picks_from_the_better_half : Statements.picks_from_the_better_half.
 Proof. exact Proofs.pick_is_good. Qed.
-(* [GU-1] No call crashes or hangs. *)
+
+(* [GU-1] In a valid state, no selection, `is_available` or `remove` crashes or hangs, whatever the counters are. *)
 Theorem no_undefined_behaviour : Statements.no_undefined_behaviour.
 Proof. exact Proofs.all_is_defined. Qed.
-(* [GU-2] The chosen queue is in the route, even if the selection overwrites the list. *)
+
+(* [GU-2] If all queues of the list are in the route, so is the chosen queue, even if the selection overwrites the list. *)
 Theorem chosen_queue_exists : Statements.chosen_queue_exists.
 Proof. exact Proofs.queue_exists. Qed.
-(* With the switch on, first attempts take the positions of the list in turn while nobody is isolated. *)
+
+(* With the switch on and no broker of the list isolated, first attempts take the positions in turn until the counter overflows. *)
 Theorem available_brokers_take_turns : Statements.available_brokers_take_turns.
 Proof. exact Proofs.turns_with_the_switch_on. Qed.

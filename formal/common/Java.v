@@ -17,6 +17,7 @@ Proof. cbn. intros. run; arithmetic. Qed.
 Lemma round_is_whole x n p : 0 <= p < n -> exists i, 0 <= i < n /\ (x + i) mod n = p.
 Proof. exists ((p - x) mod n). split; [apply Z.mod_pos_bound; lia|]. rewrite Zplus_mod_idemp_r, Zplus_minus. now apply Z.mod_small. Qed.
 
+(* Counting one more number adds 1 if this number passes the test. *)
 Lemma count_last n test : 0 <= n -> count (n + 1) test = count n test + if test n then 1 else 0.
 Proof. intros. unfold count. rewrite loop_last by lia. arithmetic. Qed.
 

@@ -29,6 +29,7 @@ Inductive kept_aside (P : Prop) : Prop := aside : P -> kept_aside P.
 
 (* ---- Loops ---- *)
 
+(* A loop of n + 1 rounds is a loop of n rounds, and then the body once more. *)
 Lemma loop_last {S} n (body : Z -> S -> S) s : 0 <= n -> loop 0 (n + 1) body s = body n (loop 0 n body s).
 Proof.
   intros N. unfold loop. rewrite !Z.sub_0_r, !iter_nat_of_Z, Z.add_1_r, Zabs2Nat.inj_succ by lia. cbn [nat_rect].
@@ -37,6 +38,7 @@ Proof.
   specialize (Counter (Z.abs_nat n)). destruct (turns _). cbn [fst snd] in *. f_equal. lia.
 Qed.
 
+(* An invariant that holds at the start, and that each round keeps, holds after the loop. *)
 Lemma loop_rule {S} (I : Z -> S -> Prop) n body s :
   0 <= n -> I 0 s -> (forall i s, 0 <= i < n -> I i s -> I (i + 1) (body i s)) -> I n (loop 0 n body s).
 Proof.
@@ -44,6 +46,7 @@ Proof.
   apply IH. intros. apply Next; [lia|auto].
 Qed.
 
+(* `any` is true if and only if some number below n passes the test. *)
 Lemma any_true n test : any n test = true <-> exists i, 0 <= i < n /\ test i = true.
 Proof.
   unfold any. destruct (Z_lt_le_dec n 0) as [N|N]; [destruct n; try lia; split; [discriminate|intros (i & ? & _); lia]|].
@@ -53,8 +56,10 @@ Proof.
   - intros [(j & ? & ?)|?]; [exists j|exists i]; split; auto; lia.
   - intros (j & ? & ?). destruct (Z.eq_dec j i) as [->|]; [auto|left; exists j; split; auto; lia].
 Qed.
+(* `any` is false if and only if each number below n fails the test. *)
 Lemma any_false n test : any n test = false <-> forall i, 0 <= i < n -> test i = false.
 Proof. rewrite <- not_true_iff_false, any_true. setoid_rewrite <- not_true_iff_false. firstorder. Qed.
+(* `all` is true if and only if each number below n passes the test. *)
 Lemma all_true n test : all n test = true <-> forall i, 0 <= i < n -> test i = true.
 Proof. unfold all. rewrite negb_true_iff, any_false. now setoid_rewrite negb_false_iff. Qed.
 #[global] Arguments loop : simpl never. #[global] Arguments for_loop : simpl never.
@@ -67,16 +72,25 @@ Definition gives {A} (code : checked A) (Q : A -> Prop) := safe code /\ Q (value
 
 Section Rules.
 Context {A B : Type} (Q : A -> Prop).
+(* Returning a value is safe, and gives this value. *)
 Lemma gives_ret a : Q a -> gives (ret a) Q. Proof. firstorder. Qed.
+(* A condition of safety must be proved before the code after it. *)
 Lemma gives_need (P : Prop) rest : P -> gives rest Q -> gives (need P rest) Q. Proof. firstorder. Qed.
+(* A call gives what the called function gives. *)
 Lemma gives_call code : gives code Q -> gives (need (safe code) (ret (value code))) Q. Proof. firstorder. Qed.
+(* The code after a definition may assume the value of the variable. *)
 Lemma gives_let (b : B) rest : (forall x, x = b -> gives (rest x) Q) -> gives (bind (ret b) rest) Q.
 Proof. intros H. specialize (H b eq_refl). firstorder. Qed.
+(* Two statements in a row give what the second gives for the value of the first. *)
 Lemma gives_bind (first : checked B) rest : gives first (fun b => gives (rest b) Q) -> gives (bind first rest) Q. Proof. firstorder. Qed.
+(* Each branch may assume its condition. *)
 Lemma gives_if (c : bool) one other : (c = true -> gives one Q) -> (c = false -> gives other Q) -> gives (if c then one else other) Q.
 Proof. destruct c; auto. Qed.
+(* What follows from a property of the value holds for the value, too. *)
 Lemma gives_then code (P : A -> Prop) : gives code P -> (forall a, P a -> Q a) -> gives code Q. Proof. firstorder. Qed.
+(* Code that gives Q also gives Q or P. *)
 Lemma gives_left code (P : A -> Prop) : gives code Q -> gives code (fun a => Q a \/ P a). Proof. firstorder. Qed.
+(* A `for` loop is proved by an invariant that each round keeps. *)
 Lemma gives_for (I : Z -> A -> Prop) n body s :
   0 <= n -> I 0 s -> (forall i s, 0 <= i < n -> I i s -> gives (body i s) (I (i + 1))) -> (forall s, I n s -> Q s) ->
     gives (for_loop 0 n body s) Q.
@@ -86,6 +100,7 @@ Proof.
 Qed.
 End Rules.
 
+(* A loop with `return` is proved by an invariant: each round returns a right value, or keeps the invariant. *)
 Lemma gives_search {S R} (I : Z -> S -> Prop) (Q : R -> Prop) n body s after : 0 <= n -> I 0 s ->
   (forall i s next, 0 <= i < n -> I i s -> (forall s, I (i + 1) s -> gives (next s) Q) -> gives (body i s next) Q) ->
   (forall s, I n s -> gives (after s) Q) -> gives (search_loop 0 n body s after) Q.

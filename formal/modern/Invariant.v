@@ -36,6 +36,7 @@ Definition is_valid start c := match c with
 Definition has_room index steps := index mod 2^31 + steps < 2^31.
 Definition far_from_overflow t reset random := has_room (counter t) (2 * T.size t) /\ (reset = true -> has_room random (2 * T.size t)).
 
+(* Far from the overflow, the chosen broker is neither isolated nor the last one, if the list has such a broker. *)
 Definition isolated_broker_is_never_chosen := forall start history topic last reset random now,
   is_new start -> Forall (is_valid start) (Select topic last reset random now :: history) -> far_from_overflow topic reset random ->
   let is_alternative broker := ~ isolated start history broker now /\ broker <> last in

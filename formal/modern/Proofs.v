@@ -3,10 +3,11 @@ From Sidestep Require Import Selection.
 
 (* ---- The fault items agree with the history ---- *)
 
+(* The fault item x says what the history says: whether the broker is reachable, and when it is isolated. *)
 Definition tells_history start history b x :=
   (FaultItem.present x = false -> x = FaultItem.default) /\ FaultItem.reachable x = negb (unreachable start history b) /\
   forall now, 0 <= now -> now < FaultItem.start_timestamp x <-> isolated start history b now.
-(* Only the fault items and the topic differ from the start. *)
+(* Each fault item agrees with the history. Only the fault items and the topic differ from the start. *)
 Definition agrees start history s := exists f t, s = S.set_tp_info (S.set_latency_fault_tolerance start f) t /\
   size_of (L.fault_item_table f) = brokers start /\ forall b, tells_history start history b (item f b).
 
@@ -89,6 +90,7 @@ Qed.
 
 (* ---- One call ---- *)
 
+(* Each valid call is safe, because the state before it agrees with the history. *)
 Lemma calls_are_safe : answers.
 Proof. intros start history c New [? ?]%Forall_cons_iff. eapply call_keeps_agreement; eauto using always_agrees. Qed.
 
@@ -129,8 +131,10 @@ Qed.
 (* An alternative of the guarantees is also one of the invariant. *)
 Lemma alternative_is_chosen : whenever alternative (fun start history last now b => ~ isolated start history b now /\ b <> last).
 Proof. intros start history topic last reset random now ? ? ? (pos & ? & ? & _ & ?). apply invariant_holds; auto. now exists pos. Qed.
+(* The chosen broker is not isolated, by the invariant. *)
 Lemma isolated_is_avoided : avoids.
 Proof. repeat intro. call alternative_is_chosen; auto. now intros [] []. Qed.
+(* The chosen broker is not the last one, by the invariant. *)
 Lemma last_is_left : moves_on.
 Proof. repeat intro. call alternative_is_chosen; auto. now intros [] []. Qed.
 

@@ -11,8 +11,10 @@ Notation is_quick b := (Update b 5 false true 0).
 
 Ltac each_of_seven i := assert (i = 0 \/ i = 1 \/ i = 2 \/ i = 3 \/ i = 4 \/ i = 5 \/ i = 6) as [->|[->|[->|[->|[->|[->| ->]]]]]] by lia.
 
+(* The sample is a new strategy. *)
 Lemma sample_is_new : is_new sample.
 Proof. split; [easy|split; [|easy]]. do 3 (split; [easy|]). intros i I. cbn in I. now each_of_seven i. Qed.
+(* The sample topic is valid with any counter. *)
 Lemma topic_is_valid counter : is_i32 counter -> is_topic sample (topic counter).
 Proof. intros. do 3 (split; [easy|]). intros i I. cbn in I. now each_of_seven i. Qed.
 
@@ -24,8 +26,10 @@ Proof.
     each_of_seven i; try lia; now destruct D.
   - intros ->. exists 5. split; [easy|split; [|easy]]. intros j J. cbn in J. now replace j with 6 by lia.
 Qed.
+(* A broker that fails at the time 0 is isolated at this time. *)
 Lemma failed_is_isolated history b reachable : In (fails b reachable) history -> isolated sample history b 0.
 Proof. split; [easy|]. exists 5, true, reachable, 0, 10000. now rewrite failure_earns. Qed.
+(* After 10 s this isolation is over. *)
 Lemma isolation_ends b reachable : ~ isolated sample [fails b reachable] b 10000.
 Proof. intros (_ & ? & ? & ? & ? & ? & [[= <- <- <- <-]|[]] & ->%failure_earns & ?). lia. Qed.
 

@@ -16,18 +16,21 @@ Lemma wrapped_is_int x : is_i32 (wrapped x). Proof. unfold wrapped, is_i32. by_d
 Lemma wrapped_index x k : (wrapped x + k) mod 2^31 = (x + k) mod 2^31. Proof. unfold wrapped. by_division. Qed.
 Lemma not_advanced t : is_i32 (counter t) -> advanced t 0 = t.
 Proof. destruct t as [? ? [c]]. unfold advanced, wrapped. cbn. intros. do 2 f_equal. by_division. Qed.
+(* Advancing by j probes and then by k is advancing by j + k. *)
 Lemma advanced_twice t j k : advanced (advanced t j) k = advanced t (j + k).
 Proof. unfold advanced. cbn. do 2 f_equal. unfold wrapped. by_division. Qed.
+(* After j probes, probe number k is probe number j + k of the original topic. *)
 Lemma probe_of_advanced t j k : probe (advanced t j) k = probe t (j + k).
 Proof. unfold probe. cbn. now rewrite wrapped_index, Z.add_assoc. Qed.
 Lemma probe_range t k : 0 < T.size t -> 0 <= probe t k < T.size t. Proof. apply Z.mod_pos_bound. Qed.
+(* A valid topic stays valid with any counter. *)
 Lemma counter_is_free start t x : is_topic start t -> is_i32 x -> is_topic start (with_counter t x).
 Proof. intros (? & ? & ? & ?) ?. now do 3 (split; [easy|]). Qed.
 
 (* Before the overflow, the probes walk through the list in its order. *)
 Lemma probe_with_room t steps k : has_room (counter t) steps -> 0 <= k <= steps -> probe t k = (counter t mod 2^31 + k) mod T.size t.
 Proof. unfold has_room, probe. intros. f_equal. by_division. Qed.
-(* So the n probes after probe number m reach each position. *)
+(* Before the overflow, the n probes after probe number m reach each position. *)
 Lemma pass_is_whole t steps m pos : has_room (counter t) steps -> 0 <= m <= steps - T.size t -> 0 <= pos < T.size t ->
   exists k, m < k <= m + T.size t /\ probe t k = pos.
 Proof.
@@ -35,6 +38,7 @@ Proof.
   exists (m + 1 + i). split; [lia|]. rewrite (probe_with_room t steps) by (easy || lia). f_equal. lia.
 Qed.
 
+(* without_sign_bit() gives the remainder modulo 2^31. *)
 Lemma sign_bit_spec a : is_i32 a -> gives (without_sign_bit a) (fun x => x = a mod 2^31).
 Proof. cbn. intros. run; by_division. Qed.
 Arguments without_sign_bit : simpl never.
@@ -121,6 +125,7 @@ Definition accepts s last now n k b :=
   if k <=? n then (negb (is_on s) || available (table s) b now) && negb (b =? last)
   else if is_on s && (k <=? 2 * n) then is_reachable (table s) b && negb (b =? last)
   else true.
+(* Probe number k is the first that the selection accepts. *)
 Definition stops_at s last now t k := 0 < k /\
   accepts s last now (T.size t) k (probed t k) = true /\ forall j, 0 < j < k -> accepts s last now (T.size t) j (probed t j) = false.
 Definition at_first_probe s topic reset random := if is_on s && reset then was_reset topic random else topic.

@@ -65,6 +65,7 @@ Definition shares := forall start history time topic r, let n := T.size topic in
 
 (* ---- The two methods that no selection and no update calls ---- *)
 
+(* `remove` and `pick_one_at_least` have no undefined behaviour if the sizes agree and the broker is in range. *)
 Definition no_undefined_behaviour := forall f lots b,
   size_of (L.fault_item_table f) = L.brokers f -> size_of lots = L.brokers f -> 0 <= b < L.brokers f ->
   safe (LatencyFaultTolerance_remove f b) /\ safe (LatencyFaultTolerance_pick_one_at_least f lots).

@@ -2,29 +2,35 @@
 From Sidestep Require Import Statements.
 From Sidestep Require Proofs.  (* not imported, so the proofs can't change the meaning of a word *)
 
-(* An isolated broker is never chosen while the list has a broker that is neither isolated nor the last one. *)
+(* Far from the counter's overflow, the chosen broker is neither isolated nor the last one, if the list has such a broker. *)
 Theorem isolated_broker_is_never_chosen : Invariant.isolated_broker_is_never_chosen.
 Proof. exact Proofs.invariant_holds. Qed.
 
-(* [GU-1] No call crashes or hangs. *)
+(* [GU-1] No valid update or selection crashes or hangs. *)
 Theorem answers : Statements.answers.
 Proof. exact Proofs.calls_are_safe. Qed.
-(* [GU-2] The chosen queue is in the route. `exists` is a keyword of Coq. *)
+
+(* [GU-2] The chosen queue is in the topic's list. The name has an underscore because `exists` is a keyword of Coq. *)
 Theorem exists_ : Statements.exists_.
 Proof. exact Proofs.queue_exists. Qed.
-(* [GU-3] No isolated broker is chosen while an alternative exists. *)
+
+(* [GU-3] Far from the overflow, no isolated broker is chosen while an alternative exists. *)
 Theorem avoids : Statements.avoids.
 Proof. exact Proofs.isolated_is_avoided. Qed.
-(* [GU-4] A retry leaves the last broker while an alternative exists. *)
+
+(* [GU-4] Far from the overflow, a retry leaves the last broker while an alternative exists. *)
 Theorem moves_on : Statements.moves_on.
 Proof. exact Proofs.last_is_left. Qed.
-(* [GU-5] A reachable broker goes before one that is isolated and unreachable. *)
+
+(* [GU-5] Far from the overflow, a reachable broker other than the last goes before one that is isolated and unreachable. *)
 Theorem last_resort : Statements.last_resort.
 Proof. exact Proofs.reachable_goes_first. Qed.
-(* [GU-6] Each queue of a broker that is not isolated gets messages. *)
+
+(* [GU-6] Far from the overflow, each of n queues gets one of n first attempts in a row, unless its broker is isolated meanwhile. *)
 Theorem returns : Statements.returns.
 Proof. exact Proofs.free_queues_return. Qed.
-(* [GU-7] While nothing is isolated, the queues get equal shares. *)
+
+(* [GU-7] Far from the overflow, the queues get equal shares of first attempts while no broker of the list is isolated. *)
 Theorem shares : Statements.shares.
 Proof. exact Proofs.shares_are_equal. Qed.
 

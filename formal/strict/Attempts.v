@@ -6,6 +6,7 @@ Module A := AttemptState.
 
 Definition how_many n (test : Z -> bool) := loop 0 n (fun i found => found + Z.b2z (test i)) 0.
 
+(* The count lies between 0 and n, and is positive if and only if some number passes the test. *)
 Lemma how_many_range n test : 0 <= n -> 0 <= how_many n test <= n /\ (how_many n test >? 0) = any n test.
 Proof.
   intros N. apply (loop_rule (fun n k => 0 <= k <= n /\ (k >? 0) = any n test)); [lia|now split|].
@@ -23,11 +24,13 @@ Qed.
 Section WithSizes.
 Variables (brokers_ tolerance_ room : Z).
 
+(* The fault table has the right size, and agrees with the outsider's notes about the brokers, the selections and the usual wait. *)
 Definition table_ok (t : FaultTable.t) (known : Z -> broker) counted usual :=
   size_of (FaultTable.items t) = brokers_ /\ FaultTable.tolerance t = tolerance_ /\ FaultTable.selections t = counted /\
     (0 <= counted < i64_end /\ FaultTable.usual_wait t = usual /\ 0 <= usual <= 1000000) /\
   forall b, item_ok counted (get (FaultTable.items t) b) (known b).
 
+(* The rule's attempt x agrees with the outsider's attempt a. `cap` is the per-attempt timeout. *)
 Definition same_attempt cap i (x : A.t) (a : attempt) :=
   Queue.broker (A.queue x) = target a /\ A.since x = since a /\ A.open x = is_open a /\ A.stalled x = stalled a /\
     A.returns x = returns a /\
@@ -36,19 +39,23 @@ Definition same_attempt cap i (x : A.t) (a : attempt) :=
   Queue.id (A.queue x) = queue_id a /\
   (A.refused x = true -> has_refused a = true).
 
+(* All n attempts agree with the notes, and `open` counts the open ones. *)
 Definition same_attempts cap open n (made : Z -> A.t) (noted : Z -> attempt) :=
   open = how_many n (fun i => is_open (noted i)) /\ forall i, 0 <= i < n -> same_attempt cap i (made i) (noted i).
 
+(* The request and the attempts of a send agree with the notes. *)
 Definition send_ok (st : S.t) made (s : send) :=
   S.request st = request s /\ S.attempts st = count (log s) /\ 0 <= count (log s) < i32_end /\
     same_attempts (S.attempt_timeout st) (S.open st) (count (log s)) made (attempts s).
 
+(* The send and the fault table agree with the outsider's notes, at this time. *)
 Definition tracks time (this : StrictSend.t) (n : notes) :=
   StrictSend.now this = time /\ is_time time /\ size_of (StrictSend.attempts this) = room /\ count (log (the_send n)) <= room /\
   table_ok (StrictSend.table this) (brokers n) (selections n) (usual_wait n) /\
     send_ok (StrictSend.state this) (get (StrictSend.attempts this)) (the_send n).
 End WithSizes.
 
+(* The attempts still agree with the notes after one attempt has changed in both. *)
 Lemma one_attempt_changes brokers_ cap open n made noted i open' made' noted' :
   same_attempts brokers_ cap open n made noted -> 0 <= i < n -> (forall j, j <> i -> made' j = made j /\ noted' j = noted j) ->
   same_attempt brokers_ cap i (made' i) (noted' i) -> open' = open + Z.b2z (is_open (noted' i)) - Z.b2z (is_open (noted i)) ->
@@ -60,6 +67,7 @@ Proof.
   - intros j J. destruct (Z.eq_dec j i) as [->|Other]; [auto|]. destruct (Others j Other) as [-> ->]. auto.
 Qed.
 
+(* The attempts still agree with the notes after each has changed in both, if none has opened or closed. *)
 Lemma each_attempt_changes brokers_ cap open n made noted made' noted' : 0 <= n -> same_attempts brokers_ cap open n made noted ->
   (forall i, 0 <= i < n -> same_attempt brokers_ cap i (made i) (noted i) -> same_attempt brokers_ cap i (made' i) (noted' i) /\
     is_open (noted' i) = is_open (noted i)) ->
@@ -89,6 +97,7 @@ Ltac open_attempt i :=
   end.
 Ltac others := let j := fresh "j" in let Other := fresh in intros j Other; cbn; unfold update; now rewrite (proj2 (Z.eqb_neq _ _) Other).
 
+(* A loop that applies one change to each of the first n attempts changes all of them, and nothing else of the send. *)
 Lemma set_each change st attempts table time n body (Q : StrictSend.t -> Prop) : 0 <= n ->
   (forall i others, 0 <= i < n -> size_of others = size_of attempts ->
      gives (body i (StrictSend.make st others table time)) (eq (StrictSend.make st (put others i (change (get others i))) table time))) ->
@@ -105,7 +114,7 @@ Proof.
   - intros ? (others & -> & Size & Each). apply Done; auto. intros. rewrite Each. cbn. by_cases; auto; lia.
 Qed.
 
-(* The rule's result for what the producer saw, before it looks at the attempt. *)
+(* `result` matches the outsider's news for this observation, once a repeated rejection and a stalled attempt count as neutral. *)
 Definition classifies what code result :=
   (result =? R.stored) || (result =? R.unsafe) = (what =? ObservationKind.answer) /\
   forall a now r,
@@ -113,12 +122,15 @@ Definition classifies what code result :=
     means (news_of a what code now) a now r.
 
 Ltac classify := split; [cbn; arithmetic|]; intros a time r ->; unfold news_of, broken_connection; cbn [no_connection]; decide_ifs; cbn; try lia.
+(* result_of() gives the matching result for each observation but a cancellation or an interruption. *)
 Lemma result_of_spec what code : what <> ObservationKind.cancelled -> what <> ObservationKind.interrupted -> gives (result_of what code) (classifies what code).
 Proof. intros. enter. execute; classify; arithmetic. Qed.
+(* An attempt that is given up counts as unanswered. *)
 Lemma giving_up_classifies : classifies ObservationKind.silent 0 R.unanswered. Proof. classify. Qed.
+(* A hand-over counts as neutral. *)
 Lemma hand_over_classifies : classifies ObservationKind.handed_off 0 R.neutral. Proof. classify. Qed.
 
-(* One item of the table changes, and perhaps the usual wait. *)
+(* The table still agrees with the notes after one fault item, and perhaps the usual wait, has changed in both. *)
 Lemma table_changes {brokers_ tolerance_} table known counted usual b (item : FaultItem.t) (seen : broker)
                     items wait usual' :
   table_ok brokers_ tolerance_ table known counted usual ->
@@ -135,6 +147,7 @@ Qed.
 Definition find_open s number :=
   loop 0 (count (log s)) (fun i found => if is_open (attempts s i) && ((number =? 0) || (number =? i + 1)) then i else found) (-1).
 
+(* `find_open` gives an open attempt or -1. For the number 0, it gives -1 only if no attempt is open. *)
 Lemma find_open_spec s number : 0 <= count (log s) -> let i := find_open s number in
   (i = -1 /\ (number = 0 -> some_attempt s is_open = false)) \/ (0 <= i < count (log s) /\ is_open (attempts s i) = true).
 Proof.
@@ -147,6 +160,7 @@ Section Functions.
 Context {brokers_ tolerance_ room time : Z}.
 Notation follows := (tracks brokers_ tolerance_ room time).
 
+(* close() ends an open attempt, and records its result as the outsider does. *)
 Lemma close_spec this n i what code result :
   follows this n -> 0 <= i < count (log (the_send n)) -> is_open (attempts (the_send n) i) = true -> classifies what code result ->
   gives (StrictSend_close this i result) (fun next =>
@@ -178,6 +192,7 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_close : simpl never.
 
+(* finish() ends the send with the given ending and code, and gives up the open attempts as the outsider does. *)
 Lemma finish_spec this n ending code : follows this n ->
   gives (StrictSend_finish this ending code) (fun '(action, next) =>
     SendAction.kind action = SendActionKind.finish /\ SendEnd.ending (SendAction.end_ action) = ending /\
@@ -208,6 +223,7 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_finish : simpl never.
 
+(* mark_stalled() marks each attempt as stalled, and leaves the state and the fault table alone. *)
 Lemma mark_stalled_spec this n noted : follows this n ->
   (forall i, noted i = let a := attempts (the_send n) i in changed a (since a) (is_open a) true) ->
   gives (StrictSend_mark_stalled this) (fun next =>
@@ -221,6 +237,7 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_mark_stalled : simpl never.
 
+(* open_attempt() finds the same attempt as the outsider, but counts from 1. *)
 Lemma open_attempt_spec this n number : follows this n ->
   gives (StrictSend_open_attempt this number) (fun found => found = find_open (the_send n) number + 1).
 Proof.
@@ -237,6 +254,7 @@ Definition is_newest s now n i :=
   forall j, 0 <= j < n -> is_open (attempts s j) = true ->
     passed_since (since (attempts s i)) now <= passed_since (since (attempts s j)) now.
 
+(* If an attempt is open, newest_open() gives an open attempt with the shortest wait. *)
 Lemma newest_open_spec this n : follows this n -> 0 < S.open (StrictSend.state this) ->
   gives (StrictSend_newest_open this) (fun x => exists i,
     is_newest (the_send n) time (count (log (the_send n))) i /\ x = get (StrictSend.attempts this) i).
@@ -254,7 +272,8 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_newest_open : simpl never.
 
-(* `counting` is the table with this selection counted. *)
+(* start() opens an attempt as the outsider notes it, and waits at most for its hedging delay.
+   `counting` is the fault table with this selection counted. *)
 Lemma start_spec this n counting x resent :
   let st := StrictSend.state this in let s := the_send n in let broker := Queue.broker (A.queue x) in let after :=
     start_attempt (A.queue x) resent time n in

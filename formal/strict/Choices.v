@@ -13,6 +13,7 @@ Notation tried b := (Mark.tried (get (V.marks view) b)).
 Notation excluded b := (Mark.excluded (get (V.marks view) b)).
 Notation id_at seat := (TurnBroker.id (seated turn seat)).
 
+(* A valid view: its turn is valid, its numbers are in range, and only a retry has tried brokers. *)
 Record view_ok : Prop := {
   has_turn : turn_ok count turn;
   has_ranges : size_of (V.table view) = count /\ size_of (V.marks view) = count /\ is_time time /\ Now.selections (V.now view) < i64_end /\
@@ -25,6 +26,7 @@ Definition beside seat := value (threshold_beside (item (id_at seat)) time (V.to
 Definition threshold := value (threshold_of view).
 #[global] Arguments threshold : simpl never. #[global] Arguments threshold_of : simpl never.
 
+(* threshold_beside() meets its specification for each broker of the view. *)
 Lemma beside_spec seat :
   gives (threshold_beside (item (id_at seat)) time (V.tolerance view))
         (is_beside (item (id_at seat)) time (V.tolerance view)).
@@ -32,6 +34,7 @@ Proof. pose proof (has_ranges Ok). eapply threshold_beside_spec; [apply Ok|lia..
 
 Definition is_calm_standard s := is_standard (item (id_at s)) = true /\ busy_lately (item (id_at s)) time = false.
 
+(* has_steady_broker() holds only if the list has a standard that was not busy within 10 s. *)
 Lemma has_steady_broker_spec :
   gives (has_steady_broker view) (fun found => found = true -> exists s, 0 <= s < Turn.seats turn /\ is_calm_standard s).
 Proof.
@@ -45,11 +48,12 @@ Proof.
 Qed.
 #[global] Arguments has_steady_broker : simpl never.
 
-(* The threshold is that beside some broker. It is the lowest one, apart from busy brokers beside a steady one. *)
+(* t is the lowest threshold that the first n brokers set. Brokers that were busy need not count if a steady broker exists. *)
 Definition is_lowest n t :=
   (forall s, 0 <= s < n -> value (has_steady_broker view) && busy_lately (item (id_at s)) time = false -> t <= beside s) /\
   (t = time_end \/ exists s, 0 <= s < n /\ t = beside s).
 
+(* threshold_of() gives this lowest threshold for the whole list. *)
 Lemma threshold_spec : gives (threshold_of view) (is_lowest (Turn.seats turn)).
 Proof.
   pose proof (has_ranges Ok). pose proof (sizes (has_turn Ok)). pose proof (proj1 has_steady_broker_spec).
@@ -64,6 +68,7 @@ Proof.
     destruct Found as [|(r & ? & ?)]; [left|right; exists r]; lia.
 Qed.
 
+(* A threshold, if there is one, is at least the tolerance and at most 5,000 s. *)
 Lemma threshold_range : threshold = time_end \/ V.tolerance view <= threshold <= 5000000.
 Proof.
   destruct threshold_spec as (_ & _ & [|(s & _ & Equal)]); [auto|]. unfold threshold. rewrite Equal.
@@ -71,6 +76,7 @@ Proof.
   unfold beside. lia.
 Qed.
 
+(* A list with a standard has a threshold. *)
 Lemma threshold_exists seat : 0 <= seat < Turn.seats turn -> is_standard (item (id_at seat)) = true -> threshold <> time_end.
 Proof.
   intros S Standard. destruct threshold_spec as (_ & Below & _). fold threshold in Below.
@@ -78,6 +84,7 @@ Proof.
   all: specialize (Below s ltac:(assumption)); pose proof (proj2 (beside_spec s)) as Beside; unfold beside in Below; cbn in Beside; lia.
 Qed.
 
+(* A broker is isolated until both the duration and its number of selections have passed since its latest attempt. *)
 Lemma isolated_spec b : gives (is_isolated (item b) threshold (V.now view)) (fun isolated =>
   exists d, is_duration (item b) threshold time d /\
   isolated = negb (((FaultItem.attempted_at (item b) =? -1) || (passed_since (FaultItem.attempted_at (item b)) time >=? d)) &&
@@ -87,6 +94,7 @@ Proof.
   apply is_isolated_spec; cbn in *; auto; lia.
 Qed.
 
+(* A broker is not isolated if there is no threshold, or if it is neither failing nor busy and costs at most the threshold. *)
 Lemma cheap_is_not_isolated b :
   threshold = time_end \/ failing_or_busy (FaultItem.last (item b)) = false /\ current (item b) time <= threshold -> isolated_in view b = false.
 Proof.
@@ -95,7 +103,7 @@ Proof.
   pose proof (has_items Ok b) as Range. clear - Range. unfold in_range in Range. change (Z.quot 0 1000) with 0. cbn. lia.
 Qed.
 
-(* [ST-14] Criterion 3. *)
+(* [ST-14] Criterion 3: the broker's latest result is stored, and its expected cost is at most the threshold. *)
 Definition works b := FaultItem.last (item b) = R.stored /\ expected (item b) time <= threshold.
 
 Section FromACursor.
@@ -104,6 +112,7 @@ Hypothesis Cursor : 0 <= cursor < size.
 
 Definition rank seat := value (rank_of view cursor threshold (seated turn seat)).
 #[global] Arguments rank : simpl never.
+(* The rank r has the broker's distance from the cursor, the send's last attempt there, and the broker's health. *)
 Definition is_rank seat r :=
   let b := id_at seat in
   is_distance (t := turn) cursor seat (Rank.distance r) /\ Rank.tried r = tried b /\
@@ -111,6 +120,7 @@ Definition is_rank seat r :=
    Rank.health r = Health.doubtful /\ isolated_in view b = false /\ V.is_retry view = true /\ ~ works b \/
    Rank.health r = Health.good /\ isolated_in view b = false /\ (V.is_retry view = true -> works b) /\ Rank.cost r = 0).
 
+(* rank_of() gives such a rank. *)
 Lemma rank_spec seat : 0 <= seat < Turn.seats turn -> gives (rank_of view cursor threshold (seated turn seat)) (is_rank seat).
 Proof.
   intros S. pose proof (has_ranges Ok). pose proof (of_seat (has_turn Ok) seat S). pose proof (has_items Ok (id_at seat)) as Range.
@@ -121,9 +131,11 @@ Qed.
 
 #[global] Arguments rank_of : simpl never.
 
+(* The order of ranks: by the send's attempts, then by health, then by cost, then by distance. *)
 Definition no_worse a b :=
   Rank.tried a < Rank.tried b \/ Rank.tried a = Rank.tried b /\ (Rank.health a < Rank.health b \/ Rank.health a = Rank.health b /\
   (Rank.cost a < Rank.cost b \/ Rank.cost a = Rank.cost b /\ Rank.distance a <= Rank.distance b)).
+(* is_better() follows this order. *)
 Lemma is_better_spec a b : gives (is_better a b) (fun better => if better then no_worse a b else no_worse b a).
 Proof. enter. execute; unfold no_worse; arithmetic. Qed.
 Lemma no_worse_trans a b c : no_worse a b -> no_worse b c -> no_worse a c. Proof. unfold no_worse. lia. Qed.
@@ -131,9 +143,11 @@ Lemma no_worse_refl a : no_worse a a. Proof. unfold no_worse. lia. Qed.
 
 Definition is_candidate n s := 0 <= s < n /\ excluded (id_at s) = false.
 Definition is_alternative s := Rank.tried (rank s) = 0 /\ Rank.health (rank s) <> Health.isolated.
+(* `best` is the best rank among the candidates of the first n seats, if `found` says that there is a candidate. *)
 Definition is_best n (found : bool) best :=
   if found then (exists s, is_candidate n s /\ best = rank s) /\ forall s, is_candidate n s -> no_worse best (rank s)
     else forall s, ~ is_candidate n s.
+(* d is the distance to the nearest alternative among the first n seats, or the size of the turn. *)
 Definition is_nearest n d :=
   (forall s, is_candidate n s -> is_alternative s -> d <= Rank.distance (rank s)) /\
   (d = size \/ exists s, is_candidate n s /\ is_alternative s /\ d = Rank.distance (rank s)).
@@ -165,7 +179,8 @@ Proof.
   - destruct Found as [|(s & ? & ?)]; eauto.
 Qed.
 
-(* What the choice owes to each queue of a candidate that the send has not tried. *)
+(* Without a candidate, nothing is chosen. Otherwise the chosen broker is no worse than any untried candidate,
+   and the cursor passes over no queue of an alternative. *)
 Definition is_choice choice :=
   let place := Choice.place choice in
   let chosen := broker_of turn place in
@@ -178,6 +193,7 @@ Definition is_choice choice :=
         (q <> place -> steps size (Choice.next_cursor choice) q + (if V.is_retry view then 0 else 1) <= steps size cursor q) /\
         (V.is_retry view = false -> steps size (Choice.next_cursor choice) place = size - 1))).
 
+(* The queue of the best rank is such a choice, if the cursor stays or moves as ST-15 allows. *)
 Lemma best_is_choice best nearest :
   is_best (Turn.seats turn) true best -> is_nearest (Turn.seats turn) nearest ->
   0 <= Rank.distance best < size /\ forall place next, 0 <= place < size -> steps size cursor place = Rank.distance best ->
@@ -206,6 +222,7 @@ Proof.
   all: clear - First Near Least Next Distance P Q Cursor H3; unfold steps in *; arithmetic.
 Qed.
 
+(* select_strict() makes such a choice. *)
 Lemma select_strict_spec : gives (select_strict view cursor) is_choice.
 Proof.
   pose proof (has_ranges Ok) as Ranges. pose proof (sizes (has_turn Ok)) as Sizes.

@@ -21,10 +21,12 @@ Definition has_room (n : notes) :=
 Ltac hear := unfold hears, note_event, resent_by; cbn [aborts is_about_attempt is_hand_over]; cbv zeta; decide_ifs.
 Ltac calm := lazymatch goal with Room : has_room _ |- _ => revert Room end; unfold is_calm, has_room; cbn; lia.
 
+(* After a timer event, next() takes a right step: it keeps the properties, or rightly asks for a selection. *)
 Lemma timer_spec this n e : SendEvent.kind e = SendEventKind.timer -> has_room n -> follows this n -> records (state this) (the_send n) ->
   gives (StrictSend_next this) (steps_well (hears e n)).
 Proof. intros Kind Room Tracks Records. hear. apply next_spec; auto. calm. Qed.
 
+(* query_route() takes a right step for a send that has no queues and no attempt yet. *)
 Lemma query_route_spec m this phase :
   is_calm (room := room) m -> tracks brokers_ (tolerance m) room (now m) this (noted m) -> records (state this) (send_at m) ->
   SendPhase.looking_up <= phase <= SendPhase.looking_up_template /\ count (log (send_at m)) = 0 /\ is_named (send_at m) = false /\
@@ -39,9 +41,11 @@ Proof.
   apply ask_for_route_spec; [exact Calm|exact Tracks|keep_records Stories|simplify; lia|congruence].
 Qed.
 
+(* The send has a reason to fail before its first attempt. *)
 Definition ends_early m := fits m = true /\ is_hand_over (event m) = false /\ status (log (send_at m)) = None /\
   count (log (send_at m)) = 0 /\ can_try_another_broker m = false /\ has_reason_to_fail m = true.
 
+(* In this case, finish() with a failure is a right step. *)
 Lemma finish_early m this ending code : tracks brokers_ (tolerance m) room (now m) this (noted m) -> ends_early m ->
   Ending.handed_over < ending ->
   gives (StrictSend_finish this ending code) (fun '(action, next) => forall other, SendAction.kind other = SendAction.kind action ->
@@ -61,6 +65,7 @@ Ltac end_early Tracks :=
     let Well := fresh in intros [? ?] Well; execute; apply Well; reflexivity
   end end.
 
+(* begin() takes a right step for a new send whose request is in range. *)
 Lemma begin_spec attempts_ table e n : let r := SendEvent.request e in
   SendEvent.kind e = SendEventKind.begin -> has_room n -> is_time time -> size_of attempts_ = room ->
     table_ok brokers_ tolerance_ table (brokers n) (selections n) (usual_wait n) ->
@@ -86,6 +91,7 @@ Proof.
     [calm|exact Tracks|exact Records|now left|calm|exact Tracks|exact Records|cbn; lia].
 Qed.
 
+(* looked_up() takes a right step for a send that waits for a route. *)
 Lemma looked_up_spec this n e : SendEvent.kind e = SendEventKind.looked_up -> has_room n -> follows this n ->
   records (state this) (the_send n) ->
   value (waits_for_route (state this)) = true -> gives (StrictSend_looked_up this e) (steps_well (hears e n)).
@@ -103,6 +109,7 @@ Proof.
   - apply next_spec; [calm|exact Tracks|keep_records Stories|now left].
 Qed.
 
+(* The send still agrees with the notes after one attempt has changed in both, without opening or closing. *)
 Lemma attempt_changes st attempts_ table n i x noted :
   follows (StrictSend.make st attempts_ table time) n -> 0 <= i < count (log (the_send n)) ->
     (forall j, j <> i -> noted j = attempts (the_send n) j) ->
@@ -114,6 +121,7 @@ Proof.
   revert j J. others.
 Qed.
 
+(* handed_over() takes a right step after the hand-over of an open attempt. *)
 Lemma handed_over_spec this n e : let i := subject (the_send n) e in
   is_hand_over e = true -> has_room n -> follows this n -> records (state this) (the_send n) -> 0 <= i < count (log (the_send n)) ->
     is_open (attempts (the_send n) i) = true ->
@@ -149,6 +157,8 @@ Proof.
     apply finishes_well; [reflexivity|exact Kind|exact Phase|rewrite Ends; exact Done|cbn; rewrite Status|]; lia.
 Qed.
 
+(* note_failure() keeps the agreement with the notes, and makes the error final exactly as `is_final` says.
+   Only a broker's error code or a missing address makes the route stale. *)
 Lemma note_failure_spec this n i what code : follows this n -> 0 <= i < count (log (the_send n)) ->
   (is_refusal what code = true -> has_refused (attempts (the_send n) i) = true) -> let st := state this in
   gives (StrictSend_note_failure this i what code) (fun next => follows next n /\ exists stale now later final error error_code unsafe,
@@ -175,6 +185,7 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_note_failure : simpl never.
 
+(* observed() takes a right step after a cancellation, an interruption, or an event about an open attempt. *)
 Lemma observed_spec this n e : SendEvent.kind e = SendEventKind.observed -> has_room n -> follows this n ->
   records (state this) (the_send n) ->
   (is_about_attempt e = true -> 0 <= subject (the_send n) e) -> gives (StrictSend_observed this e) (steps_well (hears e n)).

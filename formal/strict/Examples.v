@@ -65,6 +65,7 @@ Definition three_brokers :=
   Turn.make (array_of (TurnEntry.make 0 0 0) [TurnEntry.make 1 0 1; TurnEntry.make 2 0 2]) 3
             (array_of (TurnBroker.make a 1 (array_of 0 []))
                       [TurnBroker.make b 1 (array_of 1 []); TurnBroker.make c 1 (array_of 2 [])]) 3.
+(* The send 4 meets the conditions of property 10 for the broker c, and ends after three attempts. *)
 Definition promises_c events :=
   let history := Route 0 three_brokers 0 :: stored 1 0 5 ++ stored 2 5 5 ++ stored 3 10 5 ++ begins 4 15 :: events in
   let moments := moments_of 4 (new_world (Build_history 3 25 [])) history in
@@ -78,4 +79,5 @@ Example two_of_three_are_dead :
               sees 4 22 ObservationKind.answer 0].
 Proof. now vm_compute. Qed.
 
+(* `safe` can be false: this call overflows. *)
 Example safety_is_a_demand : ~ safe (elapsed (-1) (2 ^ 63 - 1)). Proof. intros [[[_ Overflow] _] _]. discriminate. Qed.

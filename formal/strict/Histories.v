@@ -1,12 +1,14 @@
 (* From one event to whole histories. *)
 From Sidestep Require Import Basics History Items Turns Choices Rights Attempts Sends Events.
 
+(* The properties 1 to 9 hold at this moment, apart from `looks_up_first`, which has its own proof. *)
 Definition keeps_properties m :=
   (isolated_broker_is_never_chosen m = true /\ avoidance m = true /\ failed_broker_rests m = true /\ chosen_queue_exists m = true) /\
   ((forall why, keeps_share m why = true) /\ no_double_share m = true) /\
   copies m = true /\ one_honest_result m = true /\ keeps_trying m = true /\
   named_queue_is_kept m = true /\ fails_for_a_reason m = true /\ wastes_nothing m = true.
 
+(* If the cursor reaches each queue in time, each broker with a right keeps its share. *)
 Lemma due_keeps_share m cursor why : Turn.size (topic_list m) <= 65536 -> is_due (topic_list m) (passed_over_now m) cursor ->
   keeps_share m why = true.
 Proof.
@@ -15,6 +17,7 @@ Proof.
   destruct (place_of_spec cursor (Turn.size (topic_list m))) as (_ & Place & _); [lia..|]. unfold steps in Due. arithmetic.
 Qed.
 
+(* If the rule chooses no queue, the properties about selections hold trivially. *)
 Lemma without_a_choice m cursor : chooses m = false ->
   copies m = true /\ one_honest_result m = true /\ keeps_trying m = true /\
   named_queue_is_kept m = true /\ fails_for_a_reason m = true /\ wastes_nothing m = true ->
@@ -36,6 +39,7 @@ Notation state := StrictSend.state.
 Definition is_over this := (S.phase (state this) =? SendPhase.idle) || (S.phase (state this) =? SendPhase.done).
 Definition takes this s e := if is_over this then SendEvent.kind e =? SendEventKind.begin else is_about_attempt e ==> (subject s e >=? 0).
 
+(* fits() accepts exactly the events that `takes` describes. *)
 Lemma fits_spec this n e : follows this n -> gives (StrictSend_fits this e) (eq (takes this (the_send n) e)).
 Proof.
   intros Tracks. destruct (open_attempt_spec this n (SendEvent.attempt e) Tracks) as [Safe Value].
@@ -44,10 +48,12 @@ Proof.
 Qed.
 #[local] Arguments StrictSend_fits : simpl never.
 
+(* step() ignores an event that does not fit, and leaves the send as it is. *)
 Lemma step_ignores this n e : follows this n -> takes this (the_send n) e = false ->
   gives (StrictSend_step this e) (fun result => SendAction.kind (fst result) = SendActionKind.ignore /\ snd result = this).
 Proof. intros Tracks Takes. destruct (fits_spec this n e Tracks) as [Safe Value]. enter. rewrite <- Value, Takes. execute. now split. Qed.
 
+(* step() notes whether the client has stalled, and passes a fitting event to the function for its kind. *)
 Lemma step_spec this n e Q : let kind := SendEvent.kind e in
   follows this n -> takes this (the_send n) e = true -> S.timer_at (state this) = timer_due (log (the_send n)) ->
     0 <= S.timer_at (state this) <= 2 * time_end -> 0 <= kind < 5 ->
@@ -75,6 +81,7 @@ Proof.
       clear Begin LookedUp Selected NoneSelected Observed Timed; lia.
 Qed.
 
+(* The marks say exactly which brokers the send has tried, and exclude only tried brokers. *)
 Lemma marks_spec this n : follows this n -> gives (marks_of this) (fun marks => forall b,
   0 <= Mark.tried (marks b) /\ (Mark.tried (marks b) >? 0) = has_tried (the_send n) b /\
     (Mark.excluded (marks b) = true -> has_tried (the_send n) b = true)).
@@ -89,7 +96,7 @@ Proof.
   rewrite loop_last by lia. cbn in *. rewrite Target. clear - Before I. by_cases; cbn; lia.
 Qed.
 
-(* A broker is no candidate only because of an attempt that is open, or that it has refused. *)
+(* The marks exclude a broker only if some attempt of the send is open, or was refused. *)
 Lemma marks_exclude this n : follows this n -> gives (marks_of this) (fun marks => forall b,
   Mark.excluded (marks b) = true ->
   some_attempt (the_send n) is_open = true \/ some_attempt (the_send n) has_refused = true).
@@ -109,6 +116,7 @@ Definition with_reply m r :=
 
 Section AReply.
 Context {brokers_ room : Z}.
+(* The reply keeps the properties and the agreement with the notes, and its cursor still reaches each queue in time. *)
 Definition replies_well m r := let m' := with_reply m r in
   goes_on (brokers_ := brokers_) (room := room) m (stepped r) (note_action m') /\ keeps_properties m' /\
     is_due (topic_list m) (passed_over_now m') (next_cursor r).
@@ -124,6 +132,7 @@ Proof.
   now rewrite Held by lia.
 Qed.
 
+(* A right action that needs no selection is a right reply. *)
 Lemma acts_without_a_choice m result cursor isolated : acts_well (brokers_ := brokers_) (room := room) None m result ->
   is_due (topic_list m) (passed_over m) cursor ->
   replies_well m (Build_reply (fst result) (snd result) cursor isolated).
@@ -133,6 +142,7 @@ Proof.
   apply not_true_is_false. intros Yes. discriminate (Chooses Yes).
 Qed.
 
+(* A selection and the step after it give a right reply. *)
 Lemma select_and_step_spec m this cursor :
   is_calm (room := room) m -> can_start (brokers_ := brokers_) (room := room) m this -> is_named (send_at m) = false ->
     has_noted_delay (now m) (send_at m) ->
@@ -201,6 +211,7 @@ End AReply.
 
 (* ---- The world ---- *)
 
+(* A send has not begun, or it agrees with the outsider's notes. *)
 Definition caller_ok brokers_ (c : caller) :=
   match watched c with
   | None => state_of c = S.default
@@ -209,6 +220,7 @@ Definition caller_ok brokers_ (c : caller) :=
                 is_under_way (state_of c) s)
   end.
 Definition topic_ok brokers_ t := turn_ok brokers_ (turn_of t) /\ is_due (turn_of t) (passed t) (cursor_of t).
+(* The invariant of a history: the fault table and each send agree with the notes, and each topic has a valid turn and cursor. *)
 Definition world_ok brokers_ tolerance w :=
   table_ok brokers_ tolerance (table_of w) (known w) (counted w) (usual w) /\ (forall name, topic_ok brokers_ (topics w name)) /\
     forall id, caller_ok brokers_ (callers w id).
@@ -225,6 +237,7 @@ Lemma delay_keeps time s : exists noted, note_delay time s = with_attempts noted
   forall e, subject (with_attempts noted s) e = subject s e.
 Proof. unfold note_delay. by_cases; [eexists|exists (attempts s); destruct s]; split; reflexivity. Qed.
 
+(* The reply to a well-formed event keeps the properties, and keeps the invariant for the table, this topic and this send. *)
 Lemma drive_spec brokers_ w id name time e : let c := callers w id in let t := topics w name in let tol :=
   FaultTable.tolerance (table_of w) in
   1 <= tol <= 1000000 -> world_ok brokers_ tol w -> is_well_formed w (Event id name time e) = true ->
@@ -309,6 +322,7 @@ Proof.
     apply (select_and_step_spec m); [assumption..|apply notes_delay|exact Turn|exact Due].
 Qed.
 
+(* A valid send with time but without cached queues begins with a route query. *)
 Lemma begin_looks_up brokers_ w (c : caller) t time e attempts_ : caller_ok brokers_ c ->
   looks_up_first (moment_of w c t time e
     (value (drive (StrictSend.make (state_of c) attempts_ (table_of w) time) (turn_of t) (cursor_of t) e))) = true.
@@ -329,6 +343,7 @@ Proof.
   now rewrite Step.
 Qed.
 
+(* The properties 1 to 9 hold at this moment. *)
 Definition is_right m := keeps_properties m /\ looks_up_first m = true.
 
 Lemma new_topic_is_due turn cursor : Turn.size turn <= 65536 -> -2147483648 <= cursor < i32_end -> is_due turn (fun _ _ => 0) cursor.
@@ -336,6 +351,7 @@ Proof. intros Size Cursor. split; [exact Cursor|]. cbv zeta. intros why q Q. spl
   destruct (place_of_spec cursor (Turn.size turn)) as (_ & Place & _);
   [lia..|]. unfold steps. arithmetic. Qed.
 
+(* Each happening keeps the invariant, and its moment has the properties 1 to 9. *)
 Lemma happen_spec brokers_ tolerance w x : 1 <= tolerance <= 1000000 -> world_ok brokers_ tolerance w ->
   gives (happen w x) (fun '(w, moments) => world_ok brokers_ tolerance w /\ Forall is_right moments).
 Proof.
@@ -354,6 +370,7 @@ Proof.
     split; [apply Topics|exact Due].
 Qed.
 
+(* From a world with the invariant, each moment of any happenings has the properties 1 to 9. *)
 Lemma play_spec brokers_ tolerance xs : 1 <= tolerance <= 1000000 -> forall w, world_ok brokers_ tolerance w ->
   gives (play w xs) (Forall is_right).
 Proof.
@@ -362,6 +379,7 @@ Proof.
   eapply gives_then; [exact (IH _ Next)|]. intros later Later. execute. now apply Forall_app.
 Qed.
 
+(* A new producer has the invariant. *)
 Lemma new_world_ok h : world_ok (broker_count h) (tolerance_setting h) (new_world h).
 Proof.
   split; [|split; [|reflexivity]].
@@ -369,8 +387,10 @@ Proof.
   - intros name. split; [now apply is_turn_ok|apply new_topic_is_due; cbn; lia].
 Qed.
 
+(* A history with a valid tolerance has no undefined behaviour, and each of its moments has the properties 1 to 9. *)
 Lemma run_spec h : has_valid_tolerance h -> gives (run h) (Forall is_right).
 Proof. intros Tolerance. exact (play_spec _ _ _ Tolerance _ (new_world_ok h)). Qed.
 
+(* Whatever follows from the properties 1 to 9 holds at each moment of each history. *)
 Lemma is_kept (property : moment -> bool) : (forall m, is_right m -> property m = true) -> always property.
 Proof. intros Implies h Tolerance. apply forallb_forall, Forall_forall. eapply Forall_impl; [exact Implies|now apply run_spec]. Qed.

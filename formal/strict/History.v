@@ -15,6 +15,7 @@ Record world := { table_of : FaultTable.t; known : Z -> broker; counted : Z; usu
 
 Definition no_queues := Turn.make (Build_array _ 0 (fun _ => TurnEntry.default)) 0
                                   (Build_array _ 0 (fun _ => TurnBroker.make 0 0 (Build_array _ 0 (fun _ => 0)))) 0.
+(* A producer that has no fault items, no queues and no sends yet. *)
 Definition new_world h :=
   {| table_of := FaultTable.make {| size_of := broker_count h; get _ := FaultItem.default |} 0 (tolerance_setting h) 0;
      known _ := new_broker; counted := 0; usual := 0;
@@ -50,6 +51,7 @@ Definition resent_by s e :=
   if is_about_attempt e && (SendEvent.what e =? ObservationKind.broker_error) && (SendEvent.code e =? 1500) && negb (is_resend a) then Some a
     else None.
 
+(* The moment that the outsider sees when the rule gives the reply r to the event e. *)
 Definition moment_of w (c : caller) (t : topic) time e (r : reply) :=
   let s := match watched c with Some s => s | None =>
     Build_send (SendEvent.request e) time (fun _ => no_attempt) [] end in
@@ -89,6 +91,7 @@ Definition happen w x : checked (world * list moment) :=
     ret (after_reply w id name time e r)
   end.
 
+(* The moments of these happenings, in their order. *)
 Fixpoint play w xs : checked (list moment) :=
   match xs with
   | [] => ret []
@@ -98,6 +101,7 @@ Fixpoint play w xs : checked (list moment) :=
 Definition run h := play (new_world h) (happenings h).
 Definition has_valid_tolerance h := 1 <= tolerance_setting h <= 1000000.
 Definition holds_in (property : moment -> bool) h := forallb property (value (run h)).
+(* The property holds at each moment of each history whose tolerance is valid. *)
 Definition always property := forall h, has_valid_tolerance h -> holds_in property h = true.
 
 (* ---- Property 10 is about all moments of one send ---- *)

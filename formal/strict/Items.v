@@ -8,6 +8,7 @@ Notation busy_lately i now := (negb (FaultItem.busy_at i =? -1) && (now - FaultI
 
 Definition silent_for since now := if since =? -1 then 0 else waited since now.
 Lemma silent_for_range since now : 0 <= silent_for since now <= 1000000. Proof. unfold silent_for. cbn. arithmetic. Qed.
+(* silence() gives the time since `silent_since`, or 0 if that is not set. *)
 Lemma silence_value item now : value (silence item now) = silent_for (FaultItem.silent_since item) now.
 Proof. unfold silence, silent_for. by_cases; simplify; lia. Qed.
 Lemma silence_safe item now : is_time now -> -1 <= FaultItem.silent_since item < time_end -> safe (silence item now).
@@ -15,11 +16,13 @@ Proof. intros. unfold silence. by_cases; safety. Qed.
 #[global] Hint Rewrite silence_value : values.
 #[global] Hint Extern 1 (safe (silence _ _)) => apply silence_safe; cbn; lia : safe.
 
+(* The numbers of a fault item are in their ranges, after `count` selections. *)
 Definition in_range count (i : FaultItem.t) :=
   0 <= FaultItem.cost i <= FaultItem.latest i /\ FaultItem.latest i <= 2000000 /\ 0 <= FaultItem.selections i <= count /\
   -1 <= FaultItem.attempted_at i < time_end /\ -1 <= FaultItem.silent_since i < time_end /\ -1 <= FaultItem.busy_at i < time_end /\
   0 <= FaultItem.declines i <= 8.
 
+(* The members `last` and `latest` of a fault item agree with the latest result that the outsider has noted. *)
 Definition fits_last (r : result) l latest :=
   match r with
   | Untried => l = R.none /\ latest = 0
@@ -32,6 +35,7 @@ Definition fits_last (r : result) l latest :=
   | Unknown => l <> R.stored
   end.
 
+(* The members `last`, `cost` and `latest` agree with the two latest results that the outsider has noted. *)
 Definition fits_both (r before : result) l cost latest :=
   match r, before with
   | Stored least _, Stored other most => Z.min least other <= cost <= most
@@ -44,6 +48,7 @@ Definition fits_both (r before : result) l cost latest :=
   | _, _ => True
   end.
 
+(* A fault item is in range, and agrees with the outsider's notes about its broker. *)
 Definition item_ok count (i : FaultItem.t) (b : broker) :=
   in_range count i /\
   (tried_at b = FaultItem.attempted_at i /\ tried_after b = FaultItem.selections i /\ asked_at b = FaultItem.silent_since i /\
@@ -53,9 +58,11 @@ Definition item_ok count (i : FaultItem.t) (b : broker) :=
   fits_last (last b) (FaultItem.last i) (FaultItem.latest i) /\
     fits_both (last b) (before b) (FaultItem.last i) (FaultItem.cost i) (FaultItem.latest i).
 
+(* A new fault item agrees with the notes about a new broker. *)
 Lemma new_item_ok count : 0 <= count -> item_ok count FaultItem.default new_broker.
 Proof. unfold item_ok, in_range. cbn. lia. Qed.
 
+(* A fault item still agrees with the notes after more selections. *)
 Lemma item_ok_later count later i b : item_ok count i b -> count <= later -> item_ok later i b.
 Proof. intros [Range Rest] ?. split; [clear Rest; unfold in_range in *; lia|exact Rest]. Qed.
 
@@ -65,11 +72,12 @@ Ltac open_item :=
     destruct H as (Range & (? & ? & ? & ?) & Failing & ? & Last & Both); subst
   end.
 
+(* record_attempt() keeps the fault item in agreement with the notes. *)
 Lemma record_attempt_ok count i b time :
   item_ok count i b -> is_time time -> gives (record_attempt i (Now.make time count)) (fun i => item_ok count i (note_start time count b)).
 Proof. intros. open_item. enter. execute; unfold item_ok, in_range; cbn; splits; auto; clear Failing; arithmetic. Qed.
 
-(* The rule's word for the outsider's news. *)
+(* `result` is the rule's name for the news that the outsider has noted. *)
 Definition means news (a : attempt) now result :=
   match news with
   | Result (Stored least most) => result = R.stored /\ most = waited (since a) now /\ least = if stalled a then 0 else most
@@ -83,6 +91,7 @@ Definition means news (a : attempt) now result :=
   | Nothing => result = R.neutral
   end.
 
+(* record_result() keeps the fault item in agreement with the notes, if it gets the result and the wait that the outsider saw. *)
 Lemma record_result_ok count i b news a now result wait :
   item_ok count i b -> is_time now -> means news a now result -> wait = (if stalled a then 0 else passed_since (since a) now) ->
   gives (record_result i result wait now) (fun i => item_ok count i (note_news news a now b)).
@@ -98,6 +107,7 @@ Proof.
   all: destruct newer; cbn in *; try exact I; try clear Both; arithmetic.
 Qed.
 
+(* record_hand_over() keeps the fault item in agreement with the notes. *)
 Lemma record_hand_over_ok count i b now :
   item_ok count i b -> is_time now -> gives (record_hand_over i now) (fun i => item_ok count i (note_hand_over b)).
 Proof.
@@ -113,13 +123,15 @@ Notation is_threshold t := (t = time_end \/ 1 <= t <= 5000000).
 
 Notation is_standard i := (negb (failing_or_busy (FaultItem.last i)) && (FaultItem.declines i <=? 0)).
 
+(* t is the threshold that this broker alone would set. `time_end` means that it sets none. *)
 Definition is_beside i now tolerance t :=
   (is_standard i = false /\ t = time_end) \/
   (is_standard i = true /\ 2 * expected i now + tolerance <= t <= 5000000 /\
    (busy_lately i now = false -> t = 2 * expected i now + tolerance)).
 #[global] Arguments is_beside i now tolerance t /.
 
-(* A standard allows twice its cost and the tolerance, or more if it was busy. *)
+(* threshold_beside() gives twice the expected cost plus the tolerance, or at least that if the broker was busy.
+   A broker that is no standard (ST-7) sets no threshold. *)
 Lemma threshold_beside_spec count i now tolerance :
   in_range count i -> is_time now -> 1 <= tolerance <= 1000000 ->
   gives (threshold_beside i now tolerance) (is_beside i now tolerance).
@@ -128,6 +140,7 @@ Proof.
   enter. execute; simplify; arithmetic.
 Qed.
 
+(* is_steady() accepts only a broker that is a standard, and was not busy within 10 s. *)
 Lemma is_steady_spec count i now tolerance :
   in_range count i -> is_time now -> 1 <= tolerance <= 1000000 ->
   gives (is_steady i now tolerance) (fun steady => steady = true -> is_standard i = true /\ busy_lately i now = false).
@@ -137,7 +150,7 @@ Proof.
 Qed.
 #[global] Arguments is_steady : simpl never.
 
-(* What a duration of the isolation is at least, and when it is 0. *)
+(* The bounds on the duration d of an isolation: at most 30 s, 0 for a cheap broker, and a minimum for a failed or slow one. *)
 Definition is_duration i t now d :=
   0 <= d <= longest_gap /\ (t = time_end \/ failing_or_busy (FaultItem.last i) = false /\ current i now <= t -> d = 0) /\
   (t <> time_end -> failing_or_busy (FaultItem.last i) = true -> 500 <= FaultItem.cost i -> short_gap <= d) /\
@@ -145,6 +158,7 @@ Definition is_duration i t now d :=
   (t <> time_end -> 4 * t <= current i now -> FaultItem.last i <> R.refused \/ FaultItem.silent_since i <> -1 ->
    Z.min (3 * current i now) longest_gap <= d).
 
+(* isolation() gives a duration within these bounds. *)
 Lemma isolation_spec count i t now : in_range count i -> is_time now -> is_threshold t -> gives (isolation i t now) (is_duration i t now).
 Proof.
   unfold in_range, is_duration. intros Range Now T. pose proof (silent_for_range (FaultItem.silent_since i) now).
@@ -166,6 +180,7 @@ Proof.
 Qed.
 #[global] Arguments isolation : simpl never.
 
+(* is_isolated() holds until both the duration and its number of selections have passed since the latest attempt. *)
 Lemma is_isolated_spec count i t now :
   in_range count i -> is_time now -> count < i64_end -> is_threshold t ->
   gives (is_isolated i t (Now.make now count)) (fun isolated => exists d, is_duration i t now d /\

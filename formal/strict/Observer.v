@@ -104,6 +104,7 @@ Definition news_of (a : attempt) what code now :=
   else if no_connection what || broken_connection what then Result Failed
   else if (what =? ObservationKind.silent) && negb (stalled a) then Unanswered else Nothing.
 
+(* The notes about a broker after the news of one attempt. *)
 Definition note_news news (a : attempt) now b :=
   match news with
   | Result r => note_result r now b
@@ -141,6 +142,7 @@ Definition subject s e :=
   loop 0 (count (log s)) (fun i found =>
     if is_open (attempts s i) && ((SendEvent.attempt e =? 0) || (SendEvent.attempt e =? i + 1)) then i else found) (-1).
 
+(* Closes attempt i, and notes what its end says about the broker and the usual wait. *)
 Definition end_attempt i what code now (n : notes) :=
   let s := the_send n in
   let a := attempts s i in
@@ -155,9 +157,11 @@ Definition on_send f (n : notes) := Build_notes (brokers n) (selections n) (usua
 Definition on_broker b f (n : notes) :=
   Build_notes (update (brokers n) b (f (brokers n b))) (selections n) (usual_wait n) (the_send n).
 
+(* An event more than 100 ms after the timer was due marks the attempts as stalled. *)
 Definition note_delay now s :=
   if now - timer_due (log s) >? 100 then with_attempts (fun i => let a := attempts s i in changed a (since a) (is_open a) true) s else s.
 
+(* The notes after an event: the result of a route query, a hand-over, or the end of an attempt. *)
 Definition note_event e now (n : notes) :=
   let i := subject (the_send n) e in
   let a := attempts (the_send n) i in
@@ -169,7 +173,7 @@ Definition note_event e now (n : notes) :=
     on_send (note (Ended (SendEvent.what e) (SendEvent.code e))) (end_attempt i (SendEvent.what e) (SendEvent.code e) now n)
   else n.
 
-(* `resent`: the attempt that this one repeats after the code 1500. *)
+(* The notes after an attempt has started. `resent` is the attempt that this one repeats after the code 1500. *)
 Definition start_attempt queue (resent : option attempt) now (n : notes) :=
   let broker := Queue.broker queue in
   let s := the_send n in
@@ -219,6 +223,7 @@ Definition send_at m := the_send (noted m).
 Definition does m kind := SendAction.kind (action m) =? kind.
 Definition has_untried_broker m := some_broker (topic_list m) (fun b => negb (has_tried (send_at m) b)).
 
+(* The notes after the action of a moment. *)
 Definition note_action m :=
   let due := now m + SendAction.limit (action m) in
   let timer := on_send (note (TimerDue due)) in

@@ -24,6 +24,7 @@ Definition is_turn (brokers : Z) (t : Turn.t) :=
 Definition attempts_made this := SendState.attempts (StrictSend.state this).
 Definition last_queue this := AttemptState.queue (get (StrictSend.attempts this) (attempts_made this - 1)).
 
+(* The mark of each broker, from the send's attempts: whether the send has tried the broker, and whether it is excluded. *)
 Definition marks_of this :=
   for_loop 0 (attempts_made this) (fun i marks =>
     let attempt := get (StrictSend.attempts this) i in

@@ -22,6 +22,7 @@ Definition is_first := count (log s) =? 0.
 
 (* ---- 1 ---- *)
 
+(* Only a retry may choose an isolated broker, and only if each broker of the list is tried or isolated. *)
 Definition isolated_broker_is_never_chosen :=
   chooses && isolated m chosen ==> negb is_first && every_broker (fun b => has_tried s b || isolated m b).
 
@@ -47,6 +48,7 @@ Definition lateness b :=
          | GivenUp silence, _ => silence
          | _, _ => 0
          end).
+(* The broker has had no attempt for at least `time` ms and `number` selections. *)
 Definition has_gap b time number :=
   ((tried_at b =? never) || (passed_since (tried_at b) (now m) >=? time)) && (selections (noted m) - tried_after b >=? number).
 
@@ -59,12 +61,14 @@ Definition has_gap_beside delay b :=
   (negb (has_failed b) && (lateness b >=? 4 * acceptable) ==>
      has_gap b growing_gap (Z.quot growing_gap 1000)).
 
+(* A first attempt leaves a failed or much slower broker its gap, measured against each broker that is known to work. *)
 Definition avoidance :=
   chooses && is_first ==>
     every_broker (fun other => if_working other (fun delay => has_gap_beside delay (broker chosen))).
 
 Definition may_work b := (has_stored b || has_no_result b) && negb (has_declined b).
 Definition stores_nothing b := has_failed b || match last b with Busy => true | _ => false end.
+(* A failed or busy broker gets no first attempt within 500 ms of its latest attempt, while another broker may work. *)
 Definition failed_broker_rests :=
   chooses && is_first ==>
     every_broker (fun other => may_work (broker other) && stores_nothing (broker chosen) ==> has_gap (broker chosen) short_gap 0).
@@ -87,6 +91,7 @@ Definition about_as_fast := 2 * fastest + tolerance m.
 Definition was_within bound b (r : result) :=
   (silence_of b (now m) <=? bound) && match r with Untried => true | Stored _ most => most <=? bound | _ => false end.
 
+(* Whether the broker has a right to its share, for the reason `why`. *)
 Definition has_right why b :=
   match why with
   | Recovered => has_gap b longest_gap (Z.quot longest_gap 1000) || (negb (has_declined b) && was_within (tolerance m) b (last b))
@@ -105,6 +110,7 @@ Definition passed_over_now why q :=
        | AsFastAfter other => if is_first && (other =? Queue.id (queue m)) then 1 else passed_over m why q
        | _ => passed_over m why q + (if is_first then 1 else 0)
        end.
+(* In a list of n queues, fewer than n first attempts in a row pass over a queue that has this right. *)
 Definition keeps_share why := chooses ==> all (queues (topic_list m)) (fun q => passed_over_now why q <? queues (topic_list m)).
 
 Definition return_ := keeps_share Recovered.
@@ -123,7 +129,7 @@ Definition no_double_share :=
 Definition allowed r := if (SendRequest.mode r =? Mode.oneway) || (SendRequest.retries r <? 0) then 1 else 1 + SendRequest.retries r.
 Definition attempt_timeout_of r := Z.max 10 (if SendRequest.cap r >? 0 then SendRequest.cap r else Z.quot (SendRequest.timeout r) (allowed r)).
 Let cap := attempt_timeout_of (request s).
-(* The time that attempt number i has for itself. *)
+(* The hedging delay of attempt number i. `cap` is the per-attempt timeout. *)
 Definition own_time cap i a :=
   Z.min cap (if i =? 0 then time_at_start a else Z.quot (3 * time_at_start a) 4).
 (* The attempts that may have reached a broker. *)
@@ -138,7 +144,7 @@ Fixpoint reached log :=
 Fixpoint status log :=
   match log with [] => None | Ended what code :: l => if what =? ObservationKind.answer then Some code else status l | _ :: l => status l end.
 
-(* The codes 204 and 205 are retried only at another broker. *)
+(* Whether an error is final, that is, not transient. The codes 204 and 205 are retried only at another broker. *)
 Definition is_final (named : bool) what code :=
   (what =? ObservationKind.bad_argument) || (what =? ObservationKind.flow_control) ||
   ((what =? ObservationKind.broker_error) &&
@@ -151,7 +157,7 @@ Fixpoint had_final_error named log :=
   | _ :: l => had_final_error named l
   end.
 
-(* The open attempt with the shortest wait has had its own time. *)
+(* If an attempt is open, the hedging delay of the newest open attempt is over. *)
 Definition has_waited :=
   let wait i := passed_since (since (attempts s i)) (now m) in
   some_attempt s is_open ==> any (count (log s)) (fun i =>
@@ -159,6 +165,8 @@ Definition has_waited :=
     (own_time cap i (attempts s i) <=? wait i) &&
     all (count (log s)) (fun j => is_open (attempts s j) ==> (wait i <=? wait j))).
 
+(* An attempt is a resend to the same broker, or it is within the allowed number and after the hedging delay.
+   No attempt follows the status OK or a final error. *)
 Definition copies :=
   does m SendActionKind.attempt ==>
     match resent m with
@@ -170,25 +178,28 @@ Definition copies :=
 
 Definition measure := Z.min cap (time_left s (now m)).
 Definition may_hang := some_attempt s (fun a => is_open a && negb (has_stored (broker (target a)))).
-(* Whether a copy at this broker may help, after the newest open attempt has waited for so long. *)
+(* Whether a hedged request to this broker may help, after the newest open attempt has waited for so long. *)
 Definition may_help b wait :=
   let needed := Z.max (match last b with Stored least _ | Unsafe least _ => least | _ => 0 end) (silence_of b (now m)) in
   (2 * usual_wait (noted m) + tolerance m <? wait) && ((0 <? needed) ==> (2 * needed + tolerance m <? wait)) &&
   ((3 * measure <=? wait) ||
    (was_busy_at (now m) b ==> may_hang) && negb (has_no_result b) && (now m - tried_at b <? 2 * wait)).
-(* The shortest wait counts, so the test is about one attempt that no other open one is newer than. *)
+(* A hedged request to this broker may help, judged by the wait of the newest open attempt. *)
 Definition is_needed_at b :=
   let wait i := passed_since (since (attempts s i)) (now m) in
   any (count (log s)) (fun i =>
     is_open (attempts s i) && may_help (broker b) (wait i) &&
     all (count (log s)) (fun j => is_open (attempts s j) ==> (wait i <=? wait j))).
 
+(* A send hedges only to a broker at which that may help. *)
 Definition no_needless_copy := chooses && some_attempt s is_open ==> is_needed_at chosen.
 
 (* ---- 8 ---- *)
 
 Definition ends_as ending := SendEnd.ending (SendAction.end_ (action m)) =? ending.
 
+(* A send ignores an event that it does not wait for. Its finish reports a confirmation if and only if one came.
+   Until the finish, it asks for no wait beyond its timeout. *)
 Definition one_honest_result :=
   let handed_over := is_oneway s && is_hand_over (event m) in
   if negb (fits m) then does m SendActionKind.ignore
@@ -202,6 +213,7 @@ Definition one_honest_result :=
     (0 <? limit) && (limit <=? time_left s (now m)) && negb handed_over && negb (aborts (event m)) &&
     match status (log s) with Some code => negb (code =? 0) && SendRequest.retry_not_ok (request s) | None => true end.
 
+(* Without an open attempt or a resend, a send ends at once if no attempt is left, or an error was final. *)
 Definition hopeless_send_ends :=
   fits m && negb is_first && match resent m with None => true | _ => false end && negb (some_attempt s is_open) &&
   ((reached (log s) >=? allowed (request s)) || had_final_error (is_named s) (log s)) ==> does m SendActionKind.finish.
@@ -222,6 +234,7 @@ Fixpoint doubts_route log :=
 Definition fails := does m SendActionKind.finish && negb (ends_as Ending.answered || ends_as Ending.handed_over || aborts (event m)).
 Definition is_valid :=
   (SendRequest.service (request s) =? ServiceState.running) && Verdict.ok (SendRequest.verdict (request s)) && negb (is_named s).
+(* A valid send has a route, an untried broker, an attempt left, at least 10 ms left, and no final error. *)
 Definition can_try_another_broker :=
   is_valid && ((SendRequest.cached (request s) =? Cached.queues) || was_routed (log s)) && negb (had_final_error (is_named s) (log s)) &&
   (reached (log s) <? allowed (request s)) && (time_left s (now m) >=? 10) && has_untried_broker m.
@@ -229,15 +242,15 @@ Definition can_try_another_broker :=
 Definition beside_prompt_broker test :=
   every_broker (fun b => has_tried s b || if_working b (fun delay => (delay <=? about_as_fast) ==> test delay)).
 Definition others_are_new := every_broker (fun b => has_tried s b || is_new (broker b)).
-(* Each untried broker has room, and has had an attempt within twice the per-attempt timeout. *)
+(* The broker was not busy within 10 s, and has had an attempt within twice the per-attempt timeout. *)
 Definition is_fresh b :=
   negb (tried_at b =? never) && (now m - tried_at b <? 2 * cap) && negb (was_busy_at (now m) b).
 Definition others_are_fresh := every_broker (fun b => has_tried s b || is_fresh (broker b)).
 (* How long a send may wait beside a prompt broker with this delay. *)
 Definition wait_limit_beside delay :=
   Z.max (if others_are_fresh then Z.min cap (3 * measure) else 3 * measure) (4 * delay + 3 * tolerance m).
-(* Beyond its own time, an open attempt is a reason for a time of `wait_limit`, in short steps.
-   So it is while its wait is usual for this producer. *)
+(* A send may wait once it has tried all brokers, during a route query, or during the hedging delay of an open attempt.
+   After this delay it may wait in short steps, until the attempt's wait exceeds `wait_limit` and is unusual for this producer. *)
 Definition has_reason_to_wait wait_limit :=
   had_tried_all (log s) || (now m + limit <=? looks_up_until (log s)) ||
   any (count (log s)) (fun i =>
@@ -248,12 +261,15 @@ Definition has_reason_to_wait wait_limit :=
      ((wait <=? Z.max wait_limit (2 * usual_wait (noted m) + tolerance m)) &&
       (limit <=? Z.max 10 (Z.quot measure 10))))).
 
+(* A valid send with time but without cached queues begins with a route query. *)
 Definition looks_up_first :=
   fits m && (SendEvent.kind (event m) =? SendEventKind.begin) && is_valid && negb (SendRequest.cached (request s) =? Cached.queues) &&
   (SendRequest.timeout (request s) >=? 10) ==> does m SendActionKind.route_query.
-(* The own time of an attempt that starts now. *)
+(* The hedging delay of an attempt that starts now. *)
 Definition own_limit :=
   Z.min cap (if is_first then time_left s (now m) else Z.quot (3 * time_left s (now m)) 4).
+(* A send with an open attempt fails only at its timeout. While it can try another broker, it does not fail,
+   chooses only untried brokers, and needs a reason for each route query and each wait. *)
 Definition keeps_trying :=
   (fails && some_attempt s is_open ==> (time_left s (now m) <=? 0)) &&
   (can_try_another_broker ==>
@@ -275,6 +291,7 @@ Definition slowest_other :=
   loop 0 (Turn.seats (topic_list m)) (fun seat slowest =>
     let b := broker_in (topic_list m) seat in if has_tried s b then slowest else Z.max slowest (store_time (broker b))) 0.
 Definition wait_limit_beside_all := Z.max (3 * measure) (2 * slowest_other + tolerance m).
+(* If each untried broker has stored its latest message, with any status, the wait before a hedged request is limited. *)
 Definition any_stored_message_counts :=
   fits m && does m SendActionKind.wait && can_try_another_broker && others_store ==> has_reason_to_wait wait_limit_beside_all.
 
@@ -282,6 +299,7 @@ Definition has_nowhere_else := is_named s || negb (has_untried_broker m).
 Definition finds_no_route :=
   is_first && (SendEvent.kind (event m) =? SendEventKind.looked_up) &&
   negb (SendEvent.route_query (event m) =? RouteQueryResult.queues).
+(* The reasons for which a send may fail, apart from a cancellation or an interruption. *)
 Definition has_reason_to_fail :=
   negb (SendRequest.service (request s) =? ServiceState.running) ||
   negb (Verdict.ok (SendRequest.verdict (request s))) ||
@@ -305,12 +323,15 @@ Definition named_queue_is_kept :=
   does m SendActionKind.attempt && is_named s ==>
     (chosen =? Queue.broker wanted) && (Queue.id (queue m) =? Queue.id wanted).
 
+(* A queue that the rule chooses is in the list, and belongs to the broker that the attempt goes to. *)
 Definition chosen_queue_exists :=
   chooses ==> (0 <=? Queue.id (queue m)) && (Queue.id (queue m) <? queues (topic_list m)) &&
               (chosen =? broker_of (topic_list m) (Queue.id (queue m))).
 
 (* ---- 10 ---- *)
 
+(* The send is valid, not oneway, and has cached queues on at most three brokers, with an attempt for each broker.
+   Its timeout is at least 3 s, the per-attempt timeout at most 3/4 of that, and the tolerance at most 25 ms. *)
 Definition has_usual_settings (first_list : Turn.t) :=
   is_valid && negb (is_oneway s) &&
   (SendRequest.cached (request s) =? Cached.queues) &&
@@ -326,7 +347,7 @@ Definition is_punctual :=
   all (count (log s)) (fun i =>
     time_at_start (attempts s i) =? began s + SendRequest.timeout (request s) - since (attempts s i)).
 
-(* The other brokers may do anything else. *)
+(* The send meets no cancellation, interruption, final error or resend. The other brokers may do anything else. *)
 Definition is_undisturbed :=
   negb (aborts (event m)) &&
   negb (had_final_error (is_named s) (log s)) &&
@@ -346,7 +367,7 @@ Definition stores_promptly good :=
            (target a =? good) ==> is_open a && (now m - since a <=? 25))
   end.
 
-(* Until the send tries the good broker, the producer has seen nothing that speaks against a copy. *)
+(* Until the send tries the good broker, the producer has seen nothing that speaks against a hedged request. *)
 Definition has_seen_no_overload good :=
   let is_quick := match working_delay (broker good) with
                   | Some delay => delay <=? Z.min 25 about_as_fast
@@ -354,6 +375,7 @@ Definition has_seen_no_overload good :=
                   end in
   is_first || has_tried s good || ((usual_wait (noted m) <=? 100) && (is_quick || others_are_new)).
 
+(* All conditions of property 10, at one moment. *)
 Definition is_promising first_list good :=
   has_usual_settings first_list && is_punctual && is_undisturbed &&
   keeps_list first_list good && stores_promptly good && has_seen_no_overload good.
@@ -362,7 +384,7 @@ Definition ends_only_as_stored := does m SendActionKind.finish ==> ends_as Endin
 
 End AtAMoment.
 
-(* `moments`: those of one send. By property 8 the send ends in time, so it ends as stored. *)
+(* If all `moments` of one send are promising for the same broker, the send can only end as stored. *)
 Definition stored_beside_a_prompt_broker moments :=
   match moments with
   | [] => true

@@ -9,10 +9,12 @@ Definition is_prompt m delay := exists seat, let b := broker_in (topic_list m) s
   0 <= seat < Turn.seats (topic_list m) /\ has_tried (send_at m) b = false /\ working_delay m (brokers (noted m) b) = Some delay /\
     delay <= about_as_fast m.
 
+(* `every_broker` holds if the test holds at each seat. *)
 Lemma every_broker_true m test :
   (forall seat, 0 <= seat < Turn.seats (topic_list m) -> test (broker_in (topic_list m) seat) = true) -> every_broker m test = true.
 Proof. apply all_true. Qed.
 
+(* `beside_prompt_broker` holds if the test holds for the delay of each prompt broker. *)
 Lemma beside_prompt_true m test : (forall delay, is_prompt m delay -> test delay = true) -> beside_prompt_broker m test = true.
 Proof.
   intros All. apply every_broker_true. intros seat S. unfold if_working.
@@ -27,7 +29,8 @@ Proof.
   intros n slowest _ Before. cbv zeta. destruct (Z.eq_dec n seat) as [->|]; [fold b; rewrite Untried; lia|arithmetic].
 Qed.
 
-(* What the send must know of a selection that chose the broker b, at which its attempt `tried` was the last. *)
+(* What the send needs to know about the chosen broker b and its fault item, compared with the untried brokers.
+   `tried` is the number of the send's last attempt at b, or 0. *)
 Definition suits m (item : FaultItem.t) b tried :=
   0 <= tried /\ (tried >? 0) = has_tried (send_at m) b /\ (has_untried_broker m = true -> tried = 0) /\
   (tried = 0 -> others_are_new m = true ->
@@ -58,6 +61,7 @@ Notation known b := (brokers (noted m) b).
 Notation T := (threshold view).
 Notation is_seat s := (0 <= s < Turn.seats turn).
 
+(* The view of the selection is valid, and its fault items and marks agree with the outsider's notes. *)
 Record sees : Prop := {
   is_view : view_ok brokers_ view;
   sees_items : forall b, item_ok (selections (noted m)) (get items b) (known b);
@@ -81,6 +85,7 @@ Proof.
   eexists. split; [exact P|]. unfold broker_of. cbn in *. now rewrite Seat.
 Qed.
 
+(* A list that is not empty has a broker that is not isolated. *)
 Lemma one_is_not_isolated : 0 < Turn.seats turn -> exists seat, is_seat seat /\ isolated_in view (broker_in turn seat) = false.
 Proof.
   intros Seats. pose proof (has_ranges _ _ Ok) as (_ & _ & _ & _ & Tolerance).
@@ -91,6 +96,7 @@ Proof.
     cbn in Beside, Tolerance |- *. clear - Beside Range Tolerance. lia.
 Qed.
 
+(* A broker that is known to work limits the threshold to twice its delay plus the tolerance. *)
 Lemma working_is_a_standard seat delay : is_seat seat -> working_delay m (known (broker_in turn seat)) = Some delay ->
   let i := get items (broker_in turn seat) in T <= 2 * delay + tolerance m /\ T <> time_end /\ FaultItem.last i = R.stored /\
     expected i (now m) <= delay.
@@ -102,6 +108,7 @@ Proof.
   intros [= <-]. unfold threshold, beside, broker_in in *. cbn in Below, Beside, Last, Works |- *. clear Both Failing. lia.
 Qed.
 
+(* The bound for about as fast lies between the tolerance and the threshold. *)
 Lemma about_as_fast_is_below : tolerance m <= about_as_fast m <= T.
 Proof.
   pose (is_slower f s := let i := get items (broker_in turn s) in failing (FaultItem.last i) = true \/ f <= expected i (now m)).
@@ -118,6 +125,7 @@ Proof.
   unfold beside, broker_in in *. cbn in Lowest, Beside |- *. lia.
 Qed.
 
+(* A broker with a right to its share is not isolated. *)
 Lemma right_is_not_isolated why b : has_right m why (known b) = true -> isolated_in view b = false.
 Proof.
   pose proof about_as_fast_is_below as Below. know b. pose proof (has_ranges _ _ Ok) as (_ & _ & _ & _ & Tolerance). cbn in Tolerance.
@@ -136,6 +144,7 @@ Proof.
     destruct (last _); try discriminate; destruct (before _); cbn in Last, Both; lia.
 Qed.
 
+(* A broker that is not isolated has had the gap that `avoidance` demands. *)
 Lemma has_gaps b seat : is_seat seat -> isolated_in view b = false ->
   if_working m (broker_in turn seat) (fun delay => has_gap_beside m delay (known b)) = true.
 Proof.
@@ -163,6 +172,7 @@ Proof.
     Z.quot_rem_to_equations; lia.
 Qed.
 
+(* While some broker may work, a failed or busy broker that is not isolated has had no attempt for 500 ms. *)
 Lemma has_short_gap b seat : is_seat seat -> isolated_in view b = false ->
   may_work (known (broker_in turn seat)) = true -> stores_nothing (known b) = true -> has_gap m (known b) short_gap 0 = true.
 Proof.
@@ -181,6 +191,7 @@ Hypothesis Chosen : is_choice view cursor choice.
 Notation place := (Choice.place choice).
 Notation chosen := (broker_of turn place).
 
+(* The selection chooses nothing only if the send has tried each broker. *)
 Lemma no_choice : place = 4294967295 -> has_untried_broker m = false.
 Proof.
   intros Nowhere. pose proof (sizes (has_turn _ _ Ok)). destruct Chosen as [[_ None]|[? _]]; [|lia].
@@ -189,12 +200,14 @@ Qed.
 
 Hypothesis Found : place <> 4294967295.
 
+(* The chosen place, the next cursor and the chosen broker are in range. *)
 Lemma choice_exists : 0 <= place < Turn.size turn /\ 0 <= Choice.next_cursor choice < Turn.size turn /\ 0 <= chosen < brokers_.
 Proof.
   destruct Chosen as [[? _]|(P & Next & _)]; [tauto|]. destruct (of_place (has_turn _ _ Ok) _ P) as (S & _).
   pose proof (of_seat (has_turn _ _ Ok) _ S). tauto.
 Qed.
 
+(* If a broker is untried, so is the chosen one. If this broker is not isolated either, the chosen one is no worse. *)
 Lemma beats seat : is_seat seat -> let b := broker_in turn seat in has_tried (send_at m) b = false ->
   Mark.tried (get marks chosen) = 0 /\
   (isolated_in view b = false -> isolated_in view chosen = false /\ (0 < count (log (send_at m)) -> works view b -> works view chosen)).
@@ -206,6 +219,7 @@ Proof.
   intros Free. destruct (Best Free) as (? & Works & _). split; [assumption|]. intros Retry. apply Works. cbn in Retry. lia.
 Qed.
 
+(* The chosen broker and its fault item are as the send needs them. *)
 Lemma choice_suits : suits m (get items chosen) chosen (Mark.tried (get marks chosen)).
 Proof.
   split; [apply (has_marks _ _ Ok)|]. split; [apply (sees_marks Sees)|]. split; [|split; [|split; [|split]]].
@@ -234,6 +248,7 @@ Qed.
 
 Hypothesis Uses : chooses m = true /\ queue m = Queue.make chosen place /\ isolated m = isolated_in view.
 
+(* A first attempt never goes to an isolated broker. *)
 Lemma first_is_not_isolated : is_first m = true -> isolated_in view chosen = false.
 Proof.
   intros First. destruct (of_place (has_turn _ _ Ok) _ (proj1 choice_exists)) as (Seats & _).
@@ -241,6 +256,7 @@ Proof.
   now apply (beats seat S (first_has_tried_none _ First)).
 Qed.
 
+(* The choice has the properties 1 and 2, and the chosen queue exists. *)
 Lemma choice_is_right :
   isolated_broker_is_never_chosen m = true /\ avoidance m = true /\ failed_broker_rests m = true /\ chosen_queue_exists m = true.
 Proof.

@@ -6,6 +6,7 @@ Lemma allowed_range r : -2147483648 <= SendRequest.retries r < i32_end -> 1 <= a
 
 (* ---- What the state of a send says about its log ---- *)
 
+(* The times and counters in the state of a running send match its log, and are in range. *)
 Definition numbers (st : S.t) (s : send) :=
   S.started st = began s /\ S.attempt_timeout st = attempt_timeout_of (request s) /\ S.timer_at st = timer_due (log s) /\
     S.attempts_left st = allowed (request s) - reached (log s) /\
@@ -15,6 +16,7 @@ Definition numbers (st : S.t) (s : send) :=
   0 <= S.attempts_left st /\ S.open st <= reached (log s) <= count (log s) /\ Ending.handed_over < S.error st /\
     SendPhase.idle <= S.phase st < SendPhase.done.
 
+(* The phase, the flags and the store status of a running send match what its log says has happened. *)
 Definition stories brokers_ (st : S.t) (s : send) :=
   status (log s) = (if S.unsafe_status st =? 0 then None else Some (S.unsafe_status st)) /\
   (S.unsafe_status st <> 0 -> SendRequest.retry_not_ok (request s) = true /\ S.open st < reached (log s)) /\
@@ -31,6 +33,7 @@ Definition stories brokers_ (st : S.t) (s : send) :=
 Definition is_under_way st (s : send) := S.phase st <> SendPhase.idle /\ (count (log s) = 0 -> S.phase st <= SendPhase.looking_up_template).
 #[global] Arguments is_under_way st s /.
 
+(* The state of a running send agrees with its log. *)
 Definition records brokers_ st s := numbers st s /\ stories brokers_ st s.
 
 Ltac open_records Records :=
@@ -49,10 +52,12 @@ Ltac keep_records Stories :=
 Definition with_action m action queue :=
   Build_moment (now m) (tolerance m) (topic_list m) (event m) (fits m) (noted m) (resent m) (passed_over m) action queue (isolated m).
 
+(* `wait_limit` is one of the limits that property 4 sets for the wait before a hedged request. *)
 Definition is_wait_limit m wait_limit :=
   wait_limit = time_end \/ (exists delay, is_prompt m delay /\ wait_limit = wait_limit_beside m delay) \/
   others_are_new m = true /\ wait_limit = 3 * measure m \/ others_store m = true /\ wait_limit = wait_limit_beside_all m.
 Notation longest_wait m wait_limit := (Z.max wait_limit (2 * usual_wait (noted m) + tolerance m)).
+(* The send has a reason to wait for `limit` ms, under each limit of property 4 that applies. *)
 Definition may_wait m limit := forall wait_limit, is_wait_limit m wait_limit -> let s := send_at m in
   had_tried_all (log s) = true \/ now m + limit <= looks_up_until (log s) \/
   exists i, 0 <= i < count (log s) /\ is_open (attempts s i) = true /\ let wait := passed_since (since (attempts s i)) (now m) in
@@ -60,12 +65,13 @@ Definition may_wait m limit := forall wait_limit, is_wait_limit m wait_limit -> 
      wait <= longest_wait m wait_limit /\ limit <= Z.max 10 (Z.quot (measure m) 10)).
 Definition after_wait m := if has_untried_broker m then send_at m else note WaitsWithAllTried (send_at m).
 
+(* is_much_faster() has no undefined behaviour if its arguments are in range. *)
 Lemma much_faster_safe count item hangs wait wait_limit time tolerance :
   in_range count item -> is_time time -> is_time wait -> - time_end < wait_limit < time_end -> 1 <= tolerance <= 1000000 ->
     gives (is_much_faster item hangs wait wait_limit time tolerance) (fun _ => True).
 Proof. unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since item) time). enter. now execute. Qed.
-(* A quick broker is much faster if the news is fresh or the wait is late. A new broker is if the wait is late,
-   and so is a quick one with a status other than OK. *)
+(* Three cases in which a broker is much faster. After a long wait: a quick broker with any store status, or a new broker.
+   Before that: a quick broker with the status OK that was tried recently, and was not busy. *)
 Definition seems_much_faster item wait wait_limit time tolerance :=
   FaultItem.last item = R.stored /\ 2 * expected item time + tolerance < wait /\
     (3 * wait_limit <= wait \/
@@ -75,10 +81,12 @@ Definition seems_much_faster item wait wait_limit time tolerance :=
     3 * wait_limit <= wait \/
   FaultItem.last item = R.unsafe /\ 2 * expected item time + tolerance < wait /\ 3 * wait_limit <= wait.
 #[global] Arguments seems_much_faster item wait wait_limit time tolerance /.
+(* is_much_faster() holds in each of these cases. *)
 Lemma much_faster_value item hangs wait wait_limit time tolerance :
   seems_much_faster item wait wait_limit time tolerance ->
   value (is_much_faster item hangs wait wait_limit time tolerance) = true.
 Proof. cbn -[is_much_faster]. intros. unfold is_much_faster. cbn. repeat (by_cases; simplify); lia. Qed.
+(* After an unusually long wait, is_much_faster() holds only if a hedged request may help. *)
 Lemma much_faster_helps m item b hangs wait :
   item_ok (selections (noted m)) item b -> 2 * usual_wait (noted m) + tolerance m < wait -> (hangs = true -> may_hang m = true) ->
   value (is_much_faster item hangs wait (measure m) (now m) (tolerance m)) = true -> may_help m b wait = true.
@@ -90,24 +98,27 @@ Proof.
 Qed.
 #[global] Arguments is_much_faster : simpl never.
 
+(* seems_to_hang() holds only for a broker whose latest result is neither stored nor unsafe. *)
 Lemma seems_to_hang_spec count item wait_limit time :
   in_range count item -> is_time time -> - time_end < wait_limit < time_end ->
   gives (seems_to_hang item wait_limit time) (fun hangs => hangs = true -> ~ R.stored <= FaultItem.last item <= R.unsafe).
 Proof. unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since item) time). enter. execute. simplify. lia. Qed.
 #[global] Arguments seems_to_hang : simpl never.
 
-(* The three properties that forbid a waste of time or of copies. *)
+(* The three properties that forbid needless waits and needless hedged requests. *)
 Definition wastes_nothing m := any_stored_message_counts m && no_needless_copy m && hopeless_send_ends m.
 Ltac open_waste := unfold wastes_nothing, any_stored_message_counts, no_needless_copy, hopeless_send_ends, chooses; cbv zeta.
 #[global] Arguments wastes_nothing : simpl never.
 
-(* Whatever its limit, the action may be a wait or a route query. *)
+(* The send can still succeed: it has made no attempt yet, has an open one, or may start another. *)
 Definition has_hope m := let s := send_at m in
   count (log s) = 0 \/ some_attempt s is_open = true \/ reached (log s) < allowed (request s) /\ had_final_error (is_named s) (log s) = false.
 
+(* A finish keeps the three properties of `wastes_nothing`. *)
 Lemma finish_is_no_waste m action queue : SendAction.kind action = SendActionKind.finish -> wastes_nothing (with_action m action queue) = true.
 Proof. intros Kind. open_waste. cbn. rewrite Kind. cbn. now rewrite andb_false_r, !orb_true_r. Qed.
 
+(* A wait or a route query keeps them if the send can still succeed, and a wait has the reason that property 4 demands. *)
 Lemma waiting_is_no_waste m action queue : let m' := with_action m action queue in
   has_hope m -> SendAction.kind action <> SendActionKind.attempt ->
   (SendAction.kind action = SendActionKind.wait -> can_try_another_broker m = true -> others_store m = true ->
@@ -119,6 +130,7 @@ Proof.
   unfold has_hope in Hope. cbn in Hope |- *. rewrite !andb_true_iff. splits; [clear Hope|clear Hope Reason|clear Reason]; lia.
 Qed.
 
+(* An attempt keeps them if it is a resend, or if the send can still succeed and hedges only where that may help. *)
 Lemma attempt_is_no_waste m action queue : let s := send_at m in
   SendAction.kind action = SendActionKind.attempt ->
   (resent m = None -> has_hope m /\ (is_named s = false -> some_attempt s is_open = true -> is_needed_at m (Queue.broker queue) = true)) ->
@@ -135,18 +147,20 @@ Notation records := (records brokers_).
 Notation state := StrictSend.state.
 Notation time_left_at m := (time_left (send_at m) (now m)).
 
+(* After the action, the send agrees with the notes. It has either finished, or its state agrees with its log. *)
 Definition goes_on m this (n : notes) :=
   follows m this n /\ (has_finished (log (the_send n)) = true /\ S.phase (state this) = SendPhase.done \/ records (state this) (the_send n) /\
     is_under_way (state this) (the_send n)).
 
-(* `selected`: the queue that a selection has just chosen. *)
+(* The action keeps the properties about sends, and the send still agrees with the notes.
+   `selected` is the queue that a selection has just chosen. *)
 Definition acts_well selected m (result : SendAction.t * StrictSend.t) :=
   let m' := with_action m (fst result) (last_queue (snd result)) in
   copies m' = true /\ one_honest_result m' = true /\ keeps_trying m' = true /\ (chooses m' = true -> selected = Some (queue m')) /\
     (named_queue_is_kept m' = true /\ fails_for_a_reason m' = true) /\ goes_on m (snd result) (note_action m') /\
     wastes_nothing m' = true.
 
-(* The event fits, and does not end the send by itself. *)
+(* The send waits for this event, and the event does not end the send by itself. The counters have room for another attempt. *)
 Definition is_calm m :=
   (fits m = true /\ aborts (event m) = false /\ is_oneway (send_at m) && is_hand_over (event m) = false) /\
   count (log (send_at m)) < room /\ count (log (send_at m)) + 1 < i32_end /\ selections (noted m) + 1 < i64_end /\
@@ -163,6 +177,7 @@ Ltac judge := unfold acts_well, copies, keeps_trying, named_queue_is_kept, fails
   repeat change (measure (with_action ?m _ _)) with (measure m);
   cbn [does send_at with_action action queue noted now event fits resent].
 
+(* What `can_try_another_broker` implies for the state of the send. *)
 Lemma can_try_means m st : records st (send_at m) -> can_try_another_broker m = true ->
   is_named (send_at m) = false /\ has_untried_broker m = true /\ S.is_final st = false /\ 0 < S.attempts_left st /\ 10 <= time_left_at m /\
   ~ SendPhase.looking_up <= S.phase st <= SendPhase.looking_up_template.
@@ -172,6 +187,7 @@ Qed.
 (* The send can't go on, for a reason that the properties accept. *)
 Notation is_stuck m := (can_try_another_broker m = false /\ has_reason_to_fail m = true).
 
+(* A finish keeps the properties if it reports what happened, and any failure has an accepted reason. *)
 Lemma finishes_well selected m action next :
   let s := send_at m in let ending := SendEnd.ending (SendAction.end_ action) in
   fits m = true -> SendAction.kind action = SendActionKind.finish -> S.phase (state next) = SendPhase.done ->
@@ -193,6 +209,7 @@ Proof.
   - now apply finish_is_no_waste.
 Qed.
 
+(* fail_with() keeps the properties if the send is aborted, or if it is stuck and has no open attempt with time left. *)
 Lemma fail_with_spec selected m this ending code :
   follows m this (noted m) -> records (state this) (send_at m) -> fits m = true -> is_oneway (send_at m) && is_hand_over (event m) = false ->
     Ending.handed_over < ending ->
@@ -205,6 +222,7 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_fail_with : simpl never.
 
+(* fail() keeps the properties if the send is stuck, and has no open attempt with time left. *)
 Lemma fail_spec selected m this :
   is_calm m -> follows m this (noted m) -> records (state this) (send_at m) -> (0 < S.open (state this) -> time_left_at m <= 0) ->
     is_stuck m ->
@@ -217,7 +235,7 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_fail : simpl never.
 
-(* What the three actions that let the send go on have in common. *)
+(* A wait, a route query or an attempt keeps `one_honest_result` if its limit is within the time left. *)
 Lemma is_honest m st action queue :
   is_calm m -> stories brokers_ st (send_at m) \/
     (exists e, stories brokers_ st (note e (send_at m)) /\ status (e :: log (send_at m)) = status (log (send_at m))) ->
@@ -238,6 +256,7 @@ Proof. intros [Numbers Stories]. unfold after_wait. destruct (has_untried_broker
 unfold stories. cbn. tauto. Qed.
 
 Notation may_go_on st s := (count (log s) = 0 \/ 0 < S.open st \/ 0 < S.attempts_left st /\ S.is_final st = false).
+(* If the state says that the send may go on, so do the outsider's notes. *)
 Lemma state_has_hope m this e : follows m this (noted m) -> may_go_on (state this) (send_at m) ->
   records (state this) (send_at m) \/ records (state this) (note WaitsWithAllTried (send_at m)) \/
   records (state this) (note (LooksUpUntil e) (send_at m)) -> has_hope m.
@@ -247,6 +266,7 @@ Proof.
   all: cbn in May, Left, Final |- *; clear - May Left Final SomeOpen; lia.
 Qed.
 
+(* wait() keeps the properties if the send has time, may go on, and has a reason to wait where property 4 demands one. *)
 Lemma wait_spec selected m this limit :
   is_calm m -> follows m this (noted m) -> records (state this) (after_wait m) -> is_under_way (state this) (send_at m) /\ 0 < limit /\
     0 < time_left_at m /\ may_go_on (state this) (send_at m) ->
@@ -274,6 +294,8 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_wait : simpl never.
 
+(* ask_for_route() keeps the properties if the send has time and may go on.
+   While the send can try another broker, it must also doubt its route, and use at most half of the time left. *)
 Lemma ask_for_route_spec selected m this limit :
   is_calm m -> follows m this (noted m) -> records (state this) (note (LooksUpUntil (now m + limit)) (send_at m)) ->
   is_under_way (state this) (send_at m) /\ 0 < limit <= time_left_at m /\ may_go_on (state this) (send_at m) ->
@@ -291,7 +313,7 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_ask_for_route : simpl never.
 
-(* What an attempt must be. *)
+(* An attempt keeps the properties under these conditions on its queue, its hedging delay and the attempts before it. *)
 Lemma attempts_well selected m st action next :
   let s := send_at m in let broker := Queue.broker (last_queue next) in
   let after := start_attempt (last_queue next) (resent m) (now m) (noted m) in
@@ -338,12 +360,13 @@ Proof.
     now rewrite beside_prompt_true by (now apply Stored).
 Qed.
 
-(* The send has come to step 5 of the specification. *)
+(* The send may start an attempt now, and has at least 10 ms left: step 5 in spec/strict/send.md. *)
 Definition can_start m this :=
   follows m this (noted m) /\ records (state this) (send_at m) /\ resent m = None /\ has_waited m = true /\
   S.phase (state this) = SendPhase.sending /\ (0 < S.attempts_left (state this) /\ S.is_final (state this) = false) /\
   10 <= time_left_at m.
 
+(* refresh() keeps the properties if the route is stale. *)
 Lemma refresh_spec selected m this : is_calm m -> can_start m this -> S.stale (state this) = true ->
   gives (StrictSend_refresh this) (acts_well selected m).
 Proof.
@@ -356,6 +379,7 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_refresh : simpl never.
 
+(* back_off() keeps the properties after an attempt, if the user named the queue or the send has tried each broker. *)
 Lemma back_off_spec selected m this :
   is_calm m -> can_start m this ->
   (is_named (send_at m) = true \/ has_untried_broker m = false) /\ 0 < count (log (send_at m)) ->
@@ -371,6 +395,7 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_back_off : simpl never.
 
+(* select_again_later() keeps the properties while an open attempt has waited no longer than property 4 allows. *)
 Lemma select_again_later_spec selected m this : is_calm m -> can_start m this -> 0 < S.open (state this) ->
   (can_try_another_broker m = true -> forall wait_limit, is_wait_limit m wait_limit -> exists i, 0 <= i < count (log (send_at m)) /\
      is_open (attempts (send_at m) i) = true /\ passed_since (since (attempts (send_at m) i)) (now m) <= longest_wait m wait_limit) ->
@@ -385,12 +410,13 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_select_again_later : simpl never.
 
-(* Each broker of the list has an open attempt, or has refused the message. *)
+(* The send has tried each broker. Unless the list is empty, some attempt is open or some broker has refused the message. *)
 Definition has_no_candidate m :=
   has_untried_broker m = false /\
   (Turn.seats (topic_list m) = 0 \/ some_attempt (send_at m) is_open = true \/
    some_attempt (send_at m) has_refused = true).
 
+(* none_selected() keeps the properties if the list has no candidate. *)
 Lemma none_selected_spec selected m this :
   is_calm m -> can_start m this -> is_named (send_at m) = false -> has_no_candidate m ->
   gives (StrictSend_none_selected this) (acts_well selected m).
@@ -404,7 +430,7 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_none_selected : simpl never.
 
-(* If an attempt is open, newest_open() is safe, and gives some open attempt i. *)
+(* If an attempt is open, newest_open() is safe, and gives the start and the hedging delay of the newest open attempt. *)
 Lemma newest_is m this : follows m this (noted m) -> let s := send_at m in let x := value (StrictSend_newest_open this) in
   (0 < S.open (state this) -> safe (StrictSend_newest_open this)) /\
   exists i, S.open (state this) <= 0 \/ 0 <= i < count (log s) /\ is_open (attempts s i) = true /\ A.since x = since (attempts s i) /\
@@ -420,8 +446,8 @@ Proof.
   destruct (Same i I) as (_ & -> & _ & _ & _ & _ & _ & ?). tauto.
 Qed.
 
-(* A send makes no copy only while its wait is usual, or the broker is not known to be much faster.
-   And it makes one only if that may help. *)
+(* is_worth_hedging() holds only if a hedged request may help.
+   It is false only while the wait is usual, or the broker does not seem much faster. *)
 Lemma worth_hedging_spec m this broker :
   is_calm m -> can_start m this -> 0 <= broker < brokers_ -> 0 < S.open (state this) ->
   gives (StrictSend_is_worth_hedging this broker) (fun is_worth => exists i,
@@ -455,6 +481,7 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_is_worth_hedging : simpl never.
 
+(* selected() keeps the properties for the queue that the user named, or for a queue that suits the send. *)
 Lemma selected_spec selected m this queue tried : let broker := Queue.broker queue in
   is_calm m -> can_start m this -> 0 <= broker < brokers_ ->
   (if is_named (send_at m)
@@ -508,15 +535,17 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_selected : simpl never.
 
+(* The send asks for a selection, and may start an attempt. *)
 Definition selects m (result : SendAction.t * StrictSend.t) :=
   SendAction.kind (fst result) = SendActionKind.select /\ is_calm m /\ is_named (send_at m) = false /\ can_start m (snd result).
+(* The step gives an action that keeps the properties, or rightly asks for a selection. *)
 Definition steps_well m result := acts_well None m result \/ selects m result.
 
-(* Without an open attempt, a send need not wait. *)
+(* Without an open attempt, there is no hedging delay to wait for. *)
 Lemma no_wait_is_due m : some_attempt (send_at m) is_open = false -> has_waited m = true.
 Proof. unfold has_waited. now intros ->. Qed.
 
-(* It is enough that the newest open attempt has had its own time. *)
+(* `has_waited` holds once the hedging delay of the newest open attempt is over. *)
 Lemma newest_has_waited m i : let s := send_at m in
   is_newest s (now m) (count (log s)) i ->
   own_time (attempt_timeout_of (request s)) i (attempts s i) <= passed_since (since (attempts s i)) (now m) ->
@@ -527,6 +556,7 @@ Proof.
   intros j J. specialize (Shortest j J). lia.
 Qed.
 
+(* Unless a resend is due, next() keeps the properties or rightly asks for a selection. *)
 Lemma next_spec m this : is_calm m -> follows m this (noted m) -> records (state this) (send_at m) ->
   resent m = None \/ S.is_final (state this) = true \/ time_left_at m < 10 -> gives (StrictSend_next this) (steps_well m).
 Proof.

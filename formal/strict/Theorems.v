@@ -1,5 +1,6 @@
-(* What is proved about the C++ source of the rule. Properties.v has the properties, and History.v says what `always` means:
-   at every moment of every history, with any number of brokers, queues, topics, sends and events. *)
+(* What is proved about the C++ source of the rule. Properties.v has the exact wording, and docs/properties.md the numbering.
+   `always` means at every moment of every history (History.v): any number of topics, sends and events, up to 65,536 queues a list.
+   A broker has its share if, in a list of n queues, fewer than n first attempts in a row pass over any one of its queues. *)
 From Sidestep Require Import Machine Source Producer Properties History.
 From Sidestep Require Turns Sends Histories WholeSend.  (* not imported, so the proofs can't change the meaning of a word *)
 
@@ -7,32 +8,93 @@ Ltac by_induction := apply Histories.is_kept; intros m Kept; try (apply andb_tru
 Ltac as_no_waste := apply Histories.is_kept; intros m Kept;
   assert (Sends.wastes_nothing m = true) as [[? ?]%andb_prop ?]%andb_prop by apply Kept; assumption.
 
-Theorem isolated_broker_is_never_chosen : always Properties.isolated_broker_is_never_chosen.  Proof. by_induction. Qed.
-Theorem avoidance : always Properties.avoidance.                                              Proof. by_induction. Qed.
-Theorem return_ : always Properties.return_.                                                  Proof. by_induction. Qed.
-Theorem delivery : always Properties.delivery.                                                Proof. by_induction. Qed.
-Theorem equal_shares : always Properties.equal_shares.                                        Proof. by_induction. Qed.
-Theorem no_harm : always Properties.no_harm.                                                  Proof. by_induction. Qed.
-Theorem copies : always Properties.copies.                                                    Proof. by_induction. Qed.
-Theorem one_honest_result : always Properties.one_honest_result.                              Proof. by_induction. Qed.
-Theorem chosen_queue_exists : always Properties.chosen_queue_exists.                          Proof. by_induction. Qed.
-Theorem fails_for_a_reason : always Properties.fails_for_a_reason.                            Proof. by_induction. Qed.
-Theorem no_double_share : always Properties.no_double_share.                                  Proof. by_induction. Qed.
-Theorem named_queue_is_kept : always Properties.named_queue_is_kept.                          Proof. by_induction. Qed.
-Theorem failed_broker_rests : always Properties.failed_broker_rests.                          Proof. by_induction. Qed.
-Theorem any_stored_message_counts : always Properties.any_stored_message_counts.              Proof. as_no_waste. Qed.
-Theorem no_needless_copy : always Properties.no_needless_copy.                                Proof. as_no_waste. Qed.
-Theorem hopeless_send_ends : always Properties.hopeless_send_ends.                            Proof. as_no_waste. Qed.
+(* Property 1. A first attempt never chooses a broker that the rule counts as isolated.
+   A retry does so only if each broker of the list is isolated or already tried. *)
+Theorem isolated_broker_is_never_chosen : always Properties.isolated_broker_is_never_chosen.
+Proof. by_induction. Qed.
+
+(* Property 2. While the list has a broker that is known to work, a failed or much slower broker gets a first attempt
+   only after a gap. The gap since its latest attempt is 500 ms to 30 s, depending on how bad the broker is. *)
+Theorem avoidance : always Properties.avoidance.
+Proof. by_induction. Qed.
+
+(* Property 3. A broker regains its share after a prompt confirmation, or after 30 s and 30 selections without an attempt. *)
+Theorem return_ : always Properties.return_.
+Proof. by_induction. Qed.
+
+(* Property 4. While a valid send has a route, time, attempts, an untried broker and only transient errors, it does not give up.
+   It then chooses only untried brokers, and waits only for a reason that Properties.v lists. *)
+Theorem delivery : always Properties.delivery.
+Proof. by_induction. Qed.
+
+(* Property 5. A broker keeps its share while it is about as fast as the fastest, and declines no message. *)
+Theorem equal_shares : always Properties.equal_shares.
+Proof. by_induction. Qed.
+
+(* Property 6. One rejected message, one slow answer or a few declined messages do not cost a fast broker its share. *)
+Theorem no_harm : always Properties.no_harm.
+Proof. by_induction. Qed.
+
+(* Property 7. At most 1 + retries attempts may reach a broker, not counting resends after the code 1500.
+   A hedged request waits for the hedging delay. No attempt follows the status OK or an error that is not transient. *)
+Theorem copies : always Properties.copies.
+Proof. by_induction. Qed.
+
+(* Property 8. A send ends at most once, and never asks to wait beyond its timeout.
+   It ends as stored if and only if a broker has confirmed the message. *)
+Theorem one_honest_result : always Properties.one_honest_result.
+Proof. by_induction. Qed.
+
+(* Property 9. A queue that the rule chooses is in the topic's list. *)
+Theorem chosen_queue_exists : always Properties.chosen_queue_exists.
+Proof. by_induction. Qed.
+
+(* Property 4. A send fails only if it is cancelled or interrupted, or for a reason that `has_reason_to_fail` lists. *)
+Theorem fails_for_a_reason : always Properties.fails_for_a_reason.
+Proof. by_induction. Qed.
+
+(* Property 5. No queue gets two first attempts while another queue waits whose broker stays about as fast as the fastest,
+   and declines no message. *)
+Theorem no_double_share : always Properties.no_double_share.
+Proof. by_induction. Qed.
+
+(* Property 9. If the user names a queue, each attempt goes to this queue. *)
+Theorem named_queue_is_kept : always Properties.named_queue_is_kept.
+Proof. by_induction. Qed.
+
+(* Property 2. A failed or busy broker gets no first attempt within 500 ms of its latest attempt, while another broker may work. *)
+Theorem failed_broker_rests : always Properties.failed_broker_rests.
+Proof. by_induction. Qed.
+
+(* Property 4. Under the conditions of `delivery` and some more, a send waits only for a limited time before it hedges,
+   if each untried broker has stored its latest message, with any status. *)
+Theorem any_stored_message_counts : always Properties.any_stored_message_counts.
+Proof. as_no_waste. Qed.
+
+(* Property 7. A send hedges only after an unusually long wait, and never to a broker that is known to be about as slow. *)
+Theorem no_needless_copy : always Properties.no_needless_copy.
+Proof. as_no_waste. Qed.
+
+(* Property 8. A send without an open attempt ends at once if no attempt is left, or an error was not transient.
+   The one exception is a resend after the code 1500. *)
+Theorem hopeless_send_ends : always Properties.hopeless_send_ends.
+Proof. as_no_waste. Qed.
+
+(* Property 10. If one of up to three brokers confirms within 25 ms, a send can only end as stored.
+   This holds under the strong conditions of `is_promising`: for example, no timer is late. *)
 Theorem stored_beside_a_prompt_broker : for_every_send Properties.stored_beside_a_prompt_broker.
 Proof. exact WholeSend.is_stored. Qed.
 
-(* No overflow, no division by 0 and no bad index. So the compiled code computes what the other theorems speak of. *)
+(* With a valid tolerance, no history causes an overflow, a division by 0 or a bad index.
+   So the C++ code computes what the other theorems speak of. *)
 Theorem no_undefined_behaviour : forall h, has_valid_tolerance h -> safe (run h).
 Proof. apply Histories.run_spec. Qed.
 
-(* The same for the two functions with which the caller builds a turn. *)
+(* seat_of(), with which the caller builds a turn, has no undefined behaviour for up to 65,536 brokers. *)
 Theorem seats_are_safe : forall i n, 0 <= i < n -> n <= 65536 -> safe (seat_of i n).
 Proof. apply Turns.seat_of_spec. Qed.
+
+(* comes_before(), with which the caller sorts a turn, has no undefined behaviour for any two queues of a valid turn. *)
 Theorem order_is_safe : forall brokers t p q, is_turn brokers t = true -> 0 <= p < Turn.size t -> 0 <= q < Turn.size t ->
   safe (comes_before t (get (Turn.entries t) p) (get (Turn.entries t) q)).
 Proof. intros brokers t p q Ok%Turns.is_turn_ok. apply (Turns.comes_before_safe Ok). Qed.

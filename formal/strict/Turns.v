@@ -7,6 +7,7 @@ Notation seated t seat := (get (Turn.brokers t) seat).
 Notation queues_at t seat := (TurnBroker.queues (seated t seat)).
 Notation place_at t seat index := (get (TurnBroker.places (seated t seat)) index).
 
+(* A valid turn: its sizes are in range, places and queues correspond one to one, and it is sorted. *)
 Record turn_ok brokers t : Prop := {
   sizes : 0 <= Turn.seats t <= Turn.size t /\ Turn.size t <= 65536 /\ size_of (Turn.entries t) = Turn.size t /\
     size_of (Turn.brokers t) = Turn.seats t;
@@ -19,6 +20,7 @@ Record turn_ok brokers t : Prop := {
   sorted : forall p, 0 < p < Turn.size t -> value (comes_before t (get (Turn.entries t) (p - 1)) (get (Turn.entries t) p)) = true }.
 Arguments sizes {_ _}. Arguments of_seat {_ _}. Arguments of_queue {_ _}. Arguments of_place {_ _}. Arguments sorted {_ _}.
 
+(* A turn that passes the test `is_turn` is valid. *)
 Lemma is_turn_ok brokers t : is_turn brokers t = true -> turn_ok brokers t.
 Proof.
   unfold is_turn, within. rewrite !andb_true_iff, !all_true. intros [[Sizes Seats] Places].
@@ -33,6 +35,7 @@ Definition steps size from to := if from <=? to then to - from else to + size - 
 Lemma rem_wraps x size : 0 <= x < 2 * size -> Z.rem x size = if x <? size then x else x - size.
 Proof. intros. symmetry. by_cases; [apply Z.rem_unique with 0|apply Z.rem_unique with 1]; lia. Qed.
 
+(* place_of() maps any cursor to a place of the turn, and leaves a cursor within the turn as it is. *)
 Lemma place_of_spec cursor size :
   -2147483648 <= cursor < i32_end -> 1 <= size <= 65536 ->
     gives (place_of cursor size) (fun p => 0 <= p < size /\ (0 <= cursor < size -> p = cursor)).
@@ -42,6 +45,7 @@ Proof.
 Qed.
 #[global] Arguments place_of : simpl never.
 
+(* seat_of() gives one of the n seats. *)
 Lemma seat_of_spec i n : 0 <= i < n -> n <= 65536 -> gives (seat_of i n) (fun seat => 0 <= seat < n).
 Proof. intros. enter. execute; Z.quot_rem_to_equations; lia. Qed.
 
@@ -53,6 +57,7 @@ Lemma key_range p : 0 <= p < Turn.size t -> 0 <= index_at t p * Turn.seats t /\
 Proof. intros P. destruct (of_place Ok p P) as (S & ? & _). destruct (of_seat Ok _ S) as (_ & ? & _). destruct (sizes Ok) as (? & ? & _).
 nia. Qed.
 
+(* comes_before() has no undefined behaviour for any two queues of the turn. *)
 Lemma comes_before_safe p q : 0 <= p < Turn.size t -> 0 <= q < Turn.size t ->
   safe (comes_before t (get (Turn.entries t) p) (get (Turn.entries t) q)).
 Proof.
@@ -80,6 +85,7 @@ Proof.
   revert Before Step A B C. generalize (key_at p), (key_at (p + d)), (key_at q). clear. intros. apply (Z.mul_le_mono_pos_r _ _ _ B). nia.
 Qed.
 
+(* The queue with the smaller key has the earlier place in the turn. *)
 Lemma smaller_key s k s' k' :
   0 <= s < Turn.seats t -> 0 <= k < queues_at t s -> 0 <= s' < Turn.seats t -> 0 <= k' < queues_at t s' ->
   (k * Turn.seats t + s) * queues_at t s' < (k' * Turn.seats t + s') * queues_at t s -> place_at t s k < place_at t s' k'.
@@ -91,10 +97,12 @@ Proof.
   rewrite Zplus_minus, Seat, Seat', Index, Index' in Before. lia.
 Qed.
 
+(* d is the number of steps from the cursor to the next queue of the broker at seat s. *)
 Definition is_distance cursor s d :=
   (exists p, 0 <= p < Turn.size t /\ seat_at t p = s /\ d = steps (Turn.size t) cursor p) /\
   forall p, 0 <= p < Turn.size t -> seat_at t p = s -> d <= steps (Turn.size t) cursor p.
 
+(* distance_to() gives the number of steps from the cursor to the broker's next queue. *)
 Lemma distance_to_spec cursor s : 0 <= cursor < Turn.size t -> 0 <= s < Turn.seats t ->
   gives (distance_to t cursor (seated t s)) (is_distance cursor s).
 Proof.

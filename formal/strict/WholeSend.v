@@ -1,4 +1,4 @@
-(* Property 10 follows from the properties 4 and 8. This file reads no function of the rule.
+(* Property 10 follows from the properties 4, 8 and 9. This file reads no function of the rule.
 
    While the send looks for the good broker, it keeps enough time. Each attempt may use up three quarters
    of the remaining time, and each route query half. There is at most one route query for each attempt. *)
@@ -48,11 +48,12 @@ Definition keeps_time s time :=
   (0 < n -> time + reserve n asked <= deadline s) /\
   (0 < n -> looks_up_until (log s) + reserve n asked <= deadline s).
 
+(* The send has tried the good broker in time, or still has the attempts and the time to do so. *)
 Definition is_on_course s time := has_found s \/ tried_others s /\ keeps_time s time.
 
 (* ---- The brokers of the list ---- *)
 
-(* Different brokers of the list have different seats. *)
+(* The send has made fewer attempts than the list has brokers, with one more to spare if another broker is untried. *)
 Lemma few_brokers s : is_listed good -> tried_others s ->
   count (log s) < Turn.seats first_list /\
   forall b, is_other b -> has_tried s b = false -> count (log s) + 1 < Turn.seats first_list.
@@ -156,7 +157,7 @@ Proof.
     clear - Trying Prompt Starts Good Early Punctual. lia.
 Qed.
 
-(* No action but the finish changes an attempt. *)
+(* After any action but the finish, the send still has its attempt at the good broker. *)
 Lemma found_stays_found : has_found s -> does m SendActionKind.finish = false -> has_found after.
 Proof.
   intros (i & I & Found) GoesOn. exists i. unfold note_action. rewrite GoesOn. cbv zeta.
@@ -173,7 +174,7 @@ Proof.
   exact (proj1 (all_true _ _) Listed seat Seat).
 Qed.
 
-(* So the conditions of property 4 are met. *)
+(* The good broker is untried, so the conditions of property 4 are met. *)
 Lemma can_try_good : can_try_another_broker m = true /\ has_untried_broker m = true.
 Proof.
   open_promise. assert (Untried : has_untried_broker m = true).
@@ -303,12 +304,12 @@ Proof.
     unfold note_delay. by_cases; (split; [exact Time|right; unfold tried_others, keeps_time; cbn; splits; lia]).
 Qed.
 
-(* No action changes when the send began, and only the finish ends it. *)
+(* An action other than the finish leaves the start time of the send as it is. *)
 Lemma action_keeps_start m : does m SendActionKind.finish = false ->
   began (the_send (note_action m)) = began (send_at m).
 Proof. intros GoesOn. unfold note_action. rewrite GoesOn. cbv zeta. now by_cases. Qed.
 
-(* A promising moment does not end the send as failed, and leaves it well. *)
+(* A promising moment ends the send only as stored, or leaves it on course. *)
 Lemma moment_is_well brokers_ w c t time e r : let m := moment_of w c t time e r in
   0 <= time -> topic_ok brokers_ t -> is_right m -> is_watched_well (watched c) ->
   fits m = true -> is_promising m first_list good = true ->
@@ -334,7 +335,7 @@ Proof.
   - right. rewrite action_keeps_start by exact Ends. split; [exact Began|exact (GoesOn eq_refl)].
 Qed.
 
-(* The induction over a history. *)
+(* By induction over a history: a send whose moments are all promising ends only as stored. *)
 Lemma moments_are_well brokers_ tolerance id xs : 1 <= tolerance <= 1000000 -> forall w,
   world_ok brokers_ tolerance w -> is_watched_well (watched (callers w id)) ->
   forallb (fun m => is_promising m first_list good) (moments_of id w xs) = true ->
@@ -358,7 +359,7 @@ Proof.
 Qed.
 End OneSend.
 
-(* Property 10. *)
+(* Property 10 holds for each send of each history. *)
 Lemma is_stored : for_every_send stored_beside_a_prompt_broker.
 Proof.
   intros h id Tolerance. unfold stored_beside_a_prompt_broker.
