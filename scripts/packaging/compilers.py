@@ -16,7 +16,8 @@ ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../.."))
 WORK = os.path.join(ROOT, "build/compilers")
 PAGE = os.path.join(ROOT, "docs/producer.md")
 TABLE = re.compile(r"(?<=\n)\| compiler \| Boost \|\n\|---\|---\|\n(?:\|.*\n)*")
-NEEDED = ("CMakeLists.txt", "scripts/cmake", "src", "tests/consumer")  # to build the library
+# to build the library and the programs
+NEEDED = ("CMakeLists.txt", "scripts/cmake", "src", "tests/consumer", "examples/core")
 
 COMPILERS = [("GCC", version) for version in ("11", "12", "13", "14")] + [
     ("Clang", version) for version in ("14", "16", "17", "18", "19")
