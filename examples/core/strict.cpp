@@ -32,7 +32,7 @@ int main() {
         const Result result = send_to(*step.queue, step.deadline);
         step = send.report(step.attempt, result.what, result.code, now());
       } else {
-        std::this_thread::sleep_until(step.deadline);  // a pause before the next attempt
+        std::this_thread::sleep_until(step.deadline);  // the back-off before the next attempt
         step = send.timer(now());
       }
     }
