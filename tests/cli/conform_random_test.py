@@ -88,7 +88,7 @@ class RandomCases(Scratch):
         port = adapter(os.path.join(BROKEN, "excluded_for_ever.py"))
         out = at_random("strict", 1000, *port)[1]
         self.assertRegex(out.split("\n\n")[1], r"^The port lacks .*\nIn case .* breaks property ")
-        harmless = changed_port("import send; send.FIRST_PAUSE = 90")
+        harmless = changed_port("import send; send.FIRST_BACK_OFF = 90")
         code, out, _ = at_random("strict", 300, *harmless)
         self.assertEqual(code, 1)
         self.assertIn("but it broke no property", out)
