@@ -442,6 +442,13 @@ class NoFalseAlarms(Checking):
     def test_outlier_ejection_is_not_broken(self):
         self.expect_nothing_broken("outlier-ejection")
 
+    def test_a_machine_that_returns_resets_its_old_connections(self):
+        """Also if the client's acknowledgement of the last answer was lost."""
+        route = {"do": "route", "brokers": [{"broker": "a"}]}
+        gone = {"do": "state", "servers": ["a"], "state": "gone"}
+        case = self.own_case(route, START, gone, {"do": "send", "count": 1})
+        self.expect_good(*case, *client("keeps-a-connection-after-a-timeout"))
+
     @long
     def test_a_server_gets_its_port_back_while_other_programs_start(self):
         returns = [{"do": "state", "servers": ["a"], "state": name} for name in ("gone", "healthy")]

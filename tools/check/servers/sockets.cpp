@@ -63,13 +63,6 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
     is_dropped_ = true;
   }
 
-  /// The packets pass again, and the client learns that the server has given the connection up.
-  void end_drop() {
-    error_code ignored;
-    socket_.set_option(asio::socket_base::linger(true, 0), ignored);  // a reset needs no answer
-    abort();
-  }
-
   void write(std::string_view bytes) override {
     if (is_dropped_ || is_closing_ || !is_open()) return;
     queued_ += bytes;
@@ -84,8 +77,11 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
     is_closing_ = true;
   }
 
+  /// A dropped connection gets a reset. An orderly close could wait for ever for an acknowledgement
+  /// that the filter discards, and the client would never learn of it.
   void abort() {
     error_code ignored;
+    if (is_dropped_) socket_.set_option(asio::socket_base::linger(true, 0), ignored);
     socket_.close(ignored);
   }
 
@@ -251,7 +247,7 @@ void Sockets::follow_state(const std::string& server) {
     if (loses_packets)
       connection->drop();
     else if (connection->is_dropped() && state == State::healthy)
-      connection->end_drop();
+      connection->abort();
     else
       connection->go_on();
   }
