@@ -2,8 +2,8 @@
 shows.
 
 confirm() is the interface. It runs this file in new namespaces, each with a cluster: stdin has a
-line for each scene, stdout its verdicts. The ending of a case is not played, and all servers
-have addresses. So a failure that needs the ending or a host name is "not shown".
+line for each scene, stdout its verdicts. Only the name server can have a host name, so a failure
+that needs the host name of a broker is "not shown".
 """
 import collections
 import concurrent.futures
@@ -30,6 +30,7 @@ with open(os.path.join(ROOT, "tools", "check", "cases.json"), encoding="utf-8") 
     CASES = {case["id"]: case for case in json.load(file)}
 CLUSTERS = max(os.cpu_count() // 2, 1)  # an idle cluster needs a third of a core
 SILENCE, SOON, LONGEST_WAIT, LONG_WAIT, SETTLE = 60, 40, 65, 0.5, 0.3  # s, as in spec/check.md
+SHORTEST_ENDING, GOOD_IN_A_ROW = 5, 24  # s, sends
 UNCLEAR = re.compile(
     (
         r"^$|by zero|divisor of zero|properties of (undefined|null)|ZeroDivision|index"
@@ -44,21 +45,40 @@ MOVES = "messages leave their key's queue"
 UNNOTICED = "while the name server still lists the killed broker"
 
 
-def changes(case):
-    return [step for step in CASES[case]["steps"] if step["do"] in ("state", "route")]
+def ending(suspect):
+    """The steps that end all troubles, and then send [DL-29]. They take long, so only a failure in
+    the ending gets them."""
+    if not any(" still " in figure for figure in suspect["figures"].values()):
+        return []
+    states = {
+        server: step["state"]
+        for step in suspect["played"]["steps"]
+        if step["do"] == "state" and not step.get("once")
+        for server in step["servers"]
+    }
+    sick = [server for server, state in states.items() if state != "healthy"]
+    return [
+        *({"do": "state", "servers": [each], "state": "healthy"} for each in sick),
+        {"do": "end"},
+    ]
 
 
-def kills_a_broker(case):
-    return any(step.get("state") == "killed" and "a" in step["servers"] for step in changes(case))
+def changes(suspect):
+    steps = CASES[suspect["case"]]["steps"] + ending(suspect)
+    return [step for step in steps if step["do"] in ("state", "route")]
+
+
+def kills_a_broker(suspect):
+    return any(
+        step.get("state") == "killed" and "a" in step["servers"] for step in changes(suspect)
+    )
 
 
 def why_unplayable(suspect):
     """None if real servers can play the case for this client."""
-    states = {step.get("state") for step in changes(suspect["case"])}
+    states = {step.get("state") for step in changes(suspect)}
     if "busy" in states and suspect["grpc"]:
         return 'we found no way to make a real proxy answer "too many requests"'
-    if suspect["case"] == "host-names":
-        return "the real servers have no host names"
     if "pieces" in states:
         return "we found no way to make a real server pause within an answer"
     return None
@@ -95,7 +115,7 @@ class Play:
             cluster,
             suffix,
         )
-        self.process, self.fault = None, None
+        self.process, self.fault, self.changed_at = None, None, time.monotonic()
         self.sends, self.answered = {}, threading.Condition()
         # requirement, the words that name the symptom, figure, whether the symptom shows
         self.findings = []
@@ -103,7 +123,7 @@ class Play:
 
     def steps(self):
         try:
-            for step in self.case["steps"]:
+            for step in self.case["steps"] + ending(self.suspect):
                 for topic, queues in self.cluster.routes.items():
                     self.offered[topic] |= (
                         queues if self.process or step["do"] == "start" else set()
@@ -114,8 +134,11 @@ class Play:
                     time.sleep(step["ms"] / 1000)
                 elif step["do"] == "send":
                     self.send(step)
+                elif step["do"] == "end":
+                    self.end()
                 else:
                     yield True
+                    self.changed_at = time.monotonic()
         except Fault as fault:
             self.fault = f"the program {fault}"
         finally:
@@ -128,6 +151,8 @@ class Play:
         self.of_processes.append([])
         port = real_cluster.PROXY_PORT if self.suspect["grpc"] else real_cluster.NAME_SERVER_PORT
         hosts = list(real_cluster.NAME_SERVER_HOSTS.values())[:name_servers]
+        if self.case.get("host_names"):
+            hosts[0] = "localhost"
         address = ";".join(f"{host}:{port}" for host in hosts)
         with self.turn:
             self.process = subprocess.Popen(
@@ -259,6 +284,29 @@ class Play:
             requirement = OWN_REQUIREMENTS.get(expectation, own)
             self.findings.append((requirement, *self.measure(expectation, sends)))
 
+    def end(self):
+        """Sends to each topic of the process that has writable queues, until the topic works or the
+        time is over. The findings have the words of tools/check/send_findings.cpp."""
+        deadline = max(self.changed_at + LONGEST_WAIT, time.monotonic() + SHORTEST_ENDING)
+        topics = {send.topic for send in self.of_processes[-1]}
+        in_a_row = {topic: 0 for topic in sorted(topics) if self.cluster.routes.get(topic)}
+        harm = None
+        while not harm and (left := [t for t, good in in_a_row.items() if good < GOOD_IN_A_ROW]):
+            topic = left[len(self.sends) % len(left)]
+            send = self.write(topic, "key" if topic == "OrderedTopic" else "")
+            self.wait()
+            uses_old_route = self.leaves(send, self.cluster.routes[topic])
+            if send.error is None and not uses_old_route:
+                in_a_row[topic] += 1
+            elif send.began > deadline:
+                harm = "still use the old route" if uses_old_route else "still fail"
+            else:
+                in_a_row[topic] = 0
+                time.sleep(SETTLE)
+        figure = f"sends to {topic} {harm} after {LONGEST_WAIT} s" if harm else "all topics work"
+        for requirement, words in ("DL-7", "still use the old route"), ("DL-29", "still fail"):
+            self.findings.append((requirement, words, figure, harm == words))
+
     @staticmethod
     def count(sends, words, test, more=""):
         found = sum(map(bool, map(test, sends)))
@@ -377,7 +425,7 @@ class Play:
         """The status and the figure. Only the symptom of the figure `suspicion` counts."""
         if suspicion.startswith("the program"):
             if not self.fault:
-                # the fault may have come in the ending
+                # the fault may have come in the ending, which was not played
                 return "not shown", "the program answers each send"
             is_same = FAULTS.findall(self.fault)[:1] == FAULTS.findall(suspicion)[:1]
             return "confirmed" if is_same else "not shown", self.fault
@@ -403,7 +451,7 @@ class Play:
 def play_together(cluster, suspects, suffix, other_way):
     """Plays cases whose changes all begin the same list. `suffix` makes the names of special topics
     new. Returns the verdicts."""
-    script = max((changes(suspect["case"]) for suspect in suspects), key=len)
+    script = max((changes(suspect) for suspect in suspects), key=len)
     cluster.heal([topic + suffix for step in script for topic in step.get("topics", [])])
     plays = [Play(suspect, cluster, suffix) for suspect in suspects]
     running, timer = [play.steps() for play in plays], None
@@ -451,7 +499,7 @@ def work(folder, scenes):
                 break
             for suspect, own in zip(suspects, verdicts):
                 for requirement, (status, figure) in own.items():
-                    if status == "confirmed" and other_way and kills_a_broker(suspect["case"]):
+                    if status == "confirmed" and other_way and kills_a_broker(suspect):
                         figure += f"; {UNNOTICED}"
                     if status == "confirmed" or is_last:
                         name = name_of(suspect, requirement)
@@ -478,11 +526,9 @@ def cached():
 def scenes_of(suspects):
     """Puts a case into the scene of a longer one that begins with the same changes."""
     scenes = []
-    for suspect in sorted(suspects, key=lambda each: (-len(changes(each["case"])), each["case"])):
-        own = changes(suspect["case"])
-        fitting = [
-            scene for scene in scenes if changes(scene[0]["case"])[: len(own) or None] == own
-        ]
+    for suspect in sorted(suspects, key=lambda each: (-len(changes(each)), each["case"])):
+        own = changes(suspect)
+        fitting = [scene for scene in scenes if changes(scene[0])[: len(own) or None] == own]
         if fitting:
             fitting[0].append(suspect)
         else:

@@ -76,8 +76,12 @@ def played_case(row):
 
 
 def with_real_servers(rows, recorded, reuse):
-    """Adds the verdict of real servers to each failure. They play only what `recorded` lacks."""
-    known = {(row.client, row.case, row.requirement): row[-2:] for row in recorded}
+    """Adds the verdict of real servers to each failure. They play only what `recorded` lacks, or
+    has with another grade."""
+    failures = {row[:4] for row in rows}
+    known = {
+        (row.client, row.case, row.requirement): row[-2:] for row in recorded if row[:4] in failures
+    }
     clients, suspects = {client["name"]: client for client in CLIENTS}, {}
     for row in rows:
         if not row.requirement or (row.client, row.case, row.requirement) in known:

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"context"
 	"fmt"
+	"log"
 	"os"
 	"strings"
 
@@ -12,7 +13,10 @@ import (
 )
 
 func main() {
-	sender, _ := producer.NewDefaultProducer(producer.WithNameServer(strings.Split(os.Getenv("NAMESRV_ADDR"), ";")))
+	sender, err := producer.NewDefaultProducer(producer.WithNameServer(strings.Split(os.Getenv("NAMESRV_ADDR"), ";")))
+	if err != nil {
+		log.Fatal(err)
+	}
 	sender.Start()
 	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
 		words := strings.Fields(lines.Text()) // TOPIC BODY [KEY]

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"context"
 	"fmt"
+	"log"
 	"os"
 	"strings"
 
@@ -13,7 +14,10 @@ import (
 
 func main() {
 	address := producer.WithNameServer(strings.Split(os.Getenv("NAMESRV_ADDR"), ";"))
-	plain, _ := producer.NewDefaultProducer(address)
+	plain, err := producer.NewDefaultProducer(address)
+	if err != nil {
+		log.Fatal(err)
+	}
 	// The default selector ignores keys, so messages with a key need a producer of their own.
 	ordered, _ := producer.NewDefaultProducer(address, producer.WithInstanceName("ordered"), producer.WithQueueSelector(producer.NewHashQueueSelector()))
 	plain.Start()
