@@ -156,7 +156,7 @@ std::optional<SendMoment> Observer::note_event(const core::Event& event,
     send.looks_up_until = core::kNever;
   }
   moment.is_timer = std::holds_alternative<core::Timer>(event);
-  if (moment.is_timer) send.had_timer = true;
+  if (moment.is_timer && !send.ends.empty()) send.may_have_backed_off = true;
   moment.limit = timer_limit(outcome, strict);
   const auto* attempt = moment.does<core::Attempt>();
   // [SL-25] Java has one open attempt at most
@@ -173,6 +173,7 @@ void Observer::note_action(const SendMoment& moment) {
     const bool was_tried = send.request.queue ? !moment.is_first() : send.has_tried(*moment.chosen);
     if (moment.chooses()) ++selections_;
     if (send.has_open_attempt()) send.had_two_open = true;
+    send.may_have_backed_off = false;
     if (!send.is_oneway()) note_start(*moment.chosen, now_, selections_);
     send.attempts.push_back({.target = moment.chosen,
                              .queue = attempt->queue,
@@ -276,7 +277,6 @@ void Observer::note_observation(SendMoment& moment, const core::Observe& event) 
   if (event.what == ObservationKind::answer)
     moment.usual_wait = usual_wait_ = attempt->stalled ? 0 : wait_of_attempt(*attempt, now_);
   if (!moment.is_hand_over) {
-    send.had_timer = false;
     end_attempt(send, *attempt, send.ends.emplace_back(AttemptEnd{event.what, event.code}));
     if (event.what == ObservationKind::broker_error && event.code == 1500 && !attempt->is_resend)
       moment.resent = *attempt;

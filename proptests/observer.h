@@ -125,9 +125,11 @@ struct SendNotes {
   bool is_open = false;
   bool has_valid_message = false;
   bool had_two_open = false;   ///< two of its attempts were open at the same time
-  bool had_timer = false;      ///< since its latest attempt has ended
   bool had_queues = false;     ///< at its start, or after a route query
   bool had_tried_all = false;  ///< it has waited when the list had no untried broker
+  /// [ST-32] a timer came after a failure, and since the latest attempt started. That attempt may
+  /// still have been open: a send also backs off before a hedged request.
+  bool may_have_backed_off = false;
 
   bool is_oneway() const { return request.mode == core::Mode::oneway; }
   core::Millis time_left(core::Millis now) const {

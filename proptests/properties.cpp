@@ -682,7 +682,7 @@ Finding retry_pauses(const SendMoment& m) {
   const bool was_only_closed = s.ends.back().what == ObservationKind::closed_reused;
   if (m.chosen != s.attempts.back().target || was_only_closed) return {};
   // Only a timer ends a back-off. A route query may come between the timer and the attempt.
-  if (s.had_timer) return {Finding::holds};
+  if (s.may_have_backed_off) return {Finding::holds};
   return broken_by("the retry goes back to broker " + m.chosen->name + " without a back-off");
 }
 
