@@ -48,6 +48,8 @@ add_executable(sidestep_proptests
 target_link_libraries(sidestep_proptests PRIVATE sidestep::differential sidestep_stories GTest::gtest_main sidestep_warnings)
 add_test(NAME proptests.properties COMMAND sidestep_proptests --gtest_filter=Property.*)
 add_test(NAME proptests.model COMMAND sidestep_proptests --gtest_filter=-Property.*)
+# Of two values in RC_PARAMS, RapidCheck takes the last. So the caller's value counts.
+set_tests_properties(proptests.model PROPERTIES ENVIRONMENT_MODIFICATION "RC_PARAMS=string_prepend:max_success=2000 ")
 # A failing test writes its story into this folder.
 file(MAKE_DIRECTORY ${SIDESTEP_REPORT})
 set_tests_properties(proptests.properties proptests.model PROPERTIES WORKING_DIRECTORY ${SIDESTEP_REPORT})
@@ -56,7 +58,6 @@ add_executable(sidestep_classic_proptests classic_test.cpp)
 target_include_directories(sidestep_classic_proptests PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(sidestep_classic_proptests PRIVATE sidestep::model rapidcheck GTest::gtest_main sidestep_warnings)
 add_test(NAME proptests.classic COMMAND sidestep_classic_proptests --gtest_filter=Classic.*)
-# Of two values in RC_PARAMS, RapidCheck takes the last. So the caller's value counts.
 set_tests_properties(proptests.classic PROPERTIES ENVIRONMENT_MODIFICATION "RC_PARAMS=string_prepend:max_success=10000 ")
 
 # The public headers against the model, the executor and the row of 5.2.0.
