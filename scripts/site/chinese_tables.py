@@ -30,6 +30,8 @@ PHRASES = {
     r"(\d+) of (\d+) ": r"\1/\2 ",
     "all fail": "全部失败",
     "rare keys fail": "罕见的 Key 失败",
+    r"fail for (\d+) s": r"\1 秒后仍失败",
+    "keeps an old route": "沿用旧路由",
     r"fail\b": "失败",
     r"(−\d+) % throughput": r"吞吐量 \1%",
     "are damaged": "消息体损坏",

@@ -24,7 +24,7 @@ SHORTER = {  # for the cells
     r", slowest.*|: .*|^the program ": "",
     r".* (\d+) % of the throughput is lost": r"−\1 % throughput",
     r"(\d+) of (\d+) ": r"\1/\2 ",
-    r"sends to \w+ still fail.*": "fail for ever",
+    r"sends to \w+ still fail (\d+) s.*": r"fail for \1 s",
     r"sends to \w+ still use the old route.*": "keeps an old route",
     "sends fail": "fail",
     "^(exited with|was ended).*": "the program ends",
