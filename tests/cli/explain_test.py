@@ -64,6 +64,14 @@ class Explain(Scratch):
         named = {case["requirement"] for case in self.listed("cases")} | {"ST-14", "SE-22"}
         self.assertLessEqual(named, {row["id"] for row in self.listed("requirements")})
 
+    def test_says_how_to_replay_a_saved_story(self):
+        path = os.path.join(self.folder, "avoids.txt")
+        with open(path, "w") as file:
+            file.write("wait 2000\n")
+        code, _, err = run("explain", path)
+        self.assertEqual(code, 2)
+        self.assertIn("sidestep conform --part saved", err)
+
     def test_explains_a_file_with_cases_of_the_check(self):
         code, out, _ = run("explain", os.path.join(ROOT, "tools", "check", "cases.json"))
         self.assertEqual(code, 0)

@@ -237,6 +237,9 @@ int explain_file(const ExplainArguments& arguments) {
     for (const check::Case& c : cases) std::cout << check_case_text(c);
     return kExitSuccess;
   }
+  if (name.ends_with(".txt") && !files.front().text.starts_with('{'))
+    throw FormError(name + ": a saved story needs its port; `sidestep conform --part saved` " +
+                    "replays it, and tells what goes wrong");
   const std::vector<spec::Case> cases = spec::read_vectors(files);
   if (cases.empty()) throw FormError(name + ": contains no case");
   return explain_vectors(cases, arguments);

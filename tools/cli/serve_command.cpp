@@ -39,7 +39,8 @@ CLI::Validator topic() {
             return verdict.ok
                        ? std::string()
                        : "'" + text +
-                             "' is not a valid topic: " + std::string(spec::word(verdict.kind));
+                             "' is not a valid topic: " + std::string(spec::word(verdict.kind)) +
+                             "; see spec/validation.md";
           },
           "", "topic"};
 }

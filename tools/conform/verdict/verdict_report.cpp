@@ -137,7 +137,8 @@ std::string VerdictReport::summary() const {
         "the adapter move the port's clock, and add --clock.\n";
   if (verdict_.better_rule && !verdict_.other_tables)
     text += "In its own findings, the port behaves like " + *verdict_.better_rule +
-            ". If it copies that rule, use --rule " + *verdict_.better_rule + ".\n";
+            ". If it was copied from that rule,\nuse --rule " + *verdict_.better_rule +
+            ". Otherwise these findings are bugs. With --clock, its tables show which it is.\n";
   return text;
 }
 
