@@ -105,6 +105,7 @@ class CommandLine(Scratch):
                 ([*send, "--size", "99999999999999"], "--size"),
                 (["serve", "--topic", ""], "'' is not a valid topic: topic_blank"),
                 (["serve", "--topic", "a b"], "'a b' is not a valid topic"),
+                (["serve", "--topic", "T", "--port", "99999"], "not in range 0 to 65535"),
                 (
                     ["serve", "--topic", "T", "--port", str(port)],
                     "can't listen on 127.0.0.1:%d: Address already in use" % port,

@@ -106,6 +106,7 @@ void add_serve(CLI::App& app, int& exit_code) {
       ->type_name("N");
   command->add_option("--port", arguments->port, "port of the name server; 0: any free port")
       ->capture_default_str()
+      ->check(CLI::Range(0, 65535))
       ->type_name("PORT");
   command
       ->add_option("--rate", arguments->rate,
