@@ -36,7 +36,8 @@ function searchOf(rule, before, after) {
   if (rule === "classic" && steps > 1)
     return { position: round[1], skipped: round, foundNone: true };
   const found = round.findIndex((position) => before.queues[position] === after.chosen.at(-1));
-  return { position: round[found], skipped: round.slice(0, found), foundNone: steps > size };
+  const foundNone = steps > size;
+  return { position: round[found], skipped: foundNone ? round : round.slice(0, found), foundNone };
 }
 
 /** Why the selection has taken its queue. Java's names are in backticks. */
@@ -45,7 +46,8 @@ function reasonOf({ rule, latencySwitch, last }, before, after, search) {
   const entry = before.queues[search.position];
   if (search.foundNone && rule === "modern") {
     const scope = last ? "No other broker" : "No broker";
-    return `${scope} is available, so \`selectOneMessageQueue\` takes ${queue} in a second pass, with \`reachableFilter\`.`;
+    const pass = `takes ${queue} in a second pass, which asks only \`isReachable\``;
+    return `${scope} is available, so \`selectOneMessageQueue\` ${pass}. This rule never calls \`pickOneAtLeast\`.`;
   }
   if (search.foundNone) {
     const cause = last
@@ -66,6 +68,17 @@ function reasonOf({ rule, latencySwitch, last }, before, after, search) {
     name === last ? `${name} (\`lastBrokerName\`)` : `${name} (\`isAvailable\` is false)`,
   );
   return `\`selectOneMessageQueue\` skips broker ${causes.join(" and ")}, and takes ${queue}.`;
+}
+
+/** What an update has done to the broker's isolation; empty if the broker is available. */
+function isolationOf(broker, failed, before, after) {
+  const [old, item] = [before, after].map((state) => state.faultItems[BROKERS.indexOf(broker)]);
+  if (item?.available !== false) return "";
+  const left = seconds(item.startTimestamp - after.now);
+  if (item.startTimestamp === old?.startTimestamp)
+    return ` \`updateFaultItem\` keeps the earlier isolation, which ends in ${left}.`;
+  const counts = failed ? ` counts that as ${after.errorLatency.toLocaleString("en")} ms, and` : "";
+  return ` \`updateFaultItem\`${counts} isolates the broker for ${left}.`;
 }
 
 /** The module has one strategy, so a new Producer ends the one before. */
@@ -104,7 +117,7 @@ export class Producer {
 
     const counted = failed ? after.errorLatency : latency;
     const row = this.latencySwitch ? after.latencyMax.filter((max) => max <= counted).length : -1;
-    this.event = { reason, result: this.#resultAt(broker), search, row };
+    this.event = { reason, result: this.#resultAt(broker, before), search, row };
   }
 
   wait(ms) {
@@ -124,18 +137,12 @@ export class Producer {
     this.event = { reason: `Broker ${broker} is ${health} now.`, result };
   }
 
-  #resultAt(broker) {
+  #resultAt(broker, before) {
     const { latency, failed } = HEALTH[this.health[broker]];
-    const { faultItems, now, errorLatency } = this.state;
-    const item = faultItems[BROKERS.indexOf(broker)];
     const answer = failed
       ? `Broker ${broker} refuses the connection.`
       : `Broker ${broker} stores the message in ${latency} ms.`;
-    const counts = failed ? ` counts that as ${errorLatency.toLocaleString("en")} ms, and` : "";
-    const isolation =
-      item?.available === false
-        ? ` \`updateFaultItem\`${counts} isolates the broker for ${seconds(item.startTimestamp - now)}.`
-        : "";
+    const isolation = isolationOf(broker, failed, before, this.state);
     const end = failed && !this.last ? ` The send fails after ${MOST_ATTEMPTS} attempts.` : "";
     return answer + isolation + end;
   }

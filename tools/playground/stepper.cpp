@@ -67,11 +67,12 @@ class Stepper {
   std::string state() const {
     const auto queue = [](const MessageQueue& entry) { return json_text(name_of(entry)); };
     const auto item = [&](const guarantees::Broker& broker) { return fault_item(broker.name); };
-    const auto breach = [](const guarantees::Breach& found) {
+    const auto breach = [&](const guarantees::Breach& found) {
       const guarantees::GuaranteeText& text = guarantees::text_of(found.guarantee);
       return json_object({{"name", json_text(text.name)},
                           {"sentence", json_text(text.sentence)},
-                          {"why", json_text(found.why)}});
+                          {"why", json_text(found.why)},
+                          {"time", json_number(time_of(found.call))}});
     };
     return json_object(
         {{"now", json_number(now_)},
@@ -89,6 +90,14 @@ class Stepper {
   static constexpr bool kIsModern = std::same_as<Rule, Modern>;
   static constexpr milliseconds kErrorLatency{kIsModern ? core::modern::kErrorLatency
                                                         : core::classic::kErrorLatency};
+
+  milliseconds time_of(std::size_t call) const {
+    milliseconds time{};
+    for (std::size_t i = 0; i < call; ++i)
+      if (const auto* waited = std::get_if<guarantees::Wait>(&script_.calls[i]))
+        time += milliseconds(waited->time);
+    return time;
+  }
 
   std::string fault_item(const std::string& broker) const {
     const LatencyFaultTolerance<Rule>& table = strategy_.latency_fault_tolerance();

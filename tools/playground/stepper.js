@@ -62,8 +62,8 @@ function showTables({ faultItems, now, latencyMax, notAvailableDuration }, appli
 }
 
 function showBreaches(breaches) {
-  const lines = breaches.map(({ name, sentence, why }) => {
-    const text = `The guarantee \`${name}\` is broken: ${why}. It says: ${sentence}.`;
+  const lines = breaches.map(({ name, sentence, why, time }) => {
+    const text = `The guarantee \`${name}\` broke at ${seconds(time)}: ${why}. It says: ${sentence}.`;
     return element("div", "breach", ...withCode(text));
   });
   if (lines.length === 0) lines.push("No guarantee is broken so far.");
@@ -88,8 +88,10 @@ function show() {
   for (const button of fields.story) button.ariaPressed = button.value === story?.name;
   fields.send.textContent = producer.last ? "Retry the message" : "Send a message";
   fields.pause.textContent = timer === null ? "Continue" : "Pause";
-  // A hidden button would lose the focus, and with it the place on the page.
-  if (!isStoryOpen() && document.activeElement === fields.pause) fields.restart.focus();
+  // A hidden button would lose the focus, and with it the place on the page. A key that was meant
+  // for Pause does nothing on the checked rule.
+  if (!isStoryOpen() && document.activeElement === fields.pause)
+    form.querySelector("[name=rule]:checked").focus();
   fields.pause.hidden = !isStoryOpen();
 }
 

@@ -169,7 +169,7 @@ class Site(unittest.TestCase):
             (
                 "pickOneAtLeast",
                 ("a/0 b/0 c/0 a/1", "pickOneAtLeast takes the best broker", []),
-                ("a/0 b/0 c/0 c/1", "in a second pass", []),
+                ("a/0 b/0 c/0 c/1", "never calls pickOneAtLeast", []),
             ),
             (
                 "A retry breaks the invariant",
@@ -187,6 +187,30 @@ class Site(unittest.TestCase):
                     self.assertEqual(self.finish_story(tab), queues)
                     self.assertIn(reason, tab.locator(".reason").text_content())
                     self.assertEqual(tab.locator(".breach code").all_text_contents(), broken)
+
+    def test_the_stepper_says_that_modern_keeps_an_isolation(self):
+        tab = self.stepper()
+        tab.get_by_role("radio", name="modern").check()
+        tab.get_by_role("button", name="pickOneAtLeast").click()
+        self.finish_story(tab)
+        for name in "a is slow", "a is dead", "Send a message":
+            tab.get_by_role("button", name=name).click()
+        self.assertEqual(
+            tab.locator(".result").text_content(),
+            (
+                "Broker a stores the message in 5 ms."
+                " updateFaultItem keeps the earlier isolation, which ends in 0.195 s."
+            ),
+        )
+
+    def test_the_stepper_says_when_a_guarantee_broke(self):
+        tab = self.stepper()
+        tab.get_by_role("button", name="A retry breaks the invariant").click()
+        tab.get_by_role("button", name="Pause").focus()
+        self.finish_story(tab)
+        tab.keyboard.press("Space")  # too late for Pause
+        tab.get_by_role("button", name="Wait 1 s").click()
+        self.assertRegex(tab.locator(".verdict").text_content(), r"moves-on broke at 0\.01 s: ")
 
     def test_the_stepper_works_with_the_keyboard(self):
         tab = self.stepper()
