@@ -59,6 +59,9 @@ class CommandLine(Scratch):
             out, r"(?s)^spec/classic.md: pickOneAtLeast\n.*FT-23.*\nspec/modern.md: .*FT-25"
         )
         self.assertNotIn("selectOneMessageQueue(", out)
+        self.assertEqual(run("explain", "LatencyFaultTolerance.pickOneAtLeast()")[1], out)
+        self.assertIn("spec/modern.md: MQFaultStrategy\n", run("explain", "latencyMax")[1])
+        self.assertEqual(run("explain", ".")[0], 2)
         self.assertRegex(run("explain", "moves-on")[1], r"^GU-4 ")
 
     def test_the_demo_isolates_as_long_as_the_rule_says(self):
@@ -86,6 +89,7 @@ class CommandLine(Scratch):
             (["conform", "--rule", "5.2.0-off"], "use --rule 5.2.0"),
             (["conform", "--rule", "5.2.0", "--random", "-1"], "-1 is not a number"),
             (["conform", "--rule", "5.2.0", "--seed", "-1"], "-1 is not"),
+            (["conform", "--rule", "5.2.0", "--seed", str(2**64)], f"{2**64} is not a seed"),
             (["conform", "--prof", "strict"], "--prof"),
             (["conform", "--junit", ""], "--junit"),
         ]:

@@ -177,25 +177,32 @@ std::string rule_text(const std::string& name, const support::NamedRule& named) 
 }
 
 /// The sections of spec/classic.md and spec/modern.md on a Java class or method, such as
-/// pickOneAtLeast. A method may have several.
-std::vector<std::string> java_name_texts(const std::string& name) {
-  std::vector<std::string> texts;
+/// pickOneAtLeast or MQFaultStrategy.updateFaultItem(). A method may have several. A name without a
+/// section of its own, such as a field, gets the sections that mention it.
+std::vector<std::string> java_name_texts(const std::string& subject) {
+  std::string name = subject.substr(0, subject.find('('));
+  name.erase(0, name.rfind('.') + 1);
+  if (name.empty()) return {};
+  std::vector<std::string> own, mentions;
   for (const auto& [file, page] : built_in_pages()) {
     if (file != "classic.md" && file != "modern.md") continue;
     for (std::size_t at = page.find("\n##"), end = 0; at != std::string::npos; at = end) {
       end = page.find("\n##", at + 1);
       const std::size_t begin = page.find(' ', at) + 1;
-      if (page.substr(begin, page.find_first_of("(\n", begin) - begin) != name) continue;
       const std::string section = page.substr(begin, end - begin);
-      texts.push_back("spec/" + file + ": " + CLI::detail::trim_copy(section) + "\n");
+      const std::string text = "spec/" + file + ": " + CLI::detail::trim_copy(section) + "\n";
+      if (section.substr(0, section.find_first_of("(\n")) == name)
+        own.push_back(text);
+      else if (section.find('`' + name + '`') != std::string::npos)
+        mentions.push_back(text);
     }
   }
-  return texts;
+  return own.empty() ? mentions : own;
 }
 
 /// A text for each thing with this id, except vectors.
 std::vector<std::string> texts_about(const std::string& id, std::uint64_t seed) {
-  std::vector<std::string> texts = java_name_texts(id);
+  std::vector<std::string> texts;
   for (const guarantees::GuaranteeText& guarantee : guarantees::kGuarantees)
     if (guarantee.name == id) texts.push_back(requirement_text(std::string(guarantee.id)));
   if (std::string text = requirement_text(id); !text.empty()) texts.push_back(std::move(text));
@@ -211,7 +218,7 @@ std::vector<std::string> texts_about(const std::string& id, std::uint64_t seed) 
     texts.push_back(rule_text(id, *named));
   if (std::ranges::count(simulator::rival_names(), id) > 0)
     texts.push_back(id + ", a rival of strict in `sidestep simulate`. See docs/simulator.md.\n");
-  return texts;
+  return texts.empty() ? java_name_texts(id) : texts;
 }
 
 /// Whether the user means a file, existing or not. Ids of cases may contain a slash, but do not end
@@ -252,7 +259,8 @@ int run_explain(const ExplainArguments& arguments) {
   if (!vectors.empty()) return explain_vectors(vectors, arguments);
   const std::vector<std::string> texts = texts_about(arguments.subject, arguments.seed);
   if (texts.empty())
-    throw FormError(arguments.subject + ": neither a file nor an id; see: sidestep list --help");
+    throw FormError(arguments.subject + ": neither a file, an id, nor a Java name of " +
+                    "spec/classic.md or spec/modern.md; see: sidestep list --help");
   if (!arguments.rules.empty()) throw FormError("--rule: only vectors and traces take a rule");
   std::cout << support::join(texts, "\n");
   return kExitSuccess;

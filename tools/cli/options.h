@@ -3,6 +3,7 @@
 #pragma once
 
 #include <CLI/CLI.hpp>
+#include <cerrno>
 #include <chrono>
 #include <cstdint>
 #include <optional>
@@ -18,13 +19,14 @@
 namespace sidestep::cli {
 
 /// Accepts `min` to `max`. `what` is for example "a number of seconds". Unlike CLI::Range it
-/// refuses -1 for an unsigned number.
+/// refuses -1 for an unsigned number, and a number beyond 64 bits.
 template <class T>
 CLI::Validator within(T min, T max, const std::string& what) {
   const auto complaint = [=](const std::string& text) -> std::string {
     T value{};
     const bool negative = std::is_unsigned_v<T> && text.starts_with('-');
-    const bool is_number = !negative && CLI::detail::lexical_cast(text, value);
+    errno = 0;
+    const bool is_number = !negative && CLI::detail::lexical_cast(text, value) && errno != ERANGE;
     if (is_number && value >= min && value <= max) return "";
     return text + " is not " + what + " from " + std::to_string(min) + " to " + std::to_string(max);
   };

@@ -153,7 +153,7 @@ std::string comparison_report(const std::vector<Standing>& standings) {
     rows.push_back(
         {standing.client, with_digits(standing.time, 2), with_digits(standing.failed_percent, 2),
          with_digits(standing.stored_twice_percent, 2), std::to_string(standing.losses.size()),
-         with_digits(standing.queues_differ, 1)});
+         standing.queues_differ ? with_digits(standing.queues_differ, 1) : "-"});
   }
   return support::table(rows, 1) + "\n" + losses_report(standings.front());
 }
