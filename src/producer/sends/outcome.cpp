@@ -74,6 +74,7 @@ SendError error_of_attempt(Send& send, const core::Finished& finished) {
       error.kind =
           attempt.connected ? SendErrorKind::invalid_message : SendErrorKind::connect_failed;
   }
+  if (is_brokers && error.text.empty()) error.text = "the broker's answer gives no reason";
   return error;
 }
 
