@@ -4,8 +4,11 @@
 #include <chrono>
 #include <compare>
 #include <cstdint>
+#include <functional>
 #include <map>
+#include <optional>
 #include <ostream>
+#include <random>
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -33,6 +36,23 @@ struct MessageQueue {
 /// A topic's number of write queues, by broker name. A name is not empty. A broker with 0 queues is
 /// skipped. A topic has at most 65536 queues [QL-14].
 using Route = std::map<std::string, std::int32_t>;
+
+/// The long form of a Route, for topics whose queues have their own order or their own owners.
+struct QueueList {
+  std::vector<MessageQueue> queues{};  ///< at most 65536
+  /// [QL-16] For a static topic, the broker that has each queue. Otherwise empty.
+  std::vector<std::string> owners{};
+  /// [ST-6] The brokers of the route, with or without queues.
+  std::vector<std::string> brokers{};
+  bool operator==(const QueueList&) const = default;
+
+  /// The broker that receives the messages for a queue.
+  const std::string& owner_of(const MessageQueue& queue) const {
+    for (std::size_t i = 0; i < owners.size(); ++i)
+      if (queues[i] == queue) return owners[i];
+    return queue.broker_name;
+  }
+};
 
 /// A bad argument. The call has changed nothing. what() is "PART: the problem, and the remedy".
 class FaultStrategyError : public std::invalid_argument {
@@ -76,6 +96,32 @@ inline void check_route(const Route& route) {
                                "is out of range; give 0 or more queues, and 65536 at most in all");
     room -= queues;
   }
+}
+
+inline void check_queues(const QueueList& list) {
+  require(list.queues.size() <= 65536, "queues", "are too many; give 65536 at most");
+  require(list.owners.empty() || list.owners.size() == list.queues.size(), "owners",
+          "do not fit the queues; give one for each queue, or none");
+}
+
+/// [QL-9] The queues of a route, sorted by broker name and queue id.
+inline QueueList queues_of(const Route& route) {
+  check_route(route);
+  QueueList list;
+  for (const auto& [name, queues] : route) {
+    list.brokers.push_back(name);
+    for (std::int32_t id = 0; id < queues; ++id) list.queues.push_back({name, id});
+  }
+  return list;
+}
+
+using RandomSource = std::function<std::int32_t()>;
+
+/// Numbers from 0 to 2^31 - 1. It uses no distribution, because each standard library has its own.
+inline RandomSource random_source(std::optional<std::uint32_t> seed) {
+  return [engine = std::mt19937(seed ? *seed : std::random_device()())]() mutable {
+    return static_cast<std::int32_t>(engine() / 2);
+  };
 }
 
 /// [QL-9] The queues of a route, sorted by broker name and queue id. Numbers the new names.
