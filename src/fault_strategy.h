@@ -170,7 +170,7 @@ class LatencyFaultTolerance {
       pure_.update_fault_item(broker, latency, duration, reachable, time);
   }
 
-  core::BrokerNames names_;
+  detail::BrokerNames names_;
   std::vector<typename Rule::Item> items_;  ///< by broker
   std::vector<Hold> holds_;                 ///< by broker
   std::vector<std::uint32_t> lots_;         ///< by broker

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-#include "core/broker_names.h"
+#include "detail/broker_names.h"
 
 namespace sidestep {
 
@@ -125,7 +125,7 @@ inline RandomSource random_source(std::optional<std::uint32_t> seed) {
 }
 
 /// [QL-9] The queues of a route, sorted by broker name and queue id. Numbers the new names.
-inline std::vector<core::Queue> queue_list(const Route& route, core::BrokerNames& names) {
+inline std::vector<core::Queue> queue_list(const Route& route, detail::BrokerNames& names) {
   std::vector<core::Queue> list;
   for (const auto& [name, queues] : route) {
     const core::BrokerId broker = names.id(name);

@@ -3,7 +3,7 @@
 #include <iostream>
 #include <thread>
 
-using sidestep::strict::ObservationKind;
+using sidestep::ObservationKind;
 const auto now = std::chrono::steady_clock::now;
 
 struct Result {
@@ -25,7 +25,7 @@ int main() {
   for (int message = 1; message <= 4; ++message) {
     std::cout << "message " << message << ":";
     sidestep::strict::Send send(strategy, "orders");
-    sidestep::strict::Step step = send.start(now());
+    sidestep::Step step = send.start(now());
     while (!step.end) {
       if (step.queue) {
         std::cout << " " << *step.queue;

@@ -70,10 +70,10 @@ class HeaderAndExecutor {
     slot.topic = topic;
     slot.attempts = 0;
     slot.send.emplace(strategy_, topic,
-                      strict::SendOptions{.timeout = milliseconds(event.timeout),
-                                          .retries = event.retries,
-                                          .blocking = false,
-                                          .attempt_timeout = milliseconds(event.cap)});
+                      SendOptions{.timeout = milliseconds(event.timeout),
+                                  .retries = event.retries,
+                                  .blocking = false,
+                                  .attempt_timeout = milliseconds(event.cap)});
     return compare(event, slot.send->start(now_));
   }
 
@@ -97,7 +97,7 @@ class HeaderAndExecutor {
     const std::string topic = routes_.begin()->first;
     const Duration bad = bad_duration(random);
     const Route route = bad_route(random);
-    const auto new_send = [&](const strict::SendOptions& options) {
+    const auto new_send = [&](const SendOptions& options) {
       return strict::Send(strategy_, topic, options);
     };
     std::vector<BadCall> calls{
@@ -156,7 +156,7 @@ class HeaderAndExecutor {
 
   core::Snapshot snapshot() { return std::get<core::Snapshot>(executor_.step(core::Inspect{})); }
 
-  core::Outcome compare(const auto& event, const strict::Step& step) {
+  core::Outcome compare(const auto& event, const Step& step) {
     Slot& slot = slots_[event.slot];
     core::Outcome outcome = executor_.step(event);
     const bool queries = std::holds_alternative<core::RouteQuery>(outcome);
@@ -183,7 +183,7 @@ class HeaderAndExecutor {
     return outcome;
   }
 
-  void compare_wait(const strict::Step& step, core::Millis limit, bool queries, bool refresh) {
+  void compare_wait(const Step& step, core::Millis limit, bool queries, bool refresh) {
     expect(!step.end, "the send ends too early");
     expect_equal("the time to the deadline", (step.deadline - now_) / milliseconds(1), limit);
     expect_equal("refresh_route", step.refresh_route, queries || refresh);

@@ -41,12 +41,15 @@ MODEL_MAY_READ = re.compile(
 
 # Folder -> (folders of ours, libraries) that it may include, the C++ standard library aside. No
 # entry: anything.
-LIBRARY = ("src/core", "src/support", "src/protocol", "src/producer")
+HEADERS = ("fault_strategy", "route_data", "send_types", "strategy_types", "strict", "validation")
+RULES = ("src/core", "src/detail", *(f"src/{header}" for header in HEADERS))
+SUPPORT = (*RULES, "src/support")
+LIBRARY = (*SUPPORT, "src/protocol", "src/producer")
 ALLOWED = {
-    "src/core": (LIBRARY[:1], ()),
-    "src/support": (LIBRARY[:2], ("boost/json",)),
-    "spec/format": ((*LIBRARY[:2], "spec/format"), ("boost/json",)),
-    "src/protocol": (LIBRARY[:3], ("boost/", "zlib.h")),
+    "src/core": (RULES, ()),
+    "src/support": (SUPPORT, ("boost/json",)),
+    "spec/format": ((*SUPPORT, "spec/format"), ("boost/json",)),
+    "src/protocol": ((*SUPPORT, "src/protocol"), ("boost/", "zlib.h")),
     "src/producer": (
         LIBRARY,
         (
@@ -61,12 +64,12 @@ ALLOWED = {
         ),
     ),
     "tools/common": (
-        (*LIBRARY[:2], "tools/common"),
+        (*SUPPORT, "tools/common"),
         ("boost/", "fcntl.h", "pugixml.hpp", "sys/", "unistd.h"),
     ),
     "tools/test_cluster": ((*LIBRARY, "tools/test_cluster"), ("boost/",)),
     "tools/conform": (
-        (*LIBRARY[:2], "spec/format", "proptests", "tools/common", "tools/conform"),
+        (*SUPPORT, "spec/format", "proptests", "tools/common", "tools/conform"),
         ("boost/", "fcntl.h", "unistd.h"),
     ),
     "tools/check": (
@@ -81,7 +84,7 @@ ALLOWED = {
             "sys/resource.h",
         ),
     ),
-    "tools/simulator": ((*LIBRARY[:2], "tools/simulator"), ("boost/json/",)),
+    "tools/simulator": ((*SUPPORT, "tools/simulator"), ("boost/json/",)),
     "tools/cli": ((*LIBRARY, "spec/format", "proptests", "tools"), ("boost/", "CLI/")),
     "model": (("model", "src/core"), ()),
 }

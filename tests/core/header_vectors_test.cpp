@@ -6,10 +6,10 @@
 #include <deque>
 #include <iostream>
 
-#include "core/broker_names.h"
 #include "core/classic.h"
 #include "core/modern.h"
 #include "core/rule.h"
+#include "detail/broker_names.h"
 #include "spec/format/vectors.h"
 
 namespace sidestep::core {
@@ -220,7 +220,7 @@ class HeaderPlayer {
 
   Settings settings_;
   Millis now_ = 0;
-  BrokerNames names_;
+  detail::BrokerNames names_;
   std::vector<Item> items_;          ///< by broker
   std::vector<std::uint32_t> lots_;  ///< by broker
   std::map<std::string, Topic> topics_;

@@ -2,8 +2,8 @@
 // spec/strict/selection.md.
 #include "core/strict/select.h"
 
-#include "core/turn_table.h"
 #include "core_driver.h"
+#include "detail/turn_table.h"
 
 namespace sidestep::core {
 
@@ -25,7 +25,7 @@ std::vector<Queue> list_of(unsigned code) {
 
 TEST(SelectStrict, FindsTheSameQueueOfABrokerAsASearch) {  // [ST-12] [ST-14]
   for (unsigned code = 1; code < 6 * 6 * 6 * 6 * 6; ++code) {
-    TurnTable table;
+    detail::TurnTable table;
     table.build(list_of(code));
     const Turn turn = table.view();
     for (std::uint32_t cursor = 0; cursor < turn.size; ++cursor) {

@@ -170,6 +170,7 @@ TEST(Strict, IsolatesWithinATopic) {
     }
   }
   const Time now(1300ms);
+  EXPECT_EQ(strategy.isolated(now), std::set<std::string>{"b"});
   EXPECT_TRUE(strategy.is_isolated("quick and slow", "b", now));
   EXPECT_FALSE(strategy.is_isolated("both slow", "b", now));
   EXPECT_FALSE(strategy.is_isolated("quick and slow", "c", now));
@@ -200,11 +201,55 @@ TEST(Strict, SkipsABrokerWithoutQueues) {
   EXPECT_TRUE(step.refresh_route);
 }
 
+// [ST-17]
+TEST(Strict, QueriesTheRouteOfAnUnknownTopicAndThenOfTheTemplate) {
+  Strategy strategy;
+  Send send(strategy, "T", {.queries_routes = true});
+  EXPECT_EQ(send.start({}).query, Query::topic);
+  EXPECT_EQ(send.looked_up({}, RouteQueryFailure::unknown_topic).query, Query::template_topic);
+  strategy.set_route("T", {{"a", 1}});
+  EXPECT_EQ(send.looked_up({}).queue, (MessageQueue{"a", 0}));
+  EXPECT_EQ(send.looked_up({}).queue, std::nullopt) << "a late response changes nothing";
+  EXPECT_EQ(send.cancel({}).end.value().ending, Ending::cancelled);
+}
+
+// [QL-16]
+TEST(Strict, ANamedQueueFollowsItsOwner) {
+  const MessageQueue queue{"logical", 1};
+  Strategy strategy;
+  strategy.set_queues("T", {.queues = {{"logical", 0}, queue}, .owners = {"b", "a"}});
+  Send send(strategy, "T", {.queue = queue});
+  EXPECT_EQ(send.start({}).broker, "a");
+  strategy.set_queues("T", {.queues = {queue}, .owners = {"b"}});
+  const Step retry = send.report(1, closed_reused, 0, {});
+  EXPECT_EQ(retry.queue, queue);
+  EXPECT_EQ(retry.broker, "b");
+}
+
+// [PR-52]
+TEST(Strict, ForgetsARemovedTopicAndItsBrokerAfterTheLastSend) {
+  Strategy strategy;
+  strategy.set_route("T", {{"a", 1}});
+  {
+    Send send(strategy, "T");
+    send.start({});
+    strategy.remove_topic("T");
+    EXPECT_TRUE(send.report(1, connect_refused, 0, {}).end);
+    EXPECT_NE(strategy.fault_item("a").last, core::AttemptResult::none);
+  }
+  EXPECT_REFUSED(strategy.cursor("T"), "topic");
+  strategy.set_route("U", {{"b", 1}});  // it gets the number that a had
+  for (const char* broker : {"a", "b"})
+    EXPECT_EQ(strategy.fault_item(broker).last, core::AttemptResult::none);
+}
+
 TEST(Strict, ABadArgumentIsNamedAndChangesNothing) {
   EXPECT_REFUSED(Strategy({.tolerance = 0ms}), "tolerance");
   EXPECT_REFUSED(Strategy({.tolerance = 1001s}), "tolerance");
   Strategy strategy;
   EXPECT_REFUSED(strategy.set_route("T", {{"a", -1}}), "route[\"a\"]");
+  EXPECT_REFUSED(strategy.set_queues("T", {.owners = {"a"}}), "owners");
+  EXPECT_REFUSED(strategy.set_queues("T", {std::vector<MessageQueue>(65537)}), "queues");
   EXPECT_REFUSED(Send(strategy, "T"), "topic");
   strategy.set_route("T", {{"a", 1}});
   EXPECT_REFUSED(strategy.is_isolated("T", "a", Time(-1ms)), "now");

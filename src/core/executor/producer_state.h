@@ -8,15 +8,18 @@
 #include <string>
 #include <vector>
 
-#include "../broker_names.h"
+#include "../../detail/broker_names.h"
+#include "../../detail/turn_table.h"
 #include "../event.h"
 #include "../releases/counter.h"
 #include "../releases/fault_table.h"
 #include "../routes/route.h"
 #include "../rule.h"
-#include "../turn_table.h"
 
 namespace sidestep::core {
+
+using detail::BrokerNames;
+using detail::TurnTable;
 
 /// The publish info in use, with its cursors. Java: TopicPublishInfo, with its sendWhichQueue.
 struct ActivePublishInfo {

@@ -1,4 +1,4 @@
-// Numbers the broker names, because the rule works on numbers.
+// Numbers the broker names, because the rule works on numbers. Not part of the public interface.
 #pragma once
 
 #include <algorithm>
@@ -11,17 +11,34 @@
 #include <string_view>
 #include <vector>
 
-#include "common/types.h"
+#include "../core/common/types.h"
 
-namespace sidestep::core {
+namespace sidestep::detail {
 
 class BrokerNames {
  public:
+  using BrokerId = core::BrokerId;
+
+  /// The number of a name. It is valid until each hold() has had its release().
+  BrokerId hold(std::string_view name) { return hold(id(name)); }
+  BrokerId hold(BrokerId id) {
+    ++holds_[id];
+    return id;
+  }
+  /// True if that was the last hold. The name is then forgotten, and its number is free.
+  bool release(BrokerId id) {
+    if (--holds_[id] > 0) return false;
+    ids_.erase(names_[id]);
+    free_.insert(id);
+    return true;
+  }
+
   /// The number of a name. A new name gets the smallest free number.
   BrokerId id(std::string_view name) {
     if (const std::optional<BrokerId> known = find(name)) return *known;
     const BrokerId id = free_.extract(free_.begin()).value();
     names_.resize(std::max<std::size_t>(names_.size(), id + 1));
+    holds_.resize(names_.size());
     free_.insert(static_cast<BrokerId>(names_.size()));
     names_[id] = name;
     return ids_[names_[id]] = id;
@@ -50,9 +67,10 @@ class BrokerNames {
 
  private:
   std::map<std::string, BrokerId, std::less<>> ids_;
-  std::vector<std::string> names_;  ///< by number; a free number may have an old name
-  std::set<BrokerId> free_{0};      ///< the free numbers, and the first one after all others
-  std::size_t kept_ = 0;            ///< the number of names after the last keep()
+  std::vector<std::string> names_;   ///< by number; a free number may have an old name
+  std::vector<std::int64_t> holds_;  ///< by number
+  std::set<BrokerId> free_{0};       ///< the free numbers, and the first one after all others
+  std::size_t kept_ = 0;             ///< the number of names after the last keep()
 };
 
-}  // namespace sidestep::core
+}  // namespace sidestep::detail

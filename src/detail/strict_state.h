@@ -1,0 +1,109 @@
+// The memory of strict::Strategy: its topics and its fault table. Not part of the public interface.
+// It forgets a broker that neither a topic nor a send uses any more [PR-52].
+#pragma once
+
+#include <string_view>
+#include <utility>
+
+#include "../core/strict/send.h"
+#include "../strategy_types.h"
+#include "broker_names.h"
+#include "turn_table.h"
+
+namespace sidestep::detail {
+
+struct StrictTopic {
+  QueueList route;
+  std::vector<core::Queue> list;  ///< the route's queues, each with the number of its owner
+  std::optional<TurnTable> turn{std::in_place};
+  mutable std::optional<std::int32_t> cursor;  ///< see StrictState::cursor_of()
+  std::int32_t sends = 0;                      ///< they keep a topic without a route alive
+  bool has_route = false;
+};
+
+struct StrictState {
+  using Topics = std::map<std::string, StrictTopic, std::less<>>;
+
+  /// Finds a topic, or adds it without a route.
+  Topics::iterator add(std::string_view topic) {
+    if (const auto known = topics.find(topic); known != topics.end()) return known;
+    return topics.try_emplace(std::string(topic)).first;
+  }
+  const StrictTopic& known(std::string_view topic) const {
+    const auto found = topics.find(topic);
+    require(found != topics.end(), "topic", "is unknown; call set_route() first");
+    return found->second;
+  }
+  void erase_if_unused(Topics::iterator topic) {
+    if (!topic->second.has_route && topic->second.sends == 0) topics.erase(topic);
+  }
+
+  /// Holds the new brokers before it releases the old ones, so that those in both keep their items.
+  void set_queues(StrictTopic& topic, QueueList route) {
+    if (route == topic.route) return;
+    std::vector<core::Queue> list;
+    for (std::size_t i = 0; i < route.queues.size(); ++i) {
+      const auto& [name, id] = route.queues[i];
+      list.push_back({hold(route.owners.empty() ? name : route.owners[i]), id});
+    }
+    for (const std::string& name : route.brokers) {
+      const core::BrokerId broker = hold(name);
+      ++routes_with[broker];
+    }
+    for (const core::Queue& queue : topic.list) release(queue.broker);
+    for (const std::string& name : topic.route.brokers) {
+      const core::BrokerId broker = *names.find(name);
+      if (--routes_with[broker] == 0) items[broker] = {};  // [ST-6]
+      release(broker);
+    }
+    topic.turn.emplace().build(list);
+    topic.list = std::move(list);
+    topic.route = std::move(route);
+  }
+
+  /// [ST-13] The first use with a queue draws the cursor.
+  std::int32_t cursor_of(const StrictTopic& topic) const {
+    if (const std::uint32_t size = topic.turn->view().size; size > 0 && !topic.cursor)
+      topic.cursor = static_cast<std::int32_t>(core::place_of(random(), size));
+    return topic.cursor.value_or(0);
+  }
+
+  /// The number of a broker. It has a fault item until each hold() has had its release().
+  core::BrokerId hold(std::string_view name) {
+    const core::BrokerId broker = names.hold(name);
+    items.resize(names.size());
+    marks.resize(names.size());
+    routes_with.resize(names.size());
+    table.items = items.data();
+    return broker;
+  }
+  void release(core::BrokerId broker) {
+    if (names.release(broker)) items[broker] = {};
+  }
+
+  core::SelectionView view_of(core::Turn turn, bool is_retry, core::Millis now) const {
+    return {turn, items.data(), marks.data(), is_retry, {now, table.selections}, table.tolerance};
+  }
+
+  /// [ST-10] The brokers that are isolated for this topic.
+  std::set<std::string> isolated(const StrictTopic& topic, core::Millis now) const {
+    const core::SelectionView view = view_of(topic.turn->view(), false, now);
+    const core::Millis threshold = core::threshold_of(view);
+    std::set<std::string> brokers;
+    for (const core::TurnBroker& broker : topic.turn->brokers()) {
+      if (core::is_isolated(items[broker.id], threshold, view.now))
+        brokers.insert(names.name(broker.id));
+    }
+    return brokers;
+  }
+
+  BrokerNames names;
+  std::vector<core::FaultItem> items;     ///< by broker
+  std::vector<core::Mark> marks;          ///< by broker; set only during a selection
+  std::vector<std::int32_t> routes_with;  ///< by broker: how many routes have it
+  core::FaultTable table;
+  Topics topics;
+  RandomSource random;
+};
+
+}  // namespace sidestep::detail
