@@ -1,0 +1,136 @@
+// A model of the retry loop in Java's sendDefaultImpl, for `classic` (4.2.0) and `modern` (5.5.1).
+// Of the core it uses only two enumerations.
+#pragma once
+
+#include <set>
+
+#include "core/common/terms.h"
+#include "model/fault_strategy.h"
+
+namespace sidestep::model {
+
+using core::Ending;
+using core::ObservationKind;
+
+struct SendOptions {
+  Millis timeout = 3000;
+  std::int32_t retries = 2;      ///< retryTimesWhenSendFailed
+  bool retry_not_ok = false;     ///< retryAnotherBrokerWhenNotStoreOK
+  std::optional<Millis> cap{};   ///< sendMsgMaxTimeoutPerRequest, which only `modern` has
+  bool oneway = false;           ///< the attempt succeeds with `handed_off`
+  std::optional<Queue> queue{};  ///< the user has named the queue
+};
+
+/// One send. Until `end` is set: make `attempt`, move the strategy's clock, and call report().
+class Send {
+ public:
+  struct Attempt {
+    std::int32_t number = 0;  ///< from 1
+    Queue queue{};
+    Millis start = 0;
+    Millis timeout = 0;
+  };
+  struct End {
+    Ending ending;
+    std::int32_t code = 0;
+  };
+
+  Attempt attempt;
+  std::optional<End> end;
+
+  /// [SL-19] The send keeps this topic, even if the route changes.
+  Send(Strategy& strategy, Topic& topic, const SendOptions& options)
+      : strategy_(strategy), topic_(topic), options_(options), start_(strategy.now) {
+    if (options.queue)
+      attempt = {1, *options.queue, start_, options.timeout};  // [SL-12]
+    else if (topic.queues.empty())
+      end = {Ending::client_error, 10005};  // [SL-17]
+    else
+      next_attempt();
+  }
+
+  /// The attempt is over. `code` is a store status or the broker's error code.
+  void report(ObservationKind what, std::int32_t code) {
+    const End result = result_of(what, code);
+    if (options_.queue || what == undecodable || what == cancelled) {
+      end = result;  // [SL-29] [SL-53]
+      return;
+    }
+
+    // [SL-50]
+    const bool is_error = what != answer && what != handed_off && what != interrupted;
+    const bool is_own_error = result.ending == Ending::client_error;
+    strategy_.update(attempt.queue.broker, strategy_.now - attempt.start,
+                     is_error && !(is_modern() && is_own_error), what != broker_error);
+
+    const bool wants_better_status = what == answer && code != 0 && options_.retry_not_ok;
+    if (wants_better_status) stored_ = result;
+
+    if (!is_error && !wants_better_status)
+      end = result;
+    else if (what == broker_error && !is_retryable(code))
+      give_up(result);
+    else if (has_retry_left())
+      next_attempt();
+    else  // [SL-32]
+      give_up({Ending::client_error, is_own_error           ? 10003
+                                     : what == flow_control ? -1
+                                                            : result.code});
+  }
+
+ private:
+  using enum ObservationKind;
+
+  void next_attempt() {
+    const bool is_retry = attempt.number > 0;
+    const Queue queue = strategy_.select(topic_, attempt.queue.broker, is_retry);  // [SL-28]
+    const Millis used = is_modern() ? strategy_.now - start_ : 0;                  // [SL-21]
+    if (used > options_.timeout) return give_up({Ending::call_timeout});           // [SL-22]
+    attempt = {attempt.number + 1, queue, strategy_.now, options_.timeout - used};
+    if (options_.cap && has_retry_left())
+      attempt.timeout = std::min(attempt.timeout, *options_.cap);  // [SL-23]
+  }
+
+  /// [SL-36] A store status goes before any later error.
+  void give_up(End error) { end = stored_.value_or(error); }
+
+  /// [SL-20]
+  bool has_retry_left() const { return !options_.oneway && attempt.number <= options_.retries; }
+
+  /// [SL-30] [SL-31]
+  bool is_retryable(std::int32_t code) const {
+    return std::set{1, 14, 16, 17, 204, 205}.contains(code) ||
+           (is_modern() && std::set{2, 1500}.contains(code));
+  }
+
+  bool is_modern() const { return strategy_.behaviour == modern; }
+
+  /// [SL-12] What a single attempt returns or throws.
+  static End result_of(ObservationKind what, std::int32_t code) {
+    switch (what) {
+      case answer: return {Ending::answered, code};
+      case handed_off: return {Ending::handed_over};
+      case broker_error: return {Ending::broker_error, code};
+      case interrupted: return {Ending::interrupted};
+      case cancelled: return {Ending::cancelled};
+      case undecodable: return {Ending::unchecked};
+      case flow_control: return {Ending::call_timeout};
+      case no_address:
+      case bad_argument: return {Ending::client_error, -1};
+      case connect_refused:
+      case connect_timed_out:
+      case name_not_resolved: return {Ending::remoting_error, 10001};
+      case silent:
+      case no_time: return {Ending::remoting_error, 10002};
+      default: return {Ending::remoting_error, -1};
+    }
+  }
+
+  Strategy& strategy_;
+  Topic& topic_;
+  SendOptions options_;
+  Millis start_;
+  std::optional<End> stored_;  ///< the latest store status other than OK
+};
+
+}  // namespace sidestep::model
