@@ -33,6 +33,9 @@ struct MessageQueue {
   }
 };
 
+/// [QL-14] The most queues that a topic may have.
+inline constexpr std::int32_t kMaxQueues = 65536;
+
 /// A topic's number of write queues, by broker name. A name is not empty. A broker with 0 queues is
 /// skipped. A topic has at most 65536 queues [QL-14].
 using Route = std::map<std::string, std::int32_t>;
@@ -88,7 +91,7 @@ inline core::Millis millis(Time now) { return millis(now.time_since_epoch(), "no
 inline Time time_of(core::Millis moment) { return Time(std::chrono::milliseconds(moment)); }
 
 inline void check_route(const Route& route) {
-  std::int32_t room = 65536;
+  std::int32_t room = kMaxQueues;
   for (const auto& [name, queues] : route) {
     require(!name.empty(), "route", "has an empty broker name; give each broker a name");
     if (queues < 0 || queues > room)
@@ -99,7 +102,7 @@ inline void check_route(const Route& route) {
 }
 
 inline void check_queues(const QueueList& list) {
-  require(list.queues.size() <= 65536, "queues", "are too many; give 65536 at most");
+  require(std::ssize(list.queues) <= kMaxQueues, "queues", "are too many; give 65536 at most");
   require(list.owners.empty() || list.owners.size() == list.queues.size(), "owners",
           "do not fit the queues; give one for each queue, or none");
 }

@@ -35,14 +35,14 @@ REFERENCE_LINKS = {"Boost::json", "GTest::gtest", "GTest::gtest_main", "rapidche
 
 # What the model may read of the core: the vocabulary and the rows, never the rule.
 MODEL_MAY_READ = re.compile(
-    r"src/core/(?:event|declarations|rule|common/(?:endings|types|terms)|\w+/"
+    r"src/route_data\.h|src/core/(?:event|declarations|rule|common/(?:endings|types|terms)|\w+/"
     r"(?:\w+_)?choices)\.h"
 )
 
 # Folder -> (folders of ours, libraries) that it may include, the C++ standard library aside. No
 # entry: anything.
-HEADERS = ("fault_strategy", "route_data", "send_types", "strategy_types", "strict", "validation")
-RULES = ("src/core", "src/detail", *(f"src/{header}" for header in HEADERS))
+HEADERS = "fault_strategy publish_info route_data send_types strategy_types strict validation"
+RULES = ("src/core", "src/detail", *(f"src/{header}" for header in HEADERS.split()))
 SUPPORT = (*RULES, "src/support")
 LIBRARY = (*SUPPORT, "src/protocol", "src/producer")
 ALLOWED = {

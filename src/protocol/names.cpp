@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "core/common/validate.h"
+#include "validation.h"
 
 namespace sidestep::protocol {
 
@@ -72,10 +72,8 @@ constexpr std::array<std::string_view, 56> kInternal = {
 static_assert(std::ranges::is_sorted(kInternal));
 
 bool belongs_to_rocketmq(std::string_view name) {
-  const auto is_name = [name](const char* reserved) { return name == reserved; };
   return name.starts_with("rmq_sys_") || name.starts_with("CID_RMQ_SYS_") ||
-         name == core::kTemplateTopic || name == "BenchmarkTest" ||
-         std::ranges::any_of(core::kForbiddenTopics, is_name);
+         name == core::kTemplateTopic || name == "BenchmarkTest" || is_system_topic(name);
 }
 
 }  // namespace

@@ -6,10 +6,11 @@ sidestep_optimize_for_tests(0)
 add_executable(core_tests
   constants_test.cpp
   fault_strategy_test.cpp
-  route_test.cpp
+  publish_info_test.cpp
   rule_names_test.cpp
   select_strict_test.cpp
-  strict_test.cpp)
+  strict_test.cpp
+  validation_test.cpp)
 target_compile_definitions(core_tests PRIVATE SPEC_PAGES="${PROJECT_SOURCE_DIR}/spec")
 target_link_libraries(core_tests PRIVATE sidestep::core GTest::gtest_main sidestep_warnings)
 gtest_discover_tests(core_tests)
@@ -20,8 +21,7 @@ add_executable(send_test
   send_exhaustive_test.cpp
   send_loop_test.cpp
   send_rows_test.cpp
-  updates_test.cpp
-  validation_test.cpp)
+  updates_test.cpp)
 target_link_libraries(send_test PRIVATE sidestep::core sidestep_warnings GTest::gtest_main)
 target_compile_definitions(send_test PRIVATE
   SIDESTEP_PLAYED="${PROJECT_SOURCE_DIR}/tests/external/conversation/play.sh")
