@@ -38,19 +38,19 @@ class Send {
   Attempt attempt;
   std::optional<End> end;
 
-  /// [SL-19] The send keeps this topic, even if the route changes.
   Send(Strategy& strategy, Topic& topic, const SendOptions& options)
-      : strategy_(strategy), topic_(topic), options_(options), start_(strategy.now) {
+      : is_modern_(strategy.behaviour == modern), options_(options), start_(strategy.now) {
     if (options.queue)
       attempt = {1, *options.queue, start_, options.timeout};  // [SL-12]
     else if (topic.queues.empty())
       end = {Ending::client_error, 10005};  // [SL-17]
     else
-      next_attempt();
+      next_attempt(strategy, topic);
   }
 
   /// The attempt is over. `code` is a store status or the broker's error code.
-  void report(ObservationKind what, std::int32_t code) {
+  /// [SL-19] `topic` is the one that the send started with, even if the route has changed.
+  void report(Strategy& strategy, Topic& topic, ObservationKind what, std::int32_t code) {
     const End result = result_of(what, code);
     if (options_.queue || what == undecodable || what == cancelled) {
       end = result;  // [SL-29] [SL-53]
@@ -60,8 +60,8 @@ class Send {
     // [SL-50]
     const bool is_error = what != answer && what != handed_off && what != interrupted;
     const bool is_own_error = result.ending == Ending::client_error;
-    strategy_.update(attempt.queue.broker, strategy_.now - attempt.start,
-                     is_error && !(is_modern() && is_own_error), what != broker_error);
+    strategy.update(attempt.queue.broker, strategy.now - attempt.start,
+                     is_error && !(is_modern_ && is_own_error), what != broker_error);
 
     const bool wants_better_status = what == answer && code != 0 && options_.retry_not_ok;
     if (wants_better_status) stored_ = result;
@@ -71,7 +71,7 @@ class Send {
     else if (what == broker_error && !is_retryable(code))
       give_up(result);
     else if (has_retry_left())
-      next_attempt();
+      next_attempt(strategy, topic);
     else  // [SL-32]
       give_up({Ending::client_error, is_own_error           ? 10003
                                      : what == flow_control ? -1
@@ -81,12 +81,12 @@ class Send {
  private:
   using enum ObservationKind;
 
-  void next_attempt() {
+  void next_attempt(Strategy& strategy, Topic& topic) {
     const bool is_retry = attempt.number > 0;
-    const Queue queue = strategy_.select(topic_, attempt.queue.broker, is_retry);  // [SL-28]
-    const Millis used = is_modern() ? strategy_.now - start_ : 0;                  // [SL-21]
+    const Queue queue = strategy.select(topic, attempt.queue.broker, is_retry);  // [SL-28]
+    const Millis used = is_modern_ ? strategy.now - start_ : 0;                  // [SL-21]
     if (used > options_.timeout) return give_up({Ending::call_timeout});           // [SL-22]
-    attempt = {attempt.number + 1, queue, strategy_.now, options_.timeout - used};
+    attempt = {attempt.number + 1, queue, strategy.now, options_.timeout - used};
     if (options_.cap && has_retry_left())
       attempt.timeout = std::min(attempt.timeout, *options_.cap);  // [SL-23]
   }
@@ -100,10 +100,8 @@ class Send {
   /// [SL-30] [SL-31]
   bool is_retryable(std::int32_t code) const {
     return std::set{1, 14, 16, 17, 204, 205}.contains(code) ||
-           (is_modern() && std::set{2, 1500}.contains(code));
+           (is_modern_ && std::set{2, 1500}.contains(code));
   }
-
-  bool is_modern() const { return strategy_.behaviour == modern; }
 
   /// [SL-12] What a single attempt returns or throws.
   static End result_of(ObservationKind what, std::int32_t code) {
@@ -126,8 +124,7 @@ class Send {
     }
   }
 
-  Strategy& strategy_;
-  Topic& topic_;
+  bool is_modern_;
   SendOptions options_;
   Millis start_;
   std::optional<End> stored_;  ///< the latest store status other than OK
