@@ -45,8 +45,6 @@ nav:
   - Test your port:
       - docs/test-your-port.md
       - spec/guarantees.md
-      - docs/port-strict.md
-      - ports/python/README.md
   - Test your client:
       - docs/test-your-client.md
       - spec/check.md
@@ -56,10 +54,8 @@ nav:
       - docs/java-bugs.md
       - docs/java-advice.md
       - docs/simulator.md
-      - docs/property-table.md
-  - Producers:
-      - Java: docs/java.md
-      - C++: docs/producer.md
+  - The producer:
+      - docs/producer.md
       - docs/real-servers.md
       - docs/speed.md
   - Reference:
@@ -88,7 +84,4 @@ nav:
       - SECURITY.md
   - 中文:
       - 简介: README.zh-CN.md
-      - docs/test-your-client.zh-CN.md
-      - docs/findings.zh-CN.md
       - docs/java-advice.zh-CN.md
-      - docs/java.zh-CN.md

@@ -30,7 +30,8 @@ enum Behaviour : std::uint8_t {
   modern = v5_2_0,
 };
 
-/// Java's latencyMax and notAvailableDuration: a latency of at least the key isolates for the value.
+/// Java's latencyMax and notAvailableDuration: a latency of at least the key isolates for the
+/// value.
 using LatencyTable = std::map<Millis, Millis>;
 
 /// [FT-2] [FT-3] Without the steps that isolate for 0 ms.

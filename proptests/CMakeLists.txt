@@ -68,9 +68,6 @@ add_test(NAME proptests.modern_row COMMAND sidestep_header_proptests --gtest_fil
 set_tests_properties(proptests.fault_strategy PROPERTIES ENVIRONMENT_MODIFICATION "RC_PARAMS=string_prepend:max_success=300 ")
 set_tests_properties(proptests.modern_row PROPERTIES ENVIRONMENT_MODIFICATION "RC_PARAMS=string_prepend:max_success=5000 ")
 
-add_executable(sidestep_property_table property_table.cpp)
-target_link_libraries(sidestep_property_table PRIVATE sidestep_stories sidestep_warnings)
 if(NOT SIDESTEP_SANITIZE)
-  add_test(NAME proptests.table_is_current COMMAND sidestep_property_table --check ${PROJECT_SOURCE_DIR})
   add_subdirectory(wrong_rules)
 endif()

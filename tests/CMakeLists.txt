@@ -15,5 +15,3 @@ add_subdirectory(consumer)
 add_subdirectory(simulator)
 add_subdirectory(external/conversation)
 add_subdirectory(external/real_servers)
-
-add_test(NAME broken_ports COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/broken_ports/test_broken_ports.py $<TARGET_FILE:sidestep>)

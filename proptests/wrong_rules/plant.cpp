@@ -46,7 +46,7 @@ void add_switch(ChangedFile& file, const boost::json::value& rule, int number) {
                              member(rule, "name") + " exactly once; adapt its `old` and `new`");
   }
   const std::string opening =
-      "(mutants::on(" + std::to_string(number) + ") ? (" + member(rule, "new") + ") : (";
+      "(wrong_rules::on(" + std::to_string(number) + ") ? (" + member(rule, "new") + ") : (";
   file.insertions.push_back({begin, old.size(), opening});
   file.insertions.push_back({begin + old.size(), std::string::npos, "))"});
 }

@@ -7,7 +7,7 @@
 
 #include "core/common/send_events.h"
 
-namespace sidestep::mutants {
+namespace sidestep::wrong_rules {
 namespace {
 
 using namespace core;
@@ -152,4 +152,4 @@ void print_verdicts(const proptests::Story& story, std::ostream& out) {
   proptests::play(story, strict, std::ref(printer), kComparedStory);
 }
 
-}  // namespace sidestep::mutants
+}  // namespace sidestep::wrong_rules

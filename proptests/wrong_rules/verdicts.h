@@ -5,10 +5,10 @@
 
 #include "proptests/findings.h"
 
-namespace sidestep::mutants {
+namespace sidestep::wrong_rules {
 
 /// Plays the story on `strict`. Prints what happens, and which properties are broken
 /// so far. formal/strict/compare/verdicts.ml describes the lines.
 void print_verdicts(const proptests::Story& story, std::ostream& out);
 
-}  // namespace sidestep::mutants
+}  // namespace sidestep::wrong_rules

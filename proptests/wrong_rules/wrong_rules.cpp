@@ -80,7 +80,7 @@ void print_all_verdicts(const std::string& root) {
   std::size_t story = 0;
   for (planted_rule = 0; planted_rule <= last_rule; ++planted_rule) {
     for (std::size_t i = 0; i < kComparedStories; ++i)
-      mutants::print_verdicts(proptests::fixed_story(story++).value(), std::cout);
+      wrong_rules::print_verdicts(proptests::fixed_story(story++).value(), std::cout);
   }
 }
 
@@ -108,7 +108,7 @@ void catch_wrong_rules(const std::string& root, bool only_checks) {
 
 }  // namespace
 
-bool mutants::is_on(int mutant) { return mutant == planted_rule; }
+bool wrong_rules::is_on(int number) { return number == planted_rule; }
 
 int main(int argc, char** argv) {
   try {

@@ -1,15 +1,13 @@
 """Runs every check of this folder that needs no build."""
 import addresses
 import arrows
-import chinese
 import citations
 import house
-import protocol
 import tree
 import version
 
 if __name__ == "__main__":
-    checks = (addresses, arrows, chinese, citations, house, protocol, version)
+    checks = (addresses, arrows, citations, house, version)
     tree.main(
         "house rules",
         lambda root: [complaint for one in checks for complaint in one.check(root)],

@@ -50,10 +50,8 @@ cmd_package() {
     "" | --quick) ;;
     *) die "package has no option $1" ;;
   esac
-  need build package java
+  need build package
   rm -rf "$PACKAGES" && mkdir -p "$PACKAGES"
-  mvn -B -q -f ports/java/pom.xml package -DskipTests >&2
-  find ports/java/*/target -maxdepth 1 -name '*.jar' ! -name '*-tests.jar' -exec cp -t "$PACKAGES" {} +
   pack static x86_64
   try_packages x86_64 amd64
   if [ -z "${1:-}" ]; then

@@ -18,12 +18,17 @@ debian_root() {
 # inside ROOT COMMAND…: runs the command in this root, without a network and without rights.
 inside() { as_root unshare --net chroot --userspec=65534:65534 "$@"; }
 
-# A bare Debian has no Python. So its adapter repeats what the sample port answered before. $1: the program
+CONFORM=(conform --rule modern --clock --part vectors)
+
+# A bare Debian has no Python. So its adapter replays the answers of the sample port. $1: the program
 record_answers() {
-  "$1" conform --rule strict --part vectors --only validation -- sh -c "python3 -B ports/python/adapter.py | tee $TRIALS/answers" >/dev/null
-  sed 's/topic_blank/topic_too_long/' "$TRIALS/answers" >"$TRIALS/wrong_answers"
+  rm -f "$TRIALS/answers"
+  "$1" "${CONFORM[@]}" -- sh -c "python3 -B examples/port/adapter.py | tee -a $TRIALS/answers" >/dev/null
+  sed 's/ 1$/ 99/' "$TRIALS/answers" >"$TRIALS/wrong_answers"
   cat >"$TRIALS/adapter" <<'SH'
-while read -r request; do read -r answer <&3 && printf '%s\n' "$answer"; done 3<"$1"
+while read -r verb rest; do
+  if [ "$verb" = select ]; then read -r answer <&3 && printf '%s\n' "$answer"; fi
+done 3<"$1"
 SH
 }
 
@@ -33,7 +38,7 @@ try_in_debian() {
   root=$(debian_root "$1")
   as_root cp "$TRIALS"/{adapter,answers,wrong_answers} "$2" "$root/"
   as_root chroot "$root" dpkg --force-architecture --install "/$(basename "$2")" >&2
-  check=(inside "$root" "${@:3}" conform --rule strict --part vectors --only validation --out /tmp -- sh /adapter)
+  check=(inside "$root" "${@:3}" "${CONFORM[@]}" --out /tmp -- sh /adapter)
   "${check[@]}" /answers >/dev/null || die "sidestep rejects right answers in Debian $1"
   ! "${check[@]}" /wrong_answers >/dev/null || die "sidestep accepts wrong answers in Debian $1"
 }
@@ -52,7 +57,7 @@ try_packages() {
   fi
   cp /bin/true "$empty/bin/"  # needs a shared library
   ! inside "$empty" /bin/true 2>/dev/null || die "$empty is not empty: a program with shared libraries runs there"
-  inside "$empty" "${emulator[@]}" /bin/sidestep list vectors >/dev/null || die "sidestep needs more than its own file"
+  inside "$empty" "${emulator[@]}" /bin/sidestep list scenarios >/dev/null || die "sidestep needs more than its own file"
   [[ $(inside "$empty" "${emulator[@]}" /bin/sidestep send --name-server 127.0.0.1:1 --topic T --tls --ca /bin/true 2>&1) == *"as a PEM file"* ]] \
     || die "the packaged sidestep has no TLS; build it with SIDESTEP_TLS=ON"
   for release in bookworm trixie; do try_in_debian "$release" "$PACKAGES"/sidestep_*_"$2".deb "${emulator[@]}" /usr/bin/sidestep; done

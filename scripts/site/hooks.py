@@ -16,9 +16,7 @@ import sys
 from mkdocs.structure.files import File, Files
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../.."))
-sys.path += [os.path.dirname(__file__), os.path.join(ROOT, "scripts/lint")]
-import chinese
-import chinese_tables
+sys.path.append(os.path.join(ROOT, "scripts/lint"))
 import tree
 
 LOG = logging.getLogger("mkdocs.hooks")
@@ -45,6 +43,7 @@ ASSETS = {
 }
 FENCE = re.compile(r"^( *```[^\n]*\n.*?^ *```)$", re.MULTILINE | re.DOTALL)
 LINK = re.compile(r"(?<=\]\()(?!\w+:|#)([^)#\s]+)(#[^)\s]*)?(?=\))")
+INCLUDE = re.compile(r"^\[[^\]]+\]\(([^)#]+)[^)]*\) <!-- table: (.+) -->$", re.MULTILINE)
 FORM = re.compile(r"<p>.*<!-- form: (\w+) --></p>")
 ITEM = re.compile(r" *(?:[-*]|\d+\.) ")
 
@@ -75,9 +74,9 @@ def resolve(page, link):
 
 
 def included_table(page, link, head):
-    table = chinese.table_pattern(head).search(tree.text(ROOT, resolve(page, link)))[0]
-    table = re.sub(r"(?<=\]\()(?=#)", link, table)
-    return chinese_tables.translate(table, LOG.warning) if page.endswith(chinese.SUFFIX) else table
+    pattern = rf"^\| {re.escape(head)} +\|.*\n\|[ :]*-.*\n(?:\|.*\n)*"
+    table = re.search(pattern, tree.text(ROOT, resolve(page, link)), re.MULTILINE)[0]
+    return re.sub(r"(?<=\]\()(?=#)", link, table)
 
 
 def site_link(page, found, files, repository):
@@ -108,9 +107,7 @@ def python_markdown(text):
 
 def on_page_markdown(markdown, page, config, files):
     path = page.file.src_uri
-    parts = FENCE.split(
-        chinese.INCLUDE.sub(lambda found: included_table(path, *found.groups()), markdown)
-    )
+    parts = FENCE.split(INCLUDE.sub(lambda found: included_table(path, *found.groups()), markdown))
     parts[0::2] = [
         python_markdown(
             LINK.sub(lambda found: site_link(path, found, files, config.extra["repository"]), prose)
@@ -128,7 +125,7 @@ def on_page_content(html, **_):
 
 
 def on_post_page(output, page, config):
-    if page.file.src_uri.endswith(chinese.SUFFIX):
+    if page.file.src_uri.endswith(".zh-CN.md"):
         output = output.replace('<html lang="en"', '<html lang="zh-CN"', 1)
     # The theme would fetch Mermaid from another host. It is large, so only pages with diagrams load
     # it.

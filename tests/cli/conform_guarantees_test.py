@@ -12,7 +12,7 @@ import xml.etree.ElementTree
 
 from running import ROOT, Scratch, adapter, content, run
 
-SAMPLE = pathlib.Path(ROOT, "ports/sample")
+SAMPLE = pathlib.Path(ROOT, "examples/port")
 NEXT = "queue = self.queues[self.counter % len(self.queues)]"
 ANSWER = 'print(f"sidestep: {queue.broker}/{queue.id}", flush=True)'
 FIRST_PASS = "b != last and now >= self.isolated_until[b]"

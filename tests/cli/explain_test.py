@@ -123,29 +123,6 @@ class Explain(Scratch):
         self.assertEqual(code, 1)
         self.assertIn("small-round, 5.1.4, at event 3", out)
 
-    def test_names_the_first_broken_property_of_a_trace(self):
-        with open(
-            os.path.join(ROOT, "formal/counterexamples/properties/java.json"), encoding="utf-8"
-        ) as stream:
-            case = next(
-                case for case in json.load(stream)["cases"] if case["id"] == "avoidance/4.0.0-off"
-            )
-        steps = [
-            {"event": event, "outcome": outcome}
-            for event, outcome in zip(case["events"], case["expect"][0]["outcomes"])
-        ]
-        trace = os.path.join(self.folder, "java.trace")
-        with open(trace, "w", encoding="utf-8") as stream:
-            for line in (
-                {"trace": 1, "rule": "4.0.0", "settings": case["settings"]},
-                *steps,
-                {"end": len(steps)},
-            ):
-                print(json.dumps(line, separators=(",", ":")), file=stream)
-        code, out, _ = run("explain", trace)
-        self.assertEqual(code, 0, "Java is known to lack the property")
-        self.assertIn(f"event {len(steps)} breaks property 2 (avoidance): {case['why']}", out)
-
     def test_compares_cursors(self):
         events = [{"do": "cursor", "topic": "T", "value": 5}, {"do": "state"}]
         for cursor, code in (5, 0), (6, 1):

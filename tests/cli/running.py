@@ -14,9 +14,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
 SMALL = os.path.join(ROOT, "tests", "conform", "data", "small.json")
 ADAPTERS = os.path.join(ROOT, "tests", "conform", "adapters")
-PORT = os.path.join(ROOT, "ports", "python", "adapter.py")
 JAVA = os.path.join(os.path.dirname(SIDESTEP), "core_adapter")
-BROKEN = os.path.join(ROOT, "tests", "broken_ports")
 
 
 def run(*arguments, limits=(), cwd=None):

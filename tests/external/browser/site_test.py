@@ -28,9 +28,8 @@ SHOWN = (
     "README.zh-CN.html",
     "docs/rule.html",
     "docs/findings.html",
-    "docs/findings.zh-CN.html",
     "docs/test-your-client.html",
-    "docs/java.html",
+    "docs/java-advice.html",
 )
 # The theme draws each diagram into a closed shadow tree, which a test can't read.
 OPEN_SHADOWS = (
@@ -125,8 +124,7 @@ class Site(unittest.TestCase):
         wanted = {
             "index.html": "img",
             "docs/rule.html": ".mermaid svg",
-            "docs/findings.html": "img",
-            "docs/findings.zh-CN.html": "table",
+            "docs/findings.html": "article:has(table) img",
         }
         for name, viewport in {"phone": PHONE, "desktop": DESKTOP}.items():
             tab = self.tab(viewport)
@@ -339,7 +337,6 @@ class Site(unittest.TestCase):
             "pickOneAtLeast": "docs/rule.html",
             "sendDefaultImpl call timeout": "docs/java-advice.html",
             "隔离": "README.zh-CN.html",
-            "客户端评分": "docs/findings.zh-CN.html",
         }.items():
             with self.subTest(query):
                 tab.goto(self.address)

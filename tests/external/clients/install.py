@@ -31,11 +31,6 @@ def run(command, folder, **environment):
         )
 
 
-def library(client):
-    """The source files of a port of ours."""
-    return sorted(ROOT.glob(client["library"])) if "library" in client else []
-
-
 # Each function installs a client into `out`, and returns the command that starts its program.
 
 
@@ -113,10 +108,7 @@ def maven(client, program, out):
     )
     (out / program.name).write_text(code, encoding="utf-8")
     (out / "jars/program.jar").unlink(missing_ok=True)
-    run(
-        ["javac", "-proc:none", "-d", "classes", "-cp", "jars/*", program.name, *library(client)],
-        out,
-    )
+    run(["javac", "-proc:none", "-d", "classes", "-cp", "jars/*", program.name], out)
     run(["jar", "cf", "jars/program.jar", "-C", "classes", "."], out)
     # netty 4.0 needs it: releases up to 4.9.0
     opened = "--add-opens=java.base/java.nio=ALL-UNNAMED"
@@ -162,13 +154,7 @@ def install(client):
     """Returns the command that starts the client's program."""
     program, out = HERE / client["program"], OUT / client["name"]
     script, recipe = out / "run", [client.get(key) for key in ("package", "version", "arguments")]
-    stamp = (
-        "# "
-        + hashlib.sha256(
-            repr(recipe).encode()
-            + b"".join(file.read_bytes() for file in [program, *library(client)])
-        ).hexdigest()
-    )
+    stamp = "# " + hashlib.sha256(repr(recipe).encode() + program.read_bytes()).hexdigest()
     if not script.exists() or stamp not in script.read_text():
         # rocketmq-holder does not create the folder of its log
         (out / "home/logs/rocketmq").mkdir(parents=True, exist_ok=True)

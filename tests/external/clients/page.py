@@ -52,7 +52,7 @@ call it a bug. † marks a failure that real servers have not shown.
 
 The counts are kinds of trouble, so one missing retry does not count in every case that it spoils. \
 The client with the fewest broken kinds comes first; then the weak kinds decide. \
-Our producers were developed with these cases, and the other clients were not.
+Our producer was developed with these cases, and the other clients were not.
 
 {table}
 

@@ -140,7 +140,7 @@ def main():
     ]
 
     def rows_of(client):
-        # our producers get no second chance
+        # our producer gets no second chance
         has_replays = not options.write and not client["title"].startswith("sidestep")
         return judge(client, options.reuse, grades_of(recorded) if has_replays else None)
 

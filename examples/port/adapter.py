@@ -1,4 +1,4 @@
-"""The adapter: sidestep conform --rule modern --clock -- python3 ports/sample/adapter.py"""
+"""The adapter: sidestep conform --rule modern --clock -- python3 examples/port/adapter.py"""
 import sys
 
 from port import MQFaultStrategy, TopicPublishInfo

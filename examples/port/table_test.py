@@ -1,4 +1,4 @@
-"""A unit test that needs only the table: python3 ports/sample/table_test.py spec/modern.txt"""
+"""A unit test that needs only the table: python3 examples/port/table_test.py spec/modern.txt"""
 import pathlib
 import sys
 
