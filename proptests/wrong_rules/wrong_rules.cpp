@@ -69,14 +69,14 @@ bool tells_apart(const spec::Case& c, const std::string& property) {
   return !breaks_right_rule && breaks(property, c);
 }
 
-boost::json::array wrong_rules(const std::string& root) {
+boost::json::array read_rules(const std::string& root) {
   const std::string file = root + "/proptests/wrong_rules/wrong_rules.json";
   return support::parse_document(support::read_file(file)).as_array();
 }
 
 /// The right rule breaks no property, so most stories are played with a wrong one.
 void print_all_verdicts(const std::string& root) {
-  const int last_rule = static_cast<int>(wrong_rules(root).size());
+  const int last_rule = static_cast<int>(read_rules(root).size());
   std::size_t story = 0;
   for (planted_rule = 0; planted_rule <= last_rule; ++planted_rule) {
     for (std::size_t i = 0; i < kComparedStories; ++i)
@@ -88,7 +88,7 @@ void catch_wrong_rules(const std::string& root, bool only_checks) {
   const std::string file = root + "/formal/counterexamples/properties/wrong-rules.json";
   const std::vector<spec::Case> saved = spec::load_cases(file);
   std::vector<spec::Case> cases;
-  for (const boost::json::value& rule : wrong_rules(root)) {
+  for (const boost::json::value& rule : read_rules(root)) {
     ++planted_rule;
     const std::string name(rule.at("name").as_string()), property(rule.at("property").as_string());
     const std::size_t story = first_story_against(name, property);
