@@ -41,7 +41,7 @@ Answers with_planted_fault(Answers answers) {
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  for (const PublicRule rule : {PublicRule::modern, PublicRule::classic}) {
+  for (const model::Behaviour rule : {model::modern, model::classic}) {
     const Player right = public_player(rule, static_cast<std::uint32_t>(size));
     const Player play = [&](const Script& script) {
       const std::optional<Answers> answers = right(with_planted_fault(script));

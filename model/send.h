@@ -61,7 +61,7 @@ class Send {
     const bool is_error = what != answer && what != handed_off && what != interrupted;
     const bool is_own_error = result.ending == Ending::client_error;
     strategy.update(attempt.queue.broker, strategy.now - attempt.start,
-                     is_error && !(is_modern_ && is_own_error), what != broker_error);
+                    is_error && !(is_modern_ && is_own_error), what != broker_error);
 
     const bool wants_better_status = what == answer && code != 0 && options_.retry_not_ok;
     if (wants_better_status) stored_ = result;
@@ -85,7 +85,7 @@ class Send {
     const bool is_retry = attempt.number > 0;
     const Queue queue = strategy.select(topic, attempt.queue.broker, is_retry);  // [SL-28]
     const Millis used = is_modern_ ? strategy.now - start_ : 0;                  // [SL-21]
-    if (used > options_.timeout) return give_up({Ending::call_timeout});           // [SL-22]
+    if (used > options_.timeout) return give_up({Ending::call_timeout});         // [SL-22]
     attempt = {attempt.number + 1, queue, strategy.now, options_.timeout - used};
     if (options_.cap && has_retry_left())
       attempt.timeout = std::min(attempt.timeout, *options_.cap);  // [SL-23]

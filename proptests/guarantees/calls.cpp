@@ -58,14 +58,14 @@ bool switch_in(const Words& words) {
 
 }  // namespace
 
-std::string name_of(const core::QueueName& queue) {
+std::string name_of(const model::Queue& queue) {
   return queue.broker + "/" + std::to_string(queue.id);
 }
 
-std::optional<core::QueueName> queue_of(std::string_view answer) {
+std::optional<model::Queue> queue_of(std::string_view answer) {
   const std::size_t slash = answer.find_first_of("/ ");
   if (slash == 0 || slash == std::string_view::npos || answer[slash] != '/') return std::nullopt;
-  core::QueueName queue{std::string(answer.substr(0, slash))};
+  model::Queue queue{std::string(answer.substr(0, slash))};
   const char* const last = answer.data() + answer.size();
   const auto [end, error] = std::from_chars(answer.data() + slash + 1, last, queue.id);
   if (error != std::errc{} || end != last) return std::nullopt;

@@ -10,11 +10,11 @@
 #include <variant>
 #include <vector>
 
-#include "core/declarations.h"
+#include "model/fault_strategy.h"
 
 namespace sidestep::guarantees {
 
-using core::Millis;
+using model::Millis;
 
 struct Broker {
   std::string name;
@@ -71,9 +71,9 @@ using Answers = std::vector<std::string>;
 using Player = std::function<std::optional<Answers>(const Script&)>;
 
 /// "a/0"
-std::string name_of(const core::QueueName& queue);
+std::string name_of(const model::Queue& queue);
 /// nullopt: the answer is not a queue.
-std::optional<core::QueueName> queue_of(std::string_view answer);
+std::optional<model::Queue> queue_of(std::string_view answer);
 /// The names of all queues of these brokers.
 std::vector<std::string> queues_of(const std::vector<Broker>& brokers);
 

@@ -10,7 +10,7 @@
 namespace sidestep::guarantees {
 namespace {
 
-void check_random_story(PublicRule rule) {
+void check_random_story(model::Behaviour rule) {
   const auto any_byte = rc::gen::resize(rc::kNominalSize, rc::gen::arbitrary<std::uint8_t>());
   const auto bytes = *rc::gen::noShrink(rc::gen::container<std::vector<std::uint8_t>>(any_byte));
   const auto seed = *rc::gen::noShrink(rc::gen::arbitrary<std::uint32_t>());
@@ -20,11 +20,11 @@ void check_random_story(PublicRule rule) {
     RC_FAIL(*broken);
 }
 
-RC_GTEST_PROP(Guarantees, modern_keeps_all_seven, ()) { check_random_story(PublicRule::modern); }
-RC_GTEST_PROP(Guarantees, classic_keeps_its_part, ()) { check_random_story(PublicRule::classic); }
+RC_GTEST_PROP(Guarantees, modern_keeps_all_seven, ()) { check_random_story(model::modern); }
+RC_GTEST_PROP(Guarantees, classic_keeps_its_part, ()) { check_random_story(model::classic); }
 
 TEST(Guarantees, HoldInTheFixedStories) {
-  for (const PublicRule rule : {PublicRule::classic, PublicRule::modern}) {
+  for (const model::Behaviour rule : {model::classic, model::modern}) {
     const Player play = public_player(rule, 1);
     for (const auto& [name, story] : fixed_stories(isolation_rule_of(rule), true))
       for (int start = 0; start < 20; ++start)
@@ -35,7 +35,7 @@ TEST(Guarantees, HoldInTheFixedStories) {
 /// The names of the guarantees that the release breaks in the fixed stories and in some random
 /// ones.
 std::string broken_by(const char* name) {
-  const core::Rule& release = *core::find_rule(name);
+  const model::Behaviour release = java_release(name).behaviour;
   const IsolationRule rule = isolation_rule_of(release);
   std::vector<NamedStory> stories = fixed_stories(rule, true);
   const Select send{"T"};
@@ -65,8 +65,26 @@ TEST(Guarantees, EachReleaseBreaksThoseThatThePageNames) {
   EXPECT_EQ(broken_by("5.2.0"), "");
 }
 
+TEST(JavaReleases, AnUnknownNameGetsItsNeighbours) {
+  const auto complaint = [](const std::string& name) -> std::string {
+    try {
+      return java_release(name).name;
+    } catch (const FormError& error) {
+      return error.what();
+    }
+  };
+  const std::string newest = java_release("modern").name;
+  EXPECT_EQ(complaint("4.10.0"), "4.10.0: no such rule; the nearest releases are 4.9.8 and 5.0.0");
+  EXPECT_EQ(complaint("3.5.8"), "3.5.8: no such rule; the oldest release is 4.0.0");
+  EXPECT_EQ(complaint("99"), "99: no such rule; the newest known release is " + newest);
+  EXPECT_EQ(complaint("4.1.0-incubating"), "4.1.0-incubating: no such rule; write 4.1.0");
+  EXPECT_EQ(
+      complaint("Classic"),
+      "Classic: no such rule; use classic, modern, or a Java release from 4.0.0 to " + newest);
+}
+
 TEST(Guarantees, TheLinesOfAScriptCanBeReadAgain) {
-  const IsolationRule rule = isolation_rule_of(PublicRule::modern);
+  const IsolationRule rule = isolation_rule_of(model::modern);
   support::SeededRandom random(1, 0);
   for (int k = 0; k < 100; ++k) {
     const Script script = script_of(random_story(random, rule, true)).value();

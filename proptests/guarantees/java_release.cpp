@@ -1,128 +1,122 @@
 #include "proptests/guarantees/java_release.h"
 
+#include <charconv>
 #include <memory>
 
-#include "core/executor.h"
-#include "core/releases/fault_table.h"
+#include "support/json/parse.h"
 #include "support/random.h"
 
 namespace sidestep::guarantees {
 
 namespace {
 
-/// A row derives the isolation after a failure from its tables. For a rule that does not, a failure
-/// becomes this latency, which has a level of its own.
-constexpr Millis kStandInLatency = 2 * kLongestWait;
+using Version = std::array<std::uint32_t, 3>;
 
-const core::JavaLatencyTable& table_of(const core::Rule& release) {
-  return release.selection->choices.short_latency_table ? core::kJavaShortLatencyTable
-                                                        : core::kJavaLongLatencyTable;
-}
-
-core::Settings settings_for(const IsolationRule& rule, bool latency_switch) {
-  core::LatencyTable table;
-  for (const auto& [latency, isolation] : rule.levels) {
-    table.latency.push_back(latency);
-    table.isolation.push_back(isolation);
+/// The numbers at the start of a name such as 4.9.8, 5.2 or 4.0.0-incubating. A missing one is 0.
+std::optional<Version> version_of(std::string_view name) {
+  Version version{};
+  for (std::size_t i = 0; i < version.size(); ++i) {
+    const auto [end, error] = std::from_chars(name.data(), name.data() + name.size(), version[i]);
+    if (error != std::errc{} && i == 0) return std::nullopt;
+    name.remove_prefix(static_cast<std::size_t>(end - name.data()));
+    if (!name.starts_with('.')) break;
+    name.remove_prefix(1);
   }
-  table.latency.push_back(kStandInLatency);
-  table.isolation.push_back(rule.after_failure);
-  return {.latency_switch = latency_switch, .latency_table = table};
+  return version;
 }
 
-core::RouteData route_data_of(const Route& route) {
-  core::RouteData data;
-  data.queue_datas.emplace();
-  data.broker_datas.emplace();
-  for (const auto& [name, queues] : route.brokers) {
-    data.queue_datas->push_back({name, queues, queues, 6, 0});
-    data.broker_datas->push_back({name, {{{0, "127.0.0.1:10911"}}}});
-  }
-  return data;
+std::string advice_for_unknown(const std::string& name) {
+  const std::vector<JavaRelease> releases = java_releases();
+  const std::string oldest = releases.front().name, newest = releases.back().name;
+  const std::optional<Version> version = version_of(name);
+  if (!version) return "use classic, modern, or a Java release from " + oldest + " to " + newest;
+  const auto next = std::ranges::find_if(
+      releases, [&](const JavaRelease& release) { return version_of(release.name) >= version; });
+  if (next == releases.end()) return "the newest known release is " + newest;
+  if (version_of(next->name) == version) return "write " + next->name;
+  if (next == releases.begin()) return "the oldest release is " + oldest;
+  return "the nearest releases are " + next[-1].name + " and " + next->name;
 }
 
-/// One strategy of the release.
+/// Makes the calls of a script on the model.
 class JavaStrategy {
  public:
-  JavaStrategy(const core::Rule& release, const IsolationRule& rule, bool latency_switch,
+  JavaStrategy(model::Behaviour behaviour, const IsolationRule& rule, bool latency_switch,
                support::Random& random)
-      : executor_(release, settings_for(rule, latency_switch)),
-        knows_failures_(rule.after_latency(latency_of_a_failure(release)) == rule.after_failure),
-        random_(random) {
-    (*this)(Wait{kStandInLatency});  // an attempt can't begin before the moment 0
-  }
+      : rule_(rule),
+        strategy_{behaviour, latency_switch,
+                  [&random] { return static_cast<std::int32_t>(random.below(1U << 30U)); },
+                  [this](const std::string& broker) {
+                    return lots_.try_emplace(broker, strategy_.random()).first->second;
+                  }} {}
 
-  /// Java keeps the publish info if a route comes again. So each route gets a new topic.
   void operator()(const Route& route) {
-    core::SetRoute event;
-    event.topic = topics_[route.topic] = route.topic + "-" + std::to_string(++routes_);
-    event.route = route_data_of(route);
-    executor_.step(event);
-    for (const Broker& broker : route.brokers) brokers_.insert(broker.name);
+    std::map<std::string, std::int32_t> write_queues;
+    for (const Broker& broker : route.brokers) write_queues[broker.name] = broker.queues;
+    topics_.insert_or_assign(route.topic, model::Topic(write_queues));
   }
 
+  /// A port's isolation after a failure need not come from its tables, so `rule_` decides.
   void operator()(const Update& update) {
-    const bool needs_own_level = update.failed && !knows_failures_;
-    core::Observe event;
-    event.broker = update.broker;
-    event.sent = now_ - (needs_own_level ? kStandInLatency : update.latency);
-    event.isolation = update.failed && !needs_own_level;
-    event.reachable = update.reachable;
-    executor_.step(event);
+    const Millis time = update.failed ? rule_.after_failure : rule_.after_latency(update.latency);
+    strategy_.isolate(update.broker, update.latency, time, update.reachable);
   }
 
-  void operator()(const Wait& wait) { executor_.step(core::SetClock{now_ += wait.time}); }
+  void operator()(const Wait& wait) { strategy_.now += wait.time; }
 
+  /// As in Java's synchronous send, a retry resets the counter.
   void operator()(const Select& select) {
-    supply_entropy();
-    core::Select event;
-    event.topic = topics_.at(select.topic);
-    if (!select.last.empty()) event.last = select.last;
-    event.reset = event.last.has_value();  // as in Java's synchronous send
-    const core::Outcome outcome = executor_.step(event);
-    const auto* chosen = std::get_if<core::Chosen>(&outcome);
-    answers.push_back(chosen != nullptr ? name_of(chosen->queue) : "an exception");
+    lots_.clear();
+    const bool resets = !select.last.empty();
+    answers.push_back(name_of(strategy_.select(topics_.at(select.topic), select.last, resets)));
   }
 
   Answers answers;
 
  private:
-  /// A selection may start the topic's counter and that of pickOneAtLeast, and shuffle once.
-  void supply_entropy() {
-    core::SupplyEntropy entropy{{}, std::vector(brokers_.begin(), brokers_.end())};
-    random_.shuffle(*entropy.shuffle);
-    for (std::size_t n = executor_.random_numbers(); n < 3; ++n)
-      entropy.random_numbers.push_back(static_cast<std::int32_t>(random_.below(1U << 30U)));
-    executor_.step(entropy);
-  }
-
-  core::Executor executor_;
-  bool knows_failures_;
-  support::Random& random_;
-  Millis now_ = 0;
-  std::size_t routes_ = 0;
-  std::map<std::string, std::string> topics_;  ///< the names that the executor knows
-  std::set<std::string> brokers_;
+  const IsolationRule& rule_;
+  std::map<std::string, std::uint32_t> lots_;  ///< the shuffle of the current selection
+  model::Strategy strategy_;
+  std::map<std::string, model::Topic> topics_;
 };
 
 }  // namespace
 
-IsolationRule isolation_rule_of(const core::Rule& release) {
-  const core::JavaLatencyTable& table = table_of(release);
-  IsolationRule rule;
-  for (std::uint32_t i = 0; i < table.size; ++i)
-    if (table.isolation[i] > 0) rule.levels[table.latency[i]] = table.isolation[i];
-  rule.after_failure = rule.after_latency(table.error_latency);
-  rule.is_modern = release.selection->choices.update == core::UpdateKind::extend;
+std::vector<JavaRelease> java_releases() {
+  std::vector<JavaRelease> releases;
+  const auto add = [&](model::Behaviour behaviour, std::initializer_list<const char*> names) {
+    for (const char* name : names) releases.push_back({name, behaviour});
+  };
+  add(model::v4_0_0, {"4.0.0", "4.1.0", "4.2.0", "4.3.0", "4.3.1", "4.3.2", "4.4.0", "4.5.0",
+                      "4.5.1", "4.5.2", "4.6.0", "4.6.1", "4.7.0", "4.7.1"});
+  add(model::v4_8_0,
+      {"4.8.0", "4.9.0", "4.9.1", "4.9.2", "4.9.3", "4.9.4", "4.9.5", "4.9.6", "4.9.7"});
+  add(model::v4_9_8, {"4.9.8"});
+  add(model::v4_8_0, {"5.0.0", "5.1.0"});
+  add(model::v5_1_1, {"5.1.1", "5.1.2", "5.1.3"});
+  add(model::v5_1_4, {"5.1.4"});
+  add(model::v5_2_0, {"5.2.0", "5.3.0", "5.3.1", "5.3.2", "5.3.3", "5.4.0", "5.5.0", "5.5.1"});
+  return releases;
+}
+
+JavaRelease java_release(const std::string& name) {
+  if (name == "classic") return java_release("4.2.0");
+  if (name == "modern") return java_releases().back();
+  for (const JavaRelease& release : java_releases())
+    if (release.name == name) return release;
+  throw FormError(name + ": no such rule; " + advice_for_unknown(name));
+}
+
+IsolationRule isolation_rule_of(model::Behaviour behaviour) {
+  IsolationRule rule{.levels = default_table(behaviour), .is_modern = behaviour >= model::v5_1_4};
+  rule.after_failure = rule.after_latency(latency_of_a_failure(behaviour));
   return rule;
 }
 
-Millis latency_of_a_failure(const core::Rule& release) { return table_of(release).error_latency; }
-
-Player java_player(const core::Rule& release, const IsolationRule& rule) {
+Player java_player(model::Behaviour behaviour, const IsolationRule& rule) {
   const auto random = std::make_shared<support::SeededRandom>(1, 0);
-  return [&release, rule, random](const Script& script) {
-    JavaStrategy strategy(release, rule, script.latency_switch, *random);
+  return [behaviour, rule, random](const Script& script) {
+    JavaStrategy strategy(behaviour, rule, script.latency_switch, *random);
     for (const Call& call : script.calls) std::visit(strategy, call);
     return std::optional(std::move(strategy.answers));
   };

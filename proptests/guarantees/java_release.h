@@ -1,19 +1,29 @@
-// What a release of the Java client does with a script, according to its row in the core.
+// The published releases of the Java client, and what the model says that each does with a script.
 #pragma once
 
-#include "core/rule.h"
+#include "model/fault_strategy.h"
 #include "proptests/guarantees/judge.h"
 
 namespace sidestep::guarantees {
 
-/// The default tables of a Java release, without the levels that isolate for 0 ms.
-IsolationRule isolation_rule_of(const core::Rule& release);
+struct JavaRelease {
+  std::string name;
+  model::Behaviour behaviour;
+};
 
-/// The latency that a failed attempt counts as, in ms.
-Millis latency_of_a_failure(const core::Rule& release);
+/// Oldest first.
+std::vector<JavaRelease> java_releases();
 
-/// Plays scripts on the release's row, which gets the tables of `rule`. Each play starts the
-/// counters at other numbers, far from their overflow. Two players give the same series of answers.
-Player java_player(const core::Rule& release, const IsolationRule& rule);
+/// `classic` is 4.2.0, and `modern` the newest release. For an unknown name, throws a FormError
+/// that names the nearest releases.
+JavaRelease java_release(const std::string& name);
+
+/// The default tables, without the levels that isolate for 0 ms. They come from the model, so a
+/// wrong number in the core breaks a guarantee.
+IsolationRule isolation_rule_of(model::Behaviour behaviour);
+
+/// Runs scripts on the model, with the tables of `rule`. Each run starts the counters at other
+/// numbers, far from their overflow. Two players give the same series of answers.
+Player java_player(model::Behaviour behaviour, const IsolationRule& rule);
 
 }  // namespace sidestep::guarantees

@@ -70,7 +70,7 @@ namespace {
 /// First attempts in a row for one topic, while its route and its isolated brokers stay the same.
 struct Series {
   std::vector<Broker> not_isolated;
-  std::map<core::QueueName, std::int32_t> messages{};
+  std::map<model::Queue, std::int32_t> messages{};
   std::int32_t length = 0;
 };
 
@@ -85,7 +85,7 @@ class Judge {
       if (const auto* route = std::get_if<Route>(&calls[call_])) series_.erase(route->topic);
       const auto* select = std::get_if<Select>(&calls[call_]);
       if (select == nullptr) continue;
-      const std::optional<core::QueueName> queue = queue_of(*answer);
+      const std::optional<model::Queue> queue = queue_of(*answer);
       if (!queue) {
         note(Guarantee::answers, *answer);  // [GU-1]
         break;
@@ -103,7 +103,7 @@ class Judge {
       breaches_.push_back({guarantee, call_, why});
   }
 
-  void judge_choice(const Select& select, const core::QueueName& queue) {
+  void judge_choice(const Select& select, const model::Queue& queue) {
     const std::vector<Broker>& route = cluster_.route(select.topic);
     const auto broker = std::ranges::find(route, queue.broker, &Broker::name);
     if (broker == route.end() || queue.id < 0 || queue.id >= broker->queues)  // [GU-2]
@@ -124,7 +124,7 @@ class Judge {
            " ms more" + other;
   }
 
-  void count(const Select& select, const core::QueueName& queue) {
+  void count(const Select& select, const model::Queue& queue) {
     if (!select.last.empty()) {
       series_.erase(select.topic);
       return;
@@ -144,7 +144,7 @@ class Judge {
   void judge_series(const std::string& topic, Series& series) {
     std::vector<std::string> starved, unequal;
     for (const Broker& broker : series.not_isolated) {
-      for (core::QueueName queue{broker.name}; queue.id < broker.queues; ++queue.id) {
+      for (model::Queue queue{broker.name}; queue.id < broker.queues; ++queue.id) {
         const std::int32_t messages = series.messages[queue];
         if (messages == 0) starved.push_back(name_of(queue));
         if (std::abs(messages - kRounds) > kSlack)

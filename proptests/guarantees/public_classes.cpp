@@ -95,7 +95,7 @@ std::optional<Answers> play_on(const Script& script, support::Random& random) {
 
 /// The number of selections before the first one that may reach a defect of `classic`.
 std::size_t selections_that_classic_keeps(const Script& script) {
-  Cluster cluster(isolation_rule_of(PublicRule::classic), script.latency_switch);
+  Cluster cluster(isolation_rule_of(model::classic), script.latency_switch);
   std::size_t selections = 0;
   for (const Call& call : script.calls) {
     cluster.apply(call);
@@ -109,8 +109,8 @@ std::size_t selections_that_classic_keeps(const Script& script) {
 }
 
 /// Gives only the answers for which the rule keeps the guarantee.
-Player where_kept(PublicRule rule, Guarantee guarantee, const Player& play) {
-  if (rule == PublicRule::modern || guarantee <= Guarantee::exists) return play;
+Player where_kept(model::Behaviour rule, Guarantee guarantee, const Player& play) {
+  if (rule == model::modern || guarantee <= Guarantee::exists) return play;
   return [play](const Script& script) {
     std::optional<Answers> answers = play(script);
     if (answers) answers->resize(std::min(answers->size(), selections_that_classic_keeps(script)));
@@ -120,24 +120,15 @@ Player where_kept(PublicRule rule, Guarantee guarantee, const Player& play) {
 
 }  // namespace
 
-IsolationRule isolation_rule_of(PublicRule rule) {
-  if (rule == PublicRule::modern)  // [FT-3]
-    return {{{550, 2000}, {1800, 5000}, {3000, 6000}, {5000, 10000}, {15000, 30000}}, 10000, true};
-  // [FT-2]
-  return {{{550, 30000}, {1000, 60000}, {2000, 120000}, {3000, 180000}, {15000, 600000}},
-          600000,
-          false};
-}
-
-Player public_player(PublicRule rule, std::uint32_t seed) {
+Player public_player(model::Behaviour rule, std::uint32_t seed) {
   const auto random = std::make_shared<support::SeededRandom>(seed, 0);
   return [rule, random](const Script& script) {
-    return rule == PublicRule::modern ? play_on<Modern>(script, *random)
-                                      : play_on<Classic>(script, *random);
+    return rule == model::modern ? play_on<Modern>(script, *random)
+                                 : play_on<Classic>(script, *random);
   };
 }
 
-std::optional<std::string> broken_guarantee(PublicRule rule, const Player& play,
+std::optional<std::string> broken_guarantee(model::Behaviour rule, const Player& play,
                                             const Story& story) {
   const IsolationRule isolation = isolation_rule_of(rule);
   const Script script = script_of(story).value();
@@ -152,7 +143,7 @@ std::optional<std::string> broken_guarantee(PublicRule rule, const Player& play,
     const Evidence shrunk =
         Search{where_kept(rule, guarantee, play), isolation, guarantee}.shrink(story, *kept);
     const GuaranteeText& text = text_of(guarantee);
-    return std::string(rule == PublicRule::modern ? "modern" : "classic") + " breaks " +
+    return std::string(rule == model::modern ? "modern" : "classic") + " breaks " +
            std::string(text.name) + " (" + std::string(text.sentence) + "):\n  " +
            support::join(in_words(shrunk, isolation), "\n  ");
   }

@@ -116,7 +116,7 @@ bool suits_a_table(const Story& story) {
   });
 }
 
-std::string table_for(const core::Rule& release) {
+std::string table_for(model::Behaviour release) {
   const IsolationRule rule = isolation_rule_of(release);
   std::vector<NamedStory> stories = fixed_stories(rule, true);
   support::SeededRandom random(1, 0);
@@ -142,7 +142,7 @@ int main(int argc, char** argv) {
       throw std::runtime_error("usage: sidestep_guarantee_tables [--check] FOLDER");
     for (const std::string name : {"classic", "modern"}) {
       const std::string file = argv[argc - 1] + ("/" + name + ".txt");
-      const std::string table = guarantees::table_for(*core::find_rule(name));
+      const std::string table = guarantees::table_for(guarantees::java_release(name).behaviour);
       if (!only_checks) support::write_file(file, table);
       if (support::read_file(file) != table)
         throw std::runtime_error(file + " is out of date; run: ./dev update");

@@ -2,7 +2,7 @@
 
 The project has three layers: library <- reference <- everything else. In src,
 core <- support <- protocol <- producer, and the tools use these. The model includes only the
-vocabulary of the core. Nothing under src or tools includes the model.
+vocabulary of the core. Nothing under src includes the model.
 """
 import os
 import re

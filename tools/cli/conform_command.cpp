@@ -162,10 +162,10 @@ int compare_exactly(const ConformArguments& arguments) {
 conform::VerdictOptions verdict_options(const ConformArguments& arguments) {
   conform::VerdictOptions options;
   options.adapter = adapter_options(arguments);
-  options.release = &rule_for_cases(arguments.rule);
+  options.release = guarantees::java_release(arguments.rule);
   options.rule = arguments.tables.empty()
-                     ? guarantees::isolation_rule_of(*options.release)
-                     : conform::parse_tables(arguments.tables, *options.release);
+                     ? guarantees::isolation_rule_of(options.release.behaviour)
+                     : conform::parse_tables(arguments.tables, options.release.behaviour);
   options.has_clock = arguments.has_clock;
   options.plays_fixed_stories = arguments.has_part("vectors");
   if (arguments.has_part("saved"))

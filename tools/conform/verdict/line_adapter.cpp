@@ -80,7 +80,7 @@ void LineAdapter::start() {
       true,
       {Route{"T", {{"a", 1}}}, Update{"a", 0}, Select{"T"}, Route{"U", {{"b", 1}}}, Select{"U"}}};
   const Answers answers = exchange(lines_of(greeting), 2, options_.start_timeout).answers;
-  const std::optional<core::QueueName> last = queue_of(answers.back());
+  const std::optional<model::Queue> last = queue_of(answers.back());
   if (last && last->broker == "b" && queue_of(answers.front())->broker == "a") return;
   throw AdapterError("the adapter got these lines:\n" + lines_of(greeting) +
                      "The answers must be a/0 and b/0, but " +

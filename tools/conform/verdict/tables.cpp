@@ -101,7 +101,7 @@ class Measurement {
 
 }  // namespace
 
-IsolationRule parse_tables(const std::string& text, const core::Rule& release) {
+IsolationRule parse_tables(const std::string& text, model::Behaviour release) {
   static const std::regex kEntry(R"((failure|\d{1,6}):(\d{1,9}))");
   IsolationRule rule = isolation_rule_of(release);
   rule.levels.clear();

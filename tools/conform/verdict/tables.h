@@ -1,14 +1,13 @@
 // The two tables of a port: as a user names them, and as the port's answers show them.
 #pragma once
 
-#include "core/rule.h"
 #include "proptests/guarantees/judge.h"
 
 namespace sidestep::conform {
 
 /// Reads the value of --tables, such as "550:30000,1000:60000,failure:600000". Without `failure`, a
 /// failure counts as the same latency as in the release. Throws FormError that names the bad part.
-guarantees::IsolationRule parse_tables(const std::string& text, const core::Rule& release);
+guarantees::IsolationRule parse_tables(const std::string& text, model::Behaviour release);
 /// What parse_tables() reads.
 std::string tables_as_text(const guarantees::IsolationRule& rule);
 

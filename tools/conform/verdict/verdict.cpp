@@ -82,7 +82,9 @@ class Trial {
   }
 
   std::string other_name() const { return options_.rule.is_modern ? "classic" : "modern"; }
-  IsolationRule other_rule() const { return isolation_rule_of(*core::find_rule(other_name())); }
+  IsolationRule other_rule() const {
+    return isolation_rule_of(java_release(other_name()).behaviour);
+  }
 
   /// Wrong tables would make a right selection look wrong. So the port's own tables count.
   void compare_tables() {
@@ -171,7 +173,8 @@ class Trial {
     if ((has_own && has_inherited) || shrinks_in_vain_[guarantee] >= kMostShrinksInVain)
       return false;
     const std::size_t starts = has_own ? 1 : kFewStartsOfJava;
-    return java_breaks(*options_.release, verdict_.rule, script, guarantee, starts) == has_own;
+    return java_breaks(options_.release.behaviour, verdict_.rule, script, guarantee, starts) ==
+           has_own;
   }
 
   /// The shrunk story decides the origin. In a long story, Java may break the guarantee with only a
@@ -186,8 +189,8 @@ class Trial {
       return;
     }
     const Evidence shrunk = search.shrink(story, *again);
-    const bool is_inherited =
-        java_breaks(*options_.release, verdict_.rule, shrunk.script, guarantee, kManyStartsOfJava);
+    const bool is_inherited = java_breaks(options_.release.behaviour, verdict_.rule, shrunk.script,
+                                          guarantee, kManyStartsOfJava);
     if (has_finding(guarantee, is_inherited))
       ++shrinks_in_vain_[guarantee];
     else
@@ -240,7 +243,7 @@ class Trial {
 
 Verdict judge_port(const VerdictOptions& options) { return Trial(options).run(); }
 
-bool java_breaks(const core::Rule& release, const IsolationRule& rule, const Script& script,
+bool java_breaks(model::Behaviour release, const IsolationRule& rule, const Script& script,
                  Guarantee guarantee, std::size_t starts) {
   return Search{java_player(release, rule), rule, guarantee}.in(script, starts).has_value();
 }

@@ -4,17 +4,17 @@
 #include <functional>
 
 #include "conform/adapter/adapter.h"
-#include "core/rule.h"
 #include "proptests/guarantees/evidence.h"
+#include "proptests/guarantees/java_release.h"
 #include "support/files.h"
 
 namespace sidestep::conform {
 
 struct VerdictOptions {
   AdapterOptions adapter;
-  const core::Rule* release = nullptr;  ///< the Java release that the port copies
-  guarantees::IsolationRule rule;       ///< the release's tables, or the port's own
-  bool has_clock = false;               ///< the adapter executes the line `wait`
+  guarantees::JavaRelease release{};  ///< the Java release that the port copies
+  guarantees::IsolationRule rule;     ///< the release's tables, or the port's own
+  bool has_clock = false;             ///< the adapter executes the line `wait`
 
   bool plays_fixed_stories = true;
   std::vector<support::TextFile> saved;   ///< the lines of earlier findings
@@ -59,7 +59,7 @@ struct Verdict {
 Verdict judge_port(const VerdictOptions& options);
 
 /// Whether Java breaks the guarantee in this script, with one of so many starts of its counters.
-bool java_breaks(const core::Rule& release, const guarantees::IsolationRule& rule,
+bool java_breaks(model::Behaviour release, const guarantees::IsolationRule& rule,
                  const guarantees::Script& script, guarantees::Guarantee guarantee,
                  std::size_t starts);
 

@@ -74,12 +74,14 @@ std::string VerdictReport::tables_text() const {
 
 std::string VerdictReport::later_releases(const PortFinding& finding) const {
   std::string without, again;
-  for (const core::Rule* later = options_.release + 1; !later->strict(); ++later) {
-    if (later->selection == (later - 1)->selection) continue;
-    const IsolationRule own = isolation_rule_of(*later);
+  const std::vector<JavaRelease> releases = java_releases();
+  const auto copied = std::ranges::find(releases, options_.release.name, &JavaRelease::name);
+  for (auto later = copied + 1; later != releases.end(); ++later) {
+    if (later->behaviour == later[-1].behaviour) continue;
+    const IsolationRule own = isolation_rule_of(later->behaviour);
     const IsolationRule& rule = own.is_modern == verdict_.rule.is_modern ? verdict_.rule : own;
-    const bool has_it = java_breaks(*later, rule, finding.evidence.script, finding.guarantee(),
-                                    kStartsOfALaterRelease);
+    const bool has_it = java_breaks(later->behaviour, rule, finding.evidence.script,
+                                    finding.guarantee(), kStartsOfALaterRelease);
     if (!has_it && without.empty()) without = later->name;
     if (has_it && !without.empty() && again.empty()) again = later->name;
   }
