@@ -38,6 +38,7 @@ nav:
       - docs/rule.md
       - spec/classic.md
       - spec/modern.md
+      - spec/send.md
       - spec/strict/fault-table.md
       - spec/strict/selection.md
       - spec/strict/send.md

@@ -5,49 +5,45 @@
 //   sidestep::TopicPublishInfo orders(strategy, {{"broker-a", 4}, {"broker-b", 4}});
 //
 //   sidestep::MessageQueue queue = strategy.select_one_message_queue(orders, now);
-//   // You send the message. The broker answers after 600 ms, which isolates it for 2 s:
+//   // You send the message. The broker responds after 600 ms, which isolates it for 2 s:
 //   strategy.update_fault_item(queue.broker_name, 600ms, /*isolation=*/false, now + 600ms);
-//   // If an attempt fails, pass isolation = true, and retry:
-//   queue = strategy.select_one_message_queue(orders, queue.broker_name, now + 600ms);
 //
-// These classes check arguments and own the memory. The proved functions of core/classic.h and
-// core/modern.h make each decision, with Java's defects. Spec: spec/classic.md, spec/modern.md.
+// A Send makes these calls for you, with Java's retries and timeouts. send_types.h shows its loop.
+//
+//   sidestep::Send send(strategy, orders, {.timeout = 3s, .retries = 2});
+//
+// These classes check arguments and own the memory. The proved functions in core/ make each
+// decision, with Java's defects. Spec: spec/classic.md, spec/modern.md, spec/send.md.
 //
 // Errors. A bad argument throws FaultStrategyError, and changes nothing.
-// Threads. Lock one mutex around each call of a strategy, its fault table and its topics, also
-// around a topic's constructor. Read the clock while you hold the mutex: if the time goes back,
-// Classic may isolate a quick broker. Java has a counter for each thread; here all share one.
+// Threads. Any number of threads may share a strategy and its topics, without a lock of yours. Each
+// thread has its own counters, as in Java [IX-10]. Use a Send from one thread at a time.
 #pragma once
 
-#include <algorithm>
-#include <concepts>
-#include <memory>
-#include <optional>
-#include <random>
-#include <string_view>
-#include <utility>
+#include <ranges>
 
-#include "core/classic.h"
-#include "core/modern.h"
-#include "strategy_types.h"
+#include "detail/fault_strategy_state.h"
+#include "send_types.h"
 
 namespace sidestep {
 
-/// The rule of the Java clients 4.0.0 to 4.7.1.
+/// The rule of the Java clients 4.0.0 to 4.7.1, with the send loop of 4.2.0.
 struct Classic {
   using Pure = core::classic::MQFaultStrategy;
+  using PureSend = core::classic::Send;
   using Item = core::classic::FaultItem;
 };
-/// The rule of the Java clients 5.2.0 to 5.5.1, without their detector.
+/// The rule of the Java clients 5.2.0 to 5.5.1, with the send loop of 5.5.1 and no detector.
 struct Modern {
   using Pure = core::modern::MQFaultStrategy;
+  using PureSend = core::modern::Send;
   using Item = core::modern::FaultItem;
 };
 
 template <class Rule>
 class MQFaultStrategy;
 template <class Rule>
-class TopicPublishInfo;
+class Send;
 
 /// What the latest update has said about a broker.
 struct FaultItem {
@@ -61,223 +57,187 @@ struct FaultItem {
 template <class Rule>
 class LatencyFaultTolerance {
  public:
-  LatencyFaultTolerance(LatencyFaultTolerance&&) = delete;  // its topics refer to it
+  LatencyFaultTolerance(LatencyFaultTolerance&&) = delete;
 
   /// Isolates the broker for a duration of your choice. Classic replaces an isolation [FT-6].
   /// Modern never shortens one [FT-7], and notes that the broker is reachable.
   void update_fault_item(std::string_view broker_name, Duration current_latency,
                          Duration not_available_duration, Time now) {
-    update(broker_name, current_latency, not_available_duration, true, now);
+    update(state_.table(), broker_name, current_latency,
+           detail::millis(not_available_duration, "not_available_duration"), true, now);
   }
   void update_fault_item(std::string_view broker_name, Duration current_latency,
                          Duration not_available_duration, bool reachable, Time now)
     requires std::same_as<Rule, Modern>
   {
-    update(broker_name, current_latency, not_available_duration, reachable, now);
+    update(state_.table(), broker_name, current_latency,
+           detail::millis(not_available_duration, "not_available_duration"), reachable, now);
   }
 
   /// [FT-9] Whether the broker is not isolated. A broker without a fault item is available.
   bool is_available(std::string_view broker_name, Time now) const {
-    const core::Millis time = detail::millis(now);
-    const std::optional<core::BrokerId> broker = names_.find(broker_name);
-    return !broker || pure_.is_available(*broker, time);
+    const std::lock_guard lock(state_.mutex);
+    const core::Millis time = state_.selection_time(detail::millis(now));
+    const std::optional<core::BrokerId> broker = state_.names.find(broker_name);
+    return !broker || state_.table().is_available(*broker, time);
   }
   /// [FT-8] A broker without a fault item is reachable.
   bool is_reachable(std::string_view broker_name) const
     requires std::same_as<Rule, Modern>
   {
-    const std::optional<core::BrokerId> broker = names_.find(broker_name);
-    return !broker || pure_.is_reachable(*broker);
+    const std::lock_guard lock(state_.mutex);
+    const std::optional<core::BrokerId> broker = state_.names.find(broker_name);
+    return !broker || state_.table().is_reachable(*broker);
   }
   /// nullopt: the broker has no fault item.
   std::optional<FaultItem> fault_item(std::string_view broker_name) const {
-    const std::optional<core::BrokerId> broker = names_.find(broker_name);
-    if (!broker || !items_[*broker].present) return std::nullopt;
-    const typename Rule::Item& item = items_[*broker];
+    const std::lock_guard lock(state_.mutex);
+    const std::optional<core::BrokerId> broker = state_.names.find(broker_name);
+    if (!broker) return std::nullopt;
+    const typename Rule::Item& item = state_.table().fault_item_table[*broker];
+    if (!item.present) return std::nullopt;
     FaultItem shown{std::chrono::milliseconds(item.current_latency),
                     detail::time_of(item.start_timestamp)};
-    if constexpr (!kIsClassic) shown.reachable = item.reachable;
+    if constexpr (!detail::kIsClassic<Rule>) shown.reachable = item.reachable;
     return shown;
   }
 
   /// Removes the fault item, which ends an isolation. As in Java, a new route removes no item.
   void remove(std::string_view broker_name) {
-    if (const auto broker = names_.find(broker_name)) pure_.remove(*broker);
+    const std::lock_guard lock(state_.mutex);
+    if (const auto broker = state_.names.find(broker_name)) state_.table().remove(*broker);
   }
 
   /// Classic: a broker of the table's better half [FT-23]. Modern: any reachable broker that has a
   /// fault item [FT-25]. nullopt: there is none.
-  std::optional<std::string> pick_one_at_least(Time now) {
-    [[maybe_unused]] const core::Millis time = detail::millis(now);
+  std::optional<std::string> pick_one_at_least(
+      Time now, [[maybe_unused]] const ThreadKey& thread = ThreadKey::current()) {
+    const std::lock_guard lock(state_.mutex);
+    [[maybe_unused]] const core::Millis time = state_.selection_time(detail::millis(now));
     core::BrokerId broker = core::kNoBroker;
-    if constexpr (kIsClassic)
-      broker = pure_.pick_one_at_least(time);
-    else
-      broker = pure_.pick_one_at_least(lots_.data());
-    shuffle();
-    return broker == core::kNoBroker ? std::nullopt : std::optional(names_.name(broker));
+    if constexpr (detail::kIsClassic<Rule>) {
+      broker =
+          state_.with_pick_counter(thread, [&] { return state_.table().pick_one_at_least(time); });
+    } else {
+      broker = state_.table().pick_one_at_least(state_.lots());
+      state_.shuffle();
+    }
+    return broker == core::kNoBroker ? std::nullopt : std::optional(state_.names.name(broker));
   }
 
  private:
   friend class MQFaultStrategy<Rule>;
-  friend class TopicPublishInfo<Rule>;
-  static constexpr bool kIsClassic = std::same_as<Rule, Classic>;
-  using PureTable = decltype(Rule::Pure::latency_fault_tolerance);
-  /// A broker keeps its number while a topic has a copy of the broker's Hold.
-  using Hold = std::shared_ptr<const core::BrokerId>;
+  explicit LatencyFaultTolerance(detail::SharedState<Rule>& state) : state_(state) {}
 
-  explicit LatencyFaultTolerance(std::uint32_t seed) : random_(seed) {
-    if constexpr (kIsClassic) pure_.which_item_worst.value = random_index();
-  }
-
-  /// Each standard library has its own distributions and std::shuffle, but the same engine.
-  std::int32_t random_index() { return static_cast<std::int32_t>(random_() / 2); }
-  /// Java shuffles before each pick. Few selections pick, so the lots are drawn after a pick.
-  void shuffle() {
-    for (std::uint32_t& lot : lots_) lot = static_cast<std::uint32_t>(random_());
-  }
-
-  /// The broker's number. A new name may get the number of a broker that has left.
-  core::BrokerId add(std::string_view broker_name) {
-    if (const auto known = names_.find(broker_name)) return *known;
-    if (names_.has_doubled()) {
-      std::vector<bool> used(names_.size());
-      for (std::size_t b = 0; b < used.size(); ++b)
-        used[b] = items_[b].present || holds_[b].use_count() > 1;
-      names_.keep(used);
-    }
-    const core::BrokerId broker = names_.id(broker_name);
-    if (broker < items_.size()) return broker;
-    items_.emplace_back();
-    holds_.push_back(std::make_shared<core::BrokerId>(broker));
-    lots_.push_back(static_cast<std::uint32_t>(random_()));
-    pure_.fault_item_table = items_.data();
-    pure_.brokers = broker + 1;
-    if constexpr (kIsClassic) pure_.lots = lots_.data();
-    return broker;
-  }
-
-  void update(std::string_view broker_name, Duration current_latency,
-              Duration not_available_duration, [[maybe_unused]] bool reachable, Time now) {
+  /// `pure` is the fault table, whose `isolation` is a duration, or the strategy, with a flag.
+  void update(auto& pure, std::string_view broker_name, Duration current_latency, auto isolation,
+              [[maybe_unused]] bool reachable, Time now) {
     detail::require(!broker_name.empty(), "broker_name", "is empty; give the broker's name");
-    const core::Millis latency = detail::millis(current_latency, "current_latency");
-    const core::Millis duration = detail::millis(not_available_duration, "not_available_duration");
+    const core::Millis latency = detail::latency_millis(current_latency);
     const core::Millis time = detail::millis(now);
-    const core::BrokerId broker = add(broker_name);
-    if constexpr (kIsClassic)
-      pure_.update_fault_item(broker, latency, duration, time);
+    const std::lock_guard lock(state_.mutex);
+    const core::BrokerId broker = state_.prepare_update(broker_name, time);
+    if constexpr (detail::kIsClassic<Rule>)
+      pure.update_fault_item(broker, latency, isolation, time);
     else
-      pure_.update_fault_item(broker, latency, duration, reachable, time);
+      pure.update_fault_item(broker, latency, isolation, reachable, time);
   }
 
-  detail::BrokerNames names_;
-  std::vector<typename Rule::Item> items_;  ///< by broker
-  std::vector<Hold> holds_;                 ///< by broker
-  std::vector<std::uint32_t> lots_;         ///< by broker
-  PureTable pure_;                          ///< points into the vectors above
-  std::mt19937 random_;
+  detail::SharedState<Rule>& state_;
 };
 
-/// The queues of one topic, and the counter that takes them in turn. It may outlive its strategy.
+/// The queues of one topic, and the counters that take them in turn. It may outlive its strategy.
 template <class Rule>
 class TopicPublishInfo {
  public:
-  TopicPublishInfo(MQFaultStrategy<Rule>& strategy, const Route& route) : table_(strategy.table_) {
-    set_route(route);
-  }
-  /// After a move, each call that needs the old object's queues throws.
+  TopicPublishInfo(MQFaultStrategy<Rule>& strategy, const Route& route)
+      : topic_(new detail::TopicState<Rule>{
+            strategy.state_, std::make_shared<Info>(*strategy.state_, detail::queues_of(route))}) {}
+  /// After a move, each call of the old object throws.
   TopicPublishInfo(TopicPublishInfo&&) = default;
   TopicPublishInfo& operator=(TopicPublishInfo&&) = default;
 
-  /// The same route as before changes nothing [RT-6]. Another route makes a new list, and starts
-  /// the counter at a random number.
-  void set_route(const Route& route) {
-    LatencyFaultTolerance<Rule>& table = this->table();
-    detail::check_route(route);
-    if (route == route_) return;
-    route_ = route;
-    std::vector<Hold> holds;
-    for (const auto& [name, queues] : route) {
-      const core::BrokerId broker = table.add(name);
-      holds.push_back(table.holds_[broker]);
-    }
-    holds_ = std::move(holds);
-    list_ = detail::queue_list(route, table.names_);
-    write_queue_nums_.assign(table.names_.size(), -1);
-    for (const auto& [name, queues] : route) write_queue_nums_[table.names_.id(name)] = queues;
-    send_which_queue_ = table.random_index();
+  /// The same route as before changes nothing [RT-6]. Another route makes a new list, whose
+  /// counters start at random numbers. An open Send keeps the old list [SL-19].
+  void set_route(const Route& route) { set_queues(detail::queues_of(route)); }
+  /// Does the same for any list of queues.
+  void set_queues(QueueList queues) {
+    detail::check_queues(queues);
+    auto info = std::make_shared<Info>(state(), std::move(queues));
+    const std::lock_guard lock(state().mutex);  // unlocks before `info` is destroyed
+    if (info->route != topic_->info->route) topic_->info.swap(info);
   }
 
-  /// Whether the list has a queue. If not, a selection throws.
-  bool ok() const { return !list_.empty(); }
+  /// Whether the list has a queue. If not, a selection throws, and a Send ends with an error.
+  bool ok() const {
+    const std::lock_guard lock(state().mutex);
+    return !topic_->info->list.empty();
+  }
   /// Sorted by broker name and queue id [QL-9], until Classic overwrites an entry [SE-12].
   std::vector<MessageQueue> message_queue_list() const {
+    const std::lock_guard lock(state().mutex);
     std::vector<MessageQueue> list;
-    for (const core::Queue queue : list_) list.push_back(named(queue));
+    for (const core::Queue queue : topic_->info->list) list.push_back(topic_->info->named(queue));
     return list;
   }
   /// [SE-21] In spite of Java's name, the broker's number of queues; -1 if the route lacks it.
   std::int32_t get_queue_id_by_broker(std::string_view broker_name) const {
-    const auto found = route_.find(std::string(broker_name));
-    return found == route_.end() ? -1 : found->second;
+    const std::lock_guard lock(state().mutex);
+    const QueueList& route = topic_->info->route;
+    const auto queues = std::ranges::count(route.queues, broker_name, &MessageQueue::broker_name);
+    if (queues == 0 && std::ranges::count(route.brokers, broker_name) == 0) return -1;
+    return static_cast<std::int32_t>(queues);
   }
 
-  /// [IX-2] [IX-6] The counter. After a value v of 0 or more, the next queue in turn has the
-  /// position (v + 1) mod the size of the list, until v + 1 overflows.
-  std::int32_t send_which_queue() const { return send_which_queue_; }
-  void set_send_which_queue(std::int32_t value) { send_which_queue_ = value; }
+  /// [IX-2] [IX-6] The thread's counter. After a value v of 0 or more, the next queue in turn has
+  /// the position (v + 1) mod the size of the list, until v + 1 overflows.
+  std::int32_t send_which_queue(const ThreadKey& thread = ThreadKey::current()) const {
+    const std::lock_guard lock(state().mutex);
+    return topic_->info->counter_of(thread);
+  }
+  void set_send_which_queue(std::int32_t value, const ThreadKey& thread = ThreadKey::current()) {
+    const std::lock_guard lock(state().mutex);
+    topic_->info->counter_of(thread) = value;
+  }
 
   /// [SE-3] [SE-5] The next queue in turn, whatever the fault table says. If possible, it is not a
   /// queue of the last broker.
-  MessageQueue select_one_message_queue(std::string_view last_broker_name = {}) {
-    PureTopic topic = pure();
-    return take(topic, topic.select_one_message_queue(number_of(last_broker_name)));
+  MessageQueue select_one_message_queue(std::string_view last_broker_name = {},
+                                        const ThreadKey& thread = ThreadKey::current()) {
+    return select(thread, [&] {
+      return state().pure.tp_info.select_one_message_queue(state().last_broker(last_broker_name));
+    });
   }
-  MessageQueue select_one_message_queue(std::nullptr_t) = delete;
+  void select_one_message_queue(std::nullptr_t, auto...) = delete;
 
  private:
   friend class MQFaultStrategy<Rule>;
-  using PureTopic = decltype(Rule::Pure::tp_info);
-  using Hold = typename LatencyFaultTolerance<Rule>::Hold;
+  friend class Send<Rule>;
+  using Info = detail::RouteVersion<Rule>;
 
-  LatencyFaultTolerance<Rule>& table() const {
-    detail::require(table_ != nullptr, "topic", "was moved; use the new object");
-    return *table_;
+  detail::SharedState<Rule>& state() const {
+    detail::require(topic_ != nullptr, "topic", "was moved; use the new object");
+    return *topic_->shared;
   }
-  MessageQueue named(core::Queue queue) const {
-    return {table_->names_.name(queue.broker), queue.id};
+  void check_belongs_to(const MQFaultStrategy<Rule>& strategy) const {
+    detail::require(&state() == strategy.state_.get(), "topic",
+                    "belongs to another strategy; make it with this one");
   }
-  /// An unknown name gets a number that no broker has.
-  core::BrokerId number_of(std::string_view last_broker_name) const {
-    if (last_broker_name.empty()) return core::kNoBroker;
-    return table_->names_.find(last_broker_name).value_or(table_->pure_.brokers);
-  }
-
-  PureTopic pure() {
-    [[maybe_unused]] const core::BrokerId brokers = table().pure_.brokers;
-    detail::require(ok(), "topic", "has no queue; ask ok() before a selection");
-    PureTopic topic;
-    topic.message_queue_list = list_.data();
-    topic.size = static_cast<std::int32_t>(list_.size());
-    topic.send_which_queue.value = send_which_queue_;
-    if constexpr (std::same_as<Rule, Classic>) {
-      // A pick may name a broker that another topic has added since.
-      if (write_queue_nums_.size() < brokers) write_queue_nums_.resize(brokers, -1);
-      topic.write_queue_nums = write_queue_nums_.data();
-    }
-    return topic;
-  }
-  MessageQueue take(const PureTopic& topic, std::int32_t position) {
-    send_which_queue_ = topic.send_which_queue.value;
-    return named(topic.message_queue_list[position]);
+  /// `choose` calls the pure strategy, and returns a position.
+  MessageQueue select(const ThreadKey& thread, auto choose) {
+    const std::lock_guard lock(state().mutex);
+    Info& info = *topic_->info;
+    detail::require(!info.list.empty(), "topic", "has no queue; ask ok() first, or use a Send");
+    const std::int32_t position = info.with_counter(info.counter_of(thread), choose);
+    return info.named(info.list[static_cast<std::size_t>(position)]);
   }
 
-  std::shared_ptr<LatencyFaultTolerance<Rule>> table_;
-  Route route_;
-  std::vector<Hold> holds_;  ///< of the route's brokers
-  std::vector<core::Queue> list_;
-  std::vector<std::int32_t> write_queue_nums_;  ///< by broker; only Classic reads them
-  std::int32_t send_which_queue_ = 0;
+  std::shared_ptr<detail::TopicState<Rule>> topic_;
+};
+
+/// A counter that you keep yourself, for select_position(). Give each thread its own [IX-10].
+struct ThreadLocalIndex {
+  std::optional<std::int32_t> value{};  ///< unset: the first selection draws a random number
 };
 
 struct FaultStrategySettings {
@@ -290,135 +250,315 @@ struct FaultStrategySettings {
   /// The same seed and the same calls give the same results, with every standard library.
   /// Unset: a random seed, so that producers start at different queues.
   std::optional<std::uint32_t> seed{};
+  /// If set, it replaces the seed, and gives each counter's start value and each reset's number.
+  /// It runs while the strategy is locked, so it must not call the strategy. Nor must `lot`.
+  detail::RandomSource random{};
+  /// If set, it replaces Java's shuffle: of equal fault items, a pick prefers the lower lot.
+  detail::LotSource lot{};
 };
 
 /// `Rule` is Classic or Modern. A call that the rule lacks does not compile.
 template <class Rule>
 class MQFaultStrategy {
  public:
+  using Levels = std::vector<std::chrono::milliseconds>;
+
   explicit MQFaultStrategy(const FaultStrategySettings& settings = {})
-      : table_(new Table(settings.seed ? *settings.seed : std::random_device()())) {
-    latency_max_ = levels(settings.latency_max, pure_.latency_max, "latency_max");
-    durations_ = levels(settings.not_available_duration, pure_.not_available_duration,
-                        "not_available_duration");
-    detail::require(latency_max_.size() == durations_.size(),
-                    settings.latency_max ? "latency_max" : "not_available_duration",
-                    "has another length than the other table; give both the same length");
-    detail::require(std::ranges::is_sorted(latency_max_), "latency_max", "descends; sort it");
-    pure_.send_latency_fault_enable = settings.send_latency_fault_enable;
-    pure_.latency_max = latency_max_.data();
-    pure_.not_available_duration = durations_.data();
-    pure_.levels = static_cast<std::int32_t>(latency_max_.size());
+      : state_(std::make_shared<detail::SharedState<Rule>>(
+            settings.random ? settings.random : detail::random_source(settings.seed),
+            settings.lot)) {
+    set_send_latency_fault_enable(settings.send_latency_fault_enable);
+    set_tables(settings.latency_max.value_or(latency_max()),
+               settings.not_available_duration.value_or(not_available_duration()),
+               settings.latency_max ? "latency_max" : "not_available_duration");
   }
   MQFaultStrategy(MQFaultStrategy&&) = delete;
 
   /// [SE-7] [SE-18] The queue for the first attempt of a message. If all brokers are isolated, it
   /// is a queue of one of them. The topic must have been made with this strategy.
-  MessageQueue select_one_message_queue(TopicPublishInfo<Rule>& topic, Time now) {
-    return select(topic, {}, false, now);
+  MessageQueue select_one_message_queue(TopicPublishInfo<Rule>& topic, Time now,
+                                        const ThreadKey& thread = ThreadKey::current()) {
+    return select(topic, {}, false, now, thread);
   }
   /// [SE-8] [SE-17] The queue for a retry, after an attempt at `last_broker_name`. An empty name
   /// means a first attempt, where Java passes null.
   MessageQueue select_one_message_queue(TopicPublishInfo<Rule>& topic,
-                                        std::string_view last_broker_name, Time now) {
-    return select(topic, last_broker_name, false, now);
+                                        std::string_view last_broker_name, Time now,
+                                        const ThreadKey& thread = ThreadKey::current()) {
+    return select(topic, last_broker_name, false, now, thread);
   }
   /// [SE-20] `reset_index`: with the switch on, the search starts at a random queue. Java's
   /// synchronous send sets it for each retry.
   MessageQueue select_one_message_queue(TopicPublishInfo<Rule>& topic,
                                         std::string_view last_broker_name, bool reset_index,
-                                        Time now)
+                                        Time now, const ThreadKey& thread = ThreadKey::current())
     requires std::same_as<Rule, Modern>
   {
-    return select(topic, last_broker_name, reset_index, now);
+    return select(topic, last_broker_name, reset_index, now, thread);
   }
   /// As a std::string_view, null would crash.
   void select_one_message_queue(TopicPublishInfo<Rule>&, std::nullptr_t, auto...) = delete;
 
+  /// The same selection for a client with its own topic class: returns a position in your list.
+  /// `broker_names` has the broker name of each of your 1 to 65536 queues, in your order; the cost
+  /// grows with their number. Where Classic would overwrite an entry with queue k of a broker
+  /// [SE-12], you get the position of that broker's k-th queue, and your list stays as it is.
+  std::size_t select_position(std::ranges::input_range auto&& broker_names, ThreadLocalIndex& index,
+                              std::string_view last_broker_name, Time now) {
+    const core::Millis time = detail::millis(now);
+    detail::RouteVersion<Rule> info(*state_, detail::queues_on(broker_names));
+    const std::lock_guard lock(state_->mutex);
+    if (!index.value) index.value = state_->random();
+    const std::int32_t position = info.with_counter(
+        *index.value, [&] { return choose(last_broker_name, false, time, ThreadKey::current()); });
+    const MessageQueue chosen = info.named(info.list[static_cast<std::size_t>(position)]);
+    const std::vector<MessageQueue>& queues = info.route.queues;
+    return static_cast<std::size_t>(std::ranges::find(queues, chosen) - queues.begin());
+  }
+
   /// [FT-4] Call it after each attempt. It isolates the broker from `now` on, for as long as the
   /// two tables say. `isolation`: the attempt has failed, which counts as a latency of 30 s for
-  /// Classic, and of 10 s for Modern. **With the switch off this does nothing** [FT-5].
+  /// Classic, and of 10 s for Modern. The latency may be negative, as after a wall clock was set
+  /// back. **With the switch off this does nothing** [FT-5].
   void update_fault_item(std::string_view broker_name, Duration current_latency, bool isolation,
                          Time now) {
-    update(broker_name, current_latency, isolation, true, now);
+    table_.update(state_->pure, broker_name, current_latency, isolation, true, now);
   }
   /// [FT-8] Also notes whether the broker is reachable. The call above says yes.
   void update_fault_item(std::string_view broker_name, Duration current_latency, bool isolation,
                          bool reachable, Time now)
     requires std::same_as<Rule, Modern>
   {
-    update(broker_name, current_latency, isolation, reachable, now);
+    table_.update(state_->pure, broker_name, current_latency, isolation, reachable, now);
   }
 
   /// [FT-1] The isolation that the two tables give for a latency.
   std::chrono::milliseconds compute_not_available_duration(Duration current_latency) const {
-    const core::Millis latency = detail::millis(current_latency, "current_latency");
-    return std::chrono::milliseconds(pure_.compute_not_available_duration(latency));
+    const std::lock_guard lock(state_->mutex);
+    const core::Millis latency = detail::latency_millis(current_latency);
+    return std::chrono::milliseconds(state_->pure.compute_not_available_duration(latency));
   }
-  std::vector<std::chrono::milliseconds> latency_max() const {
-    return {latency_max_.begin(), latency_max_.end()};
+  Levels latency_max() const {
+    const std::lock_guard lock(state_->mutex);
+    return {state_->pure.latency_max, state_->pure.latency_max + state_->pure.levels};
   }
-  std::vector<std::chrono::milliseconds> not_available_duration() const {
-    return {durations_.begin(), durations_.end()};
+  Levels not_available_duration() const {
+    const std::lock_guard lock(state_->mutex);
+    const core::Millis* durations = state_->pure.not_available_duration;
+    return {durations, durations + state_->pure.levels};
+  }
+  /// [FT-18] Replaces both tables for later updates; see FaultStrategySettings.
+  void set_latency_tables(const Levels& latency_max, const Levels& not_available_duration) {
+    set_tables(latency_max, not_available_duration, "latency_max");
   }
 
-  bool is_send_latency_fault_enable() const { return pure_.send_latency_fault_enable; }
+  bool is_send_latency_fault_enable() const {
+    const std::lock_guard lock(state_->mutex);
+    return state_->pure.send_latency_fault_enable;
+  }
   /// [FT-5] The fault table stays while the switch is off, and counts again once it is on.
-  void set_send_latency_fault_enable(bool on) { pure_.send_latency_fault_enable = on; }
+  void set_send_latency_fault_enable(bool on) {
+    const std::lock_guard lock(state_->mutex);
+    state_->pure.send_latency_fault_enable = on;
+  }
 
-  LatencyFaultTolerance<Rule>& latency_fault_tolerance() { return *table_; }
-  const LatencyFaultTolerance<Rule>& latency_fault_tolerance() const { return *table_; }
+  LatencyFaultTolerance<Rule>& latency_fault_tolerance() { return table_; }
+  const LatencyFaultTolerance<Rule>& latency_fault_tolerance() const { return table_; }
 
  private:
   friend class TopicPublishInfo<Rule>;
-  using Table = LatencyFaultTolerance<Rule>;
 
-  static std::vector<core::Millis> levels(
-      const std::optional<std::vector<std::chrono::milliseconds>>& given,
-      const core::Millis* standard, const char* part) {
-    if (!given) return {standard, standard + core::java::kLevels};
-    std::vector<core::Millis> levels;
-    for (const auto level : *given) levels.push_back(detail::millis(level, part));
-    return levels;
+  static std::vector<core::Millis> in_millis(const Levels& levels, const char* part) {
+    std::vector<core::Millis> result;
+    for (const auto level : levels) result.push_back(detail::millis(level, part));
+    return result;
+  }
+  void set_tables(const Levels& latencies, const Levels& durations, const char* given) {
+    detail::require(latencies.size() == durations.size(), given,
+                    "has another length than the other table; give both the same length");
+    detail::require(std::ranges::is_sorted(latencies), "latency_max", "descends; sort it");
+    const std::lock_guard lock(state_->mutex);
+    state_->set_latency_tables(in_millis(latencies, "latency_max"),
+                               in_millis(durations, "not_available_duration"));
   }
 
   MessageQueue select(TopicPublishInfo<Rule>& topic, std::string_view last_broker_name,
-                      [[maybe_unused]] bool reset_index, Time now) {
+                      bool reset_index, Time now, const ThreadKey& thread) {
     const core::Millis time = detail::millis(now);
-    detail::require(&topic.table() == table_.get(), "topic",
-                    "belongs to another strategy; make it with this one");
-    pure_.tp_info = topic.pure();
-    pure_.latency_fault_tolerance = table_->pure_;
-    const core::BrokerId last = topic.number_of(last_broker_name);
-    std::int32_t position = 0;
-    if constexpr (Table::kIsClassic) {
-      position = pure_.select_one_message_queue(last, time);
-      // Each pick among two or more items steps this counter.
-      const std::int32_t picks = pure_.latency_fault_tolerance.which_item_worst.value;
-      if (std::exchange(table_->pure_.which_item_worst.value, picks) != picks) table_->shuffle();
+    topic.check_belongs_to(*this);
+    return topic.select(thread,
+                        [&] { return choose(last_broker_name, reset_index, time, thread); });
+  }
+  /// Calls the pure selection, which has its topic by now.
+  std::int32_t choose(std::string_view last_broker_name, [[maybe_unused]] bool reset_index,
+                      core::Millis now, [[maybe_unused]] const ThreadKey& thread) {
+    detail::SharedState<Rule>& state = *state_;
+    const core::BrokerId last = state.last_broker(last_broker_name);
+    if constexpr (detail::kIsClassic<Rule>) {
+      return state.with_pick_counter(thread, [&] {
+        return state.pure.select_one_message_queue(last, state.selection_time(now));
+      });
     } else {
-      const std::int32_t random_number = reset_index ? table_->random_index() : 0;
-      position = pure_.select_one_message_queue(last, reset_index, random_number, time);
+      const std::int32_t random_number = reset_index ? state.random() : 0;
+      return state.pure.select_one_message_queue(last, reset_index, random_number, now);
     }
-    return topic.take(pure_.tp_info, position);
   }
 
-  void update(std::string_view broker_name, Duration current_latency, bool isolation,
-              [[maybe_unused]] bool reachable, Time now) {
-    detail::require(!broker_name.empty(), "broker_name", "is empty; give the broker's name");
-    const core::Millis latency = detail::millis(current_latency, "current_latency");
+  std::shared_ptr<detail::SharedState<Rule>> state_;
+  LatencyFaultTolerance<Rule> table_{*state_};
+};
+
+/// One message, from its route to its result: Java's sendDefaultImpl without validation and I/O.
+/// It has the same calls as strict::Send, and may outlive its strategy and its topic.
+template <class Rule>
+class Send {
+ public:
+  /// The send steps the counter of `thread`. Without `options.blocking`, other sends step it in
+  /// between, so the retries continue on a private copy [IX-10].
+  Send(MQFaultStrategy<Rule>& strategy, TopicPublishInfo<Rule>& topic,
+       const SendOptions& options = {}, const ThreadKey& thread = ThreadKey::current())
+      : topic_(topic.topic_), options_(options), thread_(thread) {
+    topic.check_belongs_to(strategy);
+    detail::check_options(options);
+    progress().timeout = detail::millis(options.timeout, "timeout");
+    progress().retry_times_when_send_failed = options.retries;
+    progress().retry_another_broker_when_not_store_ok = options.retry_not_ok;
+    progress().oneway = options.oneway;
+    const core::Millis cap = detail::millis(options.attempt_timeout, "attempt_timeout");
+    if constexpr (detail::kIsClassic<Rule>)
+      detail::require(cap == 0, "attempt_timeout", "does not exist in Classic; give 0");
+    else if (cap > 0)
+      pure_.send_msg_max_timeout_per_request = cap;
+  }
+  Send(Send&&) = delete;
+
+  /// Call it once. If the route has no queue, the send ends with the client error 10005 [SL-18].
+  Step start(Time now) {
+    detail::require(!started_, "send", "has started already; make a new Send for each message");
     const core::Millis time = detail::millis(now);
-    const core::BrokerId broker = table_->add(broker_name);
-    pure_.latency_fault_tolerance = table_->pure_;
-    if constexpr (Table::kIsClassic)
-      pure_.update_fault_item(broker, latency, isolation, time);
-    else
-      pure_.update_fault_item(broker, latency, isolation, reachable, time);
+    const std::lock_guard lock(state().mutex);
+    started_ = true;
+    progress().begin_timestamp_first = time;
+    if (!options_.queue) return try_to_find_topic_publish_info(time);
+    progress().begin_attempt({}, progress().timeout, time);  // [SL-12]
+    return attempt_at(*options_.queue);
   }
 
-  std::shared_ptr<Table> table_;
-  std::vector<core::Millis> latency_max_, durations_;
-  typename Rule::Pure pure_;  ///< each call gives it the fault table and the topic anew
+  /// Says how an attempt has ended [SL-50]. `code` is the store status of an `answer` (0, 10, 11 or
+  /// 12), the response code of a `broker_error`, and otherwise 0. A report about an attempt that
+  /// has ended changes nothing, and nor does `handed_off` unless the send is oneway.
+  Step report(std::int32_t attempt, ObservationKind what, std::int32_t code, Time now) {
+    detail::check_report(attempt, attempts(), what, code);
+    const core::Millis time = detail::millis(now);
+    const bool goes_on = what == ObservationKind::handed_off && !options_.oneway;
+    if (end_ || attempt != attempts() || goes_on) return current_step();
+    if (options_.queue) {  // [SL-53]
+      progress().end_only_attempt(what, code);
+      return finish(progress().ending, progress().code);
+    }
+    const std::lock_guard lock(state().mutex);
+    state().prepare_update(state().names.name(progress().mq.broker), time);
+    pure_.strategy = state().pure;
+    pure_.report(what, code, time);
+    return next_attempt(time);
+  }
+
+  /// [SL-25] At the deadline, this reports the attempt as `silent`. An earlier call does no harm.
+  Step timer(Time now) {
+    if (checked_time(now) < deadline_ || end_) return current_step();
+    if (query_ != Query::none) return finish(Ending::call_timeout, 0);
+    return report(attempts(), ObservationKind::silent, 0, now);
+  }
+
+  /// Answers Step::query: after set_route(), or with a failure. A late answer counts as timer().
+  Step looked_up(Time now, std::optional<RouteQueryFailure> failure = {}) {
+    const core::Millis time = checked_time(now);
+    if (end_ || query_ == Query::none) return timer(now);
+    const std::lock_guard lock(state().mutex);
+    return try_to_find_topic_publish_info(time, failure);
+  }
+
+  /// Ends the send as `cancelled`, without an update of the fault table.
+  Step cancel(Time now) {
+    checked_time(now);
+    return end_ ? current_step() : finish(Ending::cancelled, 0);
+  }
+
+ private:
+  detail::SharedState<Rule>& state() { return *topic_->shared; }
+  core::java::SendLoop& progress() { return pure_.progress; }
+  std::int32_t attempts() { return static_cast<std::int32_t>(progress().times); }
+  core::Millis checked_time(Time now) const {
+    detail::require(started_, "send", "is new; call start() first");
+    return detail::millis(now);
+  }
+
+  /// [SL-13] [SL-16] [SL-18] Tries the cached route, then the topic's, then the template topic's.
+  Step try_to_find_topic_publish_info(core::Millis now,
+                                      std::optional<RouteQueryFailure> failure = {}) {
+    const Query answered = std::exchange(query_, Query::none);
+    if (!topic_->info->list.empty()) {
+      info_ = topic_->info;
+      return next_attempt(now);
+    }
+    if (answered == Query::none && options_.queries_routes) return query(Query::topic);
+    if (answered == Query::topic && failure == RouteQueryFailure::unknown_topic)
+      return query(Query::template_topic);
+    const bool has_no_server = failure == RouteQueryFailure::no_name_server;
+    return finish(Ending::client_error,
+                  has_no_server ? core::kClientNoNameServer : core::kClientNoRoute);
+  }
+
+  Step next_attempt(core::Millis now) {
+    const bool is_retry = attempts() > 0;
+    const auto call_core = [&] {
+      pure_.strategy = state().pure;
+      bool goes_on = false;
+      if constexpr (detail::kIsClassic<Rule>)
+        goes_on = pure_.next_attempt(state().selection_time(now));
+      else
+        goes_on = pure_.next_attempt(is_retry && !progress().is_over() ? state().random() : 0, now);
+      state().pure = pure_.strategy;  // for its counters
+      return goes_on;
+    };
+    std::int32_t& counter = is_retry && !options_.blocking ? counter_ : info_->counter_of(thread_);
+    if (!info_->with_counter(counter,
+                             [&] { return state().with_pick_counter(thread_, call_core); }))
+      return finish(progress().ending, progress().code);
+    counter_ = counter;
+    return attempt_at(info_->named(progress().mq));
+  }
+
+  Step attempt_at(MessageQueue queue) {
+    deadline_ = progress().begin_timestamp_prev + progress().attempt_timeout;
+    Step step = current_step();
+    step.broker = topic_->info->route.owner_of(queue);
+    step.queue = std::move(queue);
+    step.attempt = attempts();
+    return step;
+  }
+  Step query(Query whose) {
+    deadline_ = progress().begin_timestamp_first + progress().timeout;
+    Step step = current_step();
+    step.query = query_ = whose;
+    return step;
+  }
+  Step finish(Ending ending, std::int32_t code) {
+    end_ = {.ending = ending, .code = code, .attempts = attempts()};
+    return current_step();
+  }
+  Step current_step() const { return {.deadline = detail::time_of(deadline_), .end = end_}; }
+
+  std::shared_ptr<detail::TopicState<Rule>> topic_;
+  std::shared_ptr<detail::RouteVersion<Rule>> info_;  ///< [SL-19] of the first selection
+  SendOptions options_;
+  ThreadKey thread_;
+  typename Rule::PureSend pure_;
+  std::int32_t counter_ = 0;  ///< after the latest selection
+  bool started_ = false;
+  Query query_ = Query::none;  ///< the route that the send waits for
+  core::Millis deadline_ = 0;
+  std::optional<core::SendEnd> end_;
 };
 
 }  // namespace sidestep

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-#include "detail/broker_names.h"
+#include "core/common/types.h"
 
 namespace sidestep {
 
@@ -125,16 +125,6 @@ inline RandomSource random_source(std::optional<std::uint32_t> seed) {
   return [engine = std::mt19937(seed ? *seed : std::random_device()())]() mutable {
     return static_cast<std::int32_t>(engine() / 2);
   };
-}
-
-/// [QL-9] The queues of a route, sorted by broker name and queue id. Numbers the new names.
-inline std::vector<core::Queue> queue_list(const Route& route, detail::BrokerNames& names) {
-  std::vector<core::Queue> list;
-  for (const auto& [name, queues] : route) {
-    const core::BrokerId broker = names.id(name);
-    for (std::int32_t id = 0; id < queues; ++id) list.push_back({broker, id});
-  }
-  return list;
 }
 
 }  // namespace detail

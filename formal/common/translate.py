@@ -27,18 +27,15 @@ STRICT_FUNCTIONS = (
     "seat_of comes_before place_of select_strict mark_after waits_for_route send_begin"
     " send_looked_up send_selected send_none_selected send_observed send_timer step"
 ).split()
+SEND_FUNCTIONS = ["Send::next_attempt", "Send::report", "SendLoop::end_only_attempt"]
 # By rule: the header to translate, and the functions that its callers use.
 RULES = {
     "strict": ("core/strict/send.h", STRICT_FUNCTIONS),
-    "classic": (
-        "core/classic.h",
-        ["MQFaultStrategy::select_one_message_queue", "MQFaultStrategy::update_fault_item"],
-    ),
+    "classic": ("core/classic_send.h", SEND_FUNCTIONS),
     "modern": (
-        "core/modern.h",
+        "core/modern_send.h",
         [
-            "MQFaultStrategy::select_one_message_queue",
-            "MQFaultStrategy::update_fault_item",
+            *SEND_FUNCTIONS,
             "LatencyFaultTolerance::remove",
             "LatencyFaultTolerance::pick_one_at_least",
         ],
@@ -133,7 +130,7 @@ def bare(node):
 
 
 def plain(name):
-    name = re.sub(r"\bconst\b|sidestep::core::(classic::|modern::)?|&", "", name).strip()
+    name = re.sub(r"\bconst\b|sidestep::core::|\b(classic|modern|java)::|&", "", name).strip()
     return aliases.get(name, name)
 
 

@@ -14,7 +14,7 @@ INCLUDE = re.compile(r'^\s*#\s*include\s+(?:"([^"]+)"|<([^>]+)>)', re.MULTILINE)
 # The headers of src/core that need no standard library. They include <cstdint>, <cstddef> and each
 # other.
 INNERMOST = re.compile(
-    r"src/core/(?:classic|modern|java_common|common/\w+|strict/\w+|releases/\w+)\.h"
+    r"src/core/(?:classic|modern|\w+_send|java_common|common/\w+|strict/\w+|releases/\w+)\.h"
 )
 INNERMOST_STANDARD = {"cstdint", "cstddef"}
 

@@ -50,7 +50,7 @@ def home_of(name):
     """Where a requirement is implemented: the producer's in the producer, those of the check in the
     check, the guarantees in their judge, the rule's in the core."""
     return {"PR": "src/producer/", "DL": "tools/check/", "GU": "proptests/guarantees/"}.get(
-        name[:2], "src/core/"
+        name[:2], "src/"
     )
 
 

@@ -6,6 +6,7 @@ sidestep_optimize_for_tests(0)
 add_executable(core_tests
   constants_test.cpp
   fault_strategy_test.cpp
+  java_send_test.cpp
   publish_info_test.cpp
   rule_names_test.cpp
   select_strict_test.cpp
@@ -14,6 +15,10 @@ add_executable(core_tests
 target_compile_definitions(core_tests PRIVATE SPEC_PAGES="${PROJECT_SOURCE_DIR}/spec")
 target_link_libraries(core_tests PRIVATE sidestep::core GTest::gtest_main sidestep_warnings)
 gtest_discover_tests(core_tests)
+
+add_executable(core_threads_test threads_test.cpp)
+target_link_libraries(core_threads_test PRIVATE sidestep::core GTest::gtest_main sidestep_warnings)
+gtest_discover_tests(core_threads_test)
 
 add_executable(send_test
   send_async_test.cpp

@@ -85,7 +85,7 @@ std::string choices_by_chance() {
 
 // The C++ standard fixes the numbers of std::mt19937, so every standard library gives these.
 TEST(FaultStrategy, TheSeedDecidesBetweenEqualBrokers) {
-  EXPECT_EQ(choices_by_chance<Classic>(), "bacbabbbcaabaaba cbbbacbacabbcabc");
+  EXPECT_EQ(choices_by_chance<Classic>(), "aacbabbbcaabaaba cbbbacbacabbcabc");
   EXPECT_EQ(choices_by_chance<Modern>(), "bbaaabccaabbbcca abbcaabaabacbbba");
 }
 
@@ -139,6 +139,46 @@ TYPED_TEST(BothRules, BrokersThatComeAndGoDisturbNoOther) {
   EXPECT_FALSE(strategy.latency_fault_tolerance().is_available("in the table", kStart));
 }
 
+TYPED_TEST(BothRules, ReleasesTheNamesOfBrokersThatHaveLeft) {
+  detail::SharedState<TypeParam> state(detail::random_source(1), {});
+  for (int i = 0; i < 100; ++i) {
+    const std::string name = std::to_string(i);
+    const detail::RouteVersion<TypeParam> route(state, detail::queues_of({{name, 2}}));
+    state.table().remove(state.prepare_update(name, 0));
+  }
+  EXPECT_EQ(state.names.size(), 1U);
+}
+
+TYPED_TEST(BothRules, SelectsAPositionInTheCallersList) {
+  const std::string_view names[] = {"b", "a", "b"};
+  MQFaultStrategy<TypeParam> strategy(kOn);
+  ThreadLocalIndex index{0};
+  for (const std::size_t expected : {1U, 2U, 0U})
+    EXPECT_EQ(strategy.select_position(names, index, "", kStart), expected);
+  EXPECT_EQ(index.value, 3);
+  strategy.update_fault_item("a", 1ms, true, kStart);
+  EXPECT_EQ(strategy.select_position(names, index, "", kStart), 2U);
+  // Classic picks a from the fault table, and would overwrite the list.
+  EXPECT_EQ(strategy.select_position(names, index, "a", kStart),
+            (std::same_as<TypeParam, Classic> ? 1U : 0U));
+  EXPECT_REFUSED(strategy.select_position(std::vector<std::string>{}, index, "", kStart),
+                 "broker_names");
+}
+
+// [FT-18]
+TYPED_TEST(BothRules, TheTablesCanBeReplacedLater) {
+  MQFaultStrategy<TypeParam> strategy;
+  strategy.set_latency_tables({10ms}, {1s});
+  EXPECT_REFUSED(strategy.set_latency_tables({20ms}, {-1s}), "not_available_duration");
+  EXPECT_EQ(strategy.compute_not_available_duration(10ms), 1s);
+}
+
+TYPED_TEST(BothRules, ANegativeLatencyIsolatesNoBroker) {
+  MQFaultStrategy<TypeParam> strategy(kOn);
+  strategy.update_fault_item("a", -1ms, false, kStart);
+  EXPECT_EQ(strategy.latency_fault_tolerance().fault_item("a"), (FaultItem{-1ms, kStart}));
+}
+
 TYPED_TEST(BothRules, RefusesBadSettings) {
   using Strategy = MQFaultStrategy<TypeParam>;
   const auto with = [](Times latencies, Times durations) {
@@ -163,7 +203,8 @@ TYPED_TEST(BothRules, ABadArgumentIsNamedAndChangesNothing) {
   EXPECT_REFUSED(strategy.select_one_message_queue(topic, Time(-1ms)), "now");
   EXPECT_REFUSED(strategy.select_one_message_queue(topic, Time::max()), "now");
   EXPECT_REFUSED(strategy.update_fault_item("", 1ms, false, kStart), "broker_name");
-  EXPECT_REFUSED(strategy.update_fault_item("a", -1ms, false, kStart), "current_latency");
+  EXPECT_REFUSED(strategy.update_fault_item("a", Duration::min(), false, kStart),
+                 "current_latency");
   EXPECT_REFUSED(strategy.update_fault_item("a", 1ms, false, Time(-1ms)), "now");
   EXPECT_REFUSED(table.update_fault_item("a", 1ms, -1ms, kStart), "not_available_duration");
   EXPECT_REFUSED(table.is_available("unknown", Time(-1ms)), "now");

@@ -40,6 +40,11 @@ enum class ObservationKind : std::uint8_t {
   handed_off,  ///< the request was handed to the socket; the attempt goes on
 };
 
+constexpr bool connect_failed(ObservationKind what) {
+  return what == ObservationKind::connect_refused || what == ObservationKind::connect_timed_out ||
+         what == ObservationKind::name_not_resolved;
+}
+
 /// [ST-8] A smaller difference between two brokers means nothing, in ms.
 inline constexpr Millis kDefaultTolerance = 25;
 

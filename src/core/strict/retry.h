@@ -35,11 +35,6 @@ constexpr bool is_transient(std::int32_t code, bool explicit_queue) {
   return may_mean_stale_route(code) || is_temporary || another_broker_may_help;
 }
 
-constexpr bool connect_failed(ObservationKind what) {
-  return what == ObservationKind::connect_refused || what == ObservationKind::connect_timed_out ||
-         what == ObservationKind::name_not_resolved;
-}
-
 /// [ST-19] Whether the broker may have received the message, so that the attempt counts.
 constexpr bool may_have_arrived(ObservationKind what) {
   return !connect_failed(what) && what != ObservationKind::no_address &&

@@ -1,0 +1,48 @@
+(* The claims of SendRuns.v follow if both calls of a rule keep one invariant. *)
+From Sidestep Require Export SendRuns.
+
+Definition with_result p ending code final := P.set_is_final (P.set_code (P.set_ending p ending) code) final.
+
+(* The end of an attempt changes only the result. *)
+Lemma end_attempt_spec p what code retryable :
+  gives (SendLoop_end_attempt p what code retryable) (fun p' => exists e c f, p' = with_result p e c f).
+Proof.
+  assert (safe (error_code what code)) by (unfold error_code; cbn; by_cases; cbn; tauto).
+  repeat (enter; execute); do 3 eexists; reflexivity.
+Qed.
+#[global] Arguments SendLoop_end_attempt : simpl never.
+
+Lemma only_attempt_is_safe p what code : safe (SendLoop_end_only_attempt p what code).
+Proof. destruct (end_attempt_spec p what code false) as [? _]. unfold SendLoop_end_only_attempt. repeat (cbn; by_cases); tauto. Qed.
+
+(* The send has made n of its `allowed` attempts. *)
+Definition in_order brokers allowed n s := settings_ok (progress s) /\ allowed_attempts s = allowed /\ P.times (progress s) = n /\
+  0 <= n <= allowed /\ (0 < n -> 0 <= last_broker s < brokers /\ is_time (P.begin_timestamp_prev (progress s))).
+
+Section Runs.
+Variables (next_attempt : Send.t -> Z -> Z -> checked (bool * Send.t)) (valid : Z -> S.t -> Prop).
+Definition selecting_keeps_order := forall brokers allowed n s random now,
+  in_order brokers allowed n s -> valid brokers (Send.strategy s) -> is_i32 random -> is_time now ->
+  gives (next_attempt s random now) (fun result => in_order brokers allowed (if fst result then n + 1 else n) (snd result)).
+Definition reporting_keeps_order := forall brokers allowed n s what code now,
+  in_order brokers allowed n s -> valid brokers (Send.strategy s) -> 0 < n -> is_time now ->
+  gives (Send_report s what code now) (in_order brokers allowed n).
+Hypotheses (Selecting : selecting_keeps_order) (Reporting : reporting_keeps_order).
+
+Lemma runs_are_in_order brokers first s n : send_run next_attempt valid brokers first s n -> in_order brokers (allowed_attempts first) n s.
+Proof.
+  induction 1 as [[Ok ?]| |]; [|now apply Selecting|now apply Reporting].
+  unfold in_order, settings_ok, allowed_attempts in *. arithmetic.
+Qed.
+
+Lemma runs_end : ends_within_its_attempts next_attempt valid.
+Proof. intros brokers first s n Order%runs_are_in_order. apply Order. Qed.
+
+Lemma runs_are_defined : is_defined next_attempt valid.
+Proof.
+  intros brokers first s n strategy random what code now Order%runs_are_in_order ? ? ?. splits.
+  - now apply (Selecting brokers (allowed_attempts first) n).
+  - now apply (Reporting brokers (allowed_attempts first) n).
+  - apply only_attempt_is_safe.
+Qed.
+End Runs.

@@ -1,0 +1,208 @@
+// The memory behind <sidestep/fault_strategy.h>. The pure functions of classic.h and modern.h work
+// on numbered brokers and on arrays, which these classes own. They make no decision of the rules.
+#pragma once
+
+#include <algorithm>
+#include <concepts>
+#include <memory>
+#include <mutex>
+#include <set>
+#include <utility>
+
+#include "../core/classic_send.h"
+#include "../core/modern_send.h"
+#include "../thread_key.h"
+#include "broker_names.h"
+
+namespace sidestep::detail {
+
+template <class Rule>
+inline constexpr bool kIsClassic =
+    std::same_as<typename Rule::Pure, core::classic::MQFaultStrategy>;
+
+using LotSource = std::function<std::uint32_t(std::string_view broker_name)>;
+
+/// Unlike other durations, a latency may be negative.
+inline core::Millis latency_millis(Duration latency) {
+  const std::chrono::years limit(100);
+  require(latency >= -limit && latency <= limit, "current_latency",
+          "is out of range; give -100 to 100 years");
+  return std::chrono::duration_cast<std::chrono::milliseconds>(latency).count();
+}
+
+/// One queue for each name. The queues of a broker get the ids 0, 1, 2 and so on.
+QueueList queues_on(auto&& broker_names) {
+  QueueList list;
+  Route counts;
+  for (auto&& element : broker_names) {
+    const std::string name(element);
+    require(!name.empty(), "broker_names", "has an empty name; give each broker a name");
+    list.queues.push_back({name, counts[name]++});
+  }
+  require(!list.queues.empty(), "broker_names", "is empty; give at least one queue");
+  check_queues(list);
+  return list;
+}
+
+/// What a strategy shares with its topics and sends. Lock `mutex` around each use.
+template <class Rule>
+class SharedState {
+ public:
+  SharedState(RandomSource random_source, LotSource lot)
+      : random(std::move(random_source)), lot_(std::move(lot)) {}
+
+  std::mutex mutex;
+  RandomSource random;
+  BrokerNames names;
+  typename Rule::Pure pure;  ///< points into this object; each selection sets its topic
+
+  auto& table() { return pure.latency_fault_tolerance; }
+
+  void set_latency_tables(std::vector<core::Millis> latencies,
+                          std::vector<core::Millis> durations) {
+    latency_max_ = std::move(latencies);
+    durations_ = std::move(durations);
+    pure.latency_max = latency_max_.data();
+    pure.not_available_duration = durations_.data();
+    pure.levels = static_cast<std::int32_t>(latency_max_.size());
+  }
+
+  /// The broker's number, which it keeps until names.release().
+  core::BrokerId hold(std::string_view name) {
+    if (names.find(name)) return names.hold(name);
+    release_removed_items();
+    const core::BrokerId broker = names.hold(name);
+    items_.resize(names.size());
+    lots_.resize(names.size());
+    lots_[broker] = draw_lot(broker);
+    table().fault_item_table = items_.data();
+    table().brokers = static_cast<core::BrokerId>(items_.size());
+    if constexpr (kIsClassic<Rule>) table().lots = lots_.data();
+    return broker;
+  }
+
+  /// An unknown name gets a number that no broker has.
+  core::BrokerId last_broker(std::string_view name) {
+    return name.empty() ? core::kNoBroker : names.find(name).value_or(table().brokers);
+  }
+
+  /// Call it before each update. Returns the broker's number, which its fault item then holds.
+  core::BrokerId prepare_update(std::string_view name, core::Millis now) {
+    if (kIsClassic<Rule> && (now >= latest_update_ || updater_ == ThreadKey::current())) {
+      latest_update_ = now;
+      updater_ = ThreadKey::current();
+    }
+    const std::optional<core::BrokerId> known = names.find(name);
+    if (known && updated_.contains(*known)) return *known;
+    return *updated_.insert(hold(name)).first;
+  }
+
+  /// [IX-11] Callers read the clock before they get the mutex, so another thread may have made a
+  /// later update meanwhile. Classic would take that broker for isolated, however fast it was.
+  core::Millis selection_time(core::Millis now) const {
+    return now < latest_update_ && updater_ != ThreadKey::current() ? latest_update_ : now;
+  }
+
+  /// Runs `call`, which may pick a broker from the fault table, with the thread's whichItemWorst.
+  auto with_pick_counter([[maybe_unused]] const ThreadKey& thread, auto call) {
+    if constexpr (kIsClassic<Rule>) {
+      std::int32_t& counter = which_item_worst_.of(thread, random);
+      table().which_item_worst.value = counter;
+      const auto result = call();
+      // Each pick among two or more items steps the counter.
+      if (counter != table().which_item_worst.value) shuffle();
+      counter = table().which_item_worst.value;
+      return result;
+    } else {
+      return call();
+    }
+  }
+
+  const std::uint32_t* lots() const { return lots_.data(); }
+  /// Java shuffles before each pick. Few selections pick, so the lots are drawn after a pick.
+  void shuffle() {
+    for (const core::BrokerId broker : updated_) lots_[broker] = draw_lot(broker);
+  }
+
+ private:
+  std::uint32_t draw_lot(core::BrokerId broker) {
+    return lot_ ? lot_(names.name(broker)) : static_cast<std::uint32_t>(random());
+  }
+
+  /// A selection of Classic removes items without telling us, so we look for them here.
+  void release_removed_items() {
+    std::erase_if(updated_, [this](core::BrokerId broker) {
+      if (items_[broker].present) return false;
+      names.release(broker);
+      return true;
+    });
+  }
+
+  LotSource lot_;
+  std::vector<core::Millis> latency_max_, durations_;
+  std::vector<typename Rule::Item> items_;  ///< by broker
+  std::vector<std::uint32_t> lots_;         ///< by broker
+  std::set<core::BrokerId> updated_;        ///< the brokers that may have a fault item
+  ThreadCounters which_item_worst_;
+  core::Millis latest_update_ = 0;
+  ThreadKey updater_;  ///< the thread that made the latest update
+};
+
+/// One version of a topic's route, with its counters: an object of Java's TopicPublishInfo.
+/// The constructor and the destructor lock the mutex. Lock it yourself for everything else.
+template <class Rule>
+class RouteVersion {
+ public:
+  RouteVersion(SharedState<Rule>& state, QueueList queues)
+      : route(std::move(queues)), state_(state) {
+    const std::lock_guard lock(state.mutex);
+    for (const auto& [name, id] : route.queues) list.push_back({state.hold(name), id});
+    write_queue_nums_.resize(state.names.size());
+    for (const core::Queue queue : list) ++write_queue_nums_[queue.broker];
+  }
+  RouteVersion(RouteVersion&&) = delete;
+  ~RouteVersion() {
+    const std::lock_guard lock(state_.mutex);
+    for (const MessageQueue& queue : route.queues)
+      state_.names.release(*state_.names.find(queue.broker_name));
+  }
+
+  const QueueList route;
+  std::vector<core::Queue> list;  ///< route.queues, until Classic overwrites an entry [SE-12]
+
+  MessageQueue named(core::Queue queue) const {
+    return {state_.names.name(queue.broker), queue.id};
+  }
+  std::int32_t& counter_of(const ThreadKey& thread) { return counters_.of(thread, state_.random); }
+
+  /// Runs `call` while the pure strategy has this topic and this counter.
+  auto with_counter(std::int32_t& counter, auto call) {
+    auto& topic = state_.pure.tp_info;
+    topic.message_queue_list = list.data();
+    topic.size = static_cast<std::int32_t>(list.size());
+    topic.send_which_queue.value = counter;
+    if constexpr (kIsClassic<Rule>) {
+      // A pick may name a broker that another topic has added since.
+      const core::BrokerId brokers = state_.table().brokers;
+      if (write_queue_nums_.size() < brokers) write_queue_nums_.resize(brokers);
+      topic.write_queue_nums = write_queue_nums_.data();
+    }
+    const auto result = call();
+    counter = topic.send_which_queue.value;
+    return result;
+  }
+
+ private:
+  SharedState<Rule>& state_;
+  std::vector<std::int32_t> write_queue_nums_;  ///< by broker; only Classic reads them
+  ThreadCounters counters_;
+};
+
+/// What a topic shares with its sends.
+template <class Rule>
+struct TopicState {
+  std::shared_ptr<SharedState<Rule>> shared;
+  std::shared_ptr<RouteVersion<Rule>> info;  ///< of the latest route; guarded by the mutex
+};
+
+}  // namespace sidestep::detail

@@ -1,0 +1,270 @@
+// Send<Classic> and Send<Modern>, in the order of spec/send.md.
+#include <gtest/gtest.h>
+
+#include "fault_strategy.h"
+#include "refused_part.h"
+
+namespace sidestep::java_send_test {
+namespace {
+
+using namespace std::chrono_literals;
+using enum ObservationKind;
+
+constexpr Time kStart(1s);
+
+/// The ending, its code and the number of attempts.
+using Result = std::tuple<Ending, int, int>;
+std::optional<Result> result_of(const Step& step) {
+  if (!step.end) return std::nullopt;
+  return Result{step.end->ending, step.end->code, step.end->attempts};
+}
+
+struct Outcome {
+  ObservationKind what;
+  int code = 0;
+  Duration latency = 5ms;
+};
+
+/// The switch is on, and each counter starts just before broker a.
+template <class Rule>
+struct Client {
+  MQFaultStrategy<Rule> strategy{{.send_latency_fault_enable = true, .random = [] { return 2; }}};
+  TopicPublishInfo<Rule> topic{strategy, {{"a", 1}, {"b", 1}, {"c", 1}}};
+  std::string brokers;           ///< of all attempts so far
+  std::vector<Duration> limits;  ///< of all attempts so far
+
+  std::optional<Result> send(const std::vector<Outcome>& outcomes,
+                             const SendOptions& options = {}) {
+    Send send(strategy, topic, options);
+    Time now = kStart;
+    Step step = send.start(now);
+    for (const auto& [what, code, latency] : outcomes) {
+      brokers += step.queue.value().broker_name;
+      limits.push_back(step.deadline - now);
+      now += latency;
+      step = send.report(step.attempt, what, code, now);
+    }
+    return result_of(step);
+  }
+  auto item(const char* broker) { return strategy.latency_fault_tolerance().fault_item(broker); }
+};
+
+template <class Rule>
+class JavaSend : public testing::Test, public Client<Rule> {};
+using Rules = testing::Types<Classic, Modern>;
+TYPED_TEST_SUITE(JavaSend, Rules, );
+using ClassicSend = JavaSend<Classic>;
+using ModernSend = JavaSend<Modern>;
+
+// [SL-13]
+TYPED_TEST(JavaSend, UsesACachedRoute) {
+  EXPECT_EQ(this->send({{answer}}, {.queries_routes = true}), Result(Ending::answered, 0, 1));
+}
+
+// [SL-16]
+TYPED_TEST(JavaSend, UsesTheTemplateForAnUnknownTopic) {
+  this->topic.set_route({});
+  Send send(this->strategy, this->topic, {.queries_routes = true});
+  EXPECT_EQ(send.start(kStart).query, Query::topic);
+  EXPECT_EQ(send.looked_up(kStart, RouteQueryFailure::unknown_topic).query, Query::template_topic);
+  this->topic.set_route({{"d", 1}});
+  EXPECT_EQ(send.looked_up(kStart).queue, (MessageQueue{"d", 0}));
+  EXPECT_FALSE(send.looked_up(kStart).queue);
+}
+
+// [SL-18]
+TYPED_TEST(JavaSend, EndsWithoutARoute) {
+  this->topic.set_route({});
+  EXPECT_EQ(this->send({}), Result(Ending::client_error, 10005, 0));
+  const auto after = [&](std::optional<RouteQueryFailure> failure) {
+    Send send(this->strategy, this->topic, {.queries_routes = true});
+    Step step = send.start(kStart);
+    while (step.query != Query::none) step = send.looked_up(kStart, failure);
+    return result_of(step);
+  };
+  EXPECT_EQ(after(std::nullopt), Result(Ending::client_error, 10005, 0));
+  EXPECT_EQ(after(RouteQueryFailure::unknown_topic), Result(Ending::client_error, 10005, 0));
+  EXPECT_EQ(after(RouteQueryFailure::no_name_server), Result(Ending::client_error, 10004, 0));
+
+  Send send(this->strategy, this->topic, {.queries_routes = true});
+  EXPECT_EQ(send.start(kStart).deadline, kStart + 3s);
+  EXPECT_EQ(result_of(send.timer(kStart + 3s)), Result(Ending::call_timeout, 0, 0));
+  EXPECT_EQ(result_of(send.looked_up(kStart + 3s)), Result(Ending::call_timeout, 0, 0));
+}
+
+// [SL-19]
+TYPED_TEST(JavaSend, KeepsItsListWhenTheRouteAndTheStrategyAreGone) {
+  auto client = std::make_unique<Client<TypeParam>>();
+  client->strategy.set_send_latency_fault_enable(false);
+  Send send(client->strategy, client->topic);
+  send.start(kStart);
+  client->topic.set_route({});
+  EXPECT_EQ(send.report(1, connect_refused, 0, kStart).broker, "b");
+  client.reset();
+  EXPECT_EQ(send.report(2, connect_refused, 0, kStart).broker, "c");
+}
+
+// [QL-16]
+TYPED_TEST(JavaSend, GoesToTheOwnerOfAStaticQueue) {
+  this->topic.set_queues({.queues = {{"logical", 0}, {"logical", 1}}, .owners = {"a", "b"}});
+  const Step step = Send(this->strategy, this->topic).start(kStart);
+  EXPECT_EQ(step.queue, (MessageQueue{"logical", 1}));
+  EXPECT_EQ(step.broker, "b");
+}
+
+// [IX-10]
+TYPED_TEST(JavaSend, RetriesOnAPrivateCounterInAnEventLoop) {
+  this->strategy.set_send_latency_fault_enable(false);
+  const SendOptions options{.blocking = false};
+  Send send(this->strategy, this->topic, options);
+  EXPECT_EQ(send.start(kStart).broker, "a");
+  this->send({{answer}}, options);
+  EXPECT_EQ(send.report(1, connect_refused, 0, kStart).broker, "b");
+  this->send({{answer}}, options);
+  EXPECT_EQ(send.report(2, connect_refused, 0, kStart).broker, "c");
+  EXPECT_EQ(this->brokers, "bc");
+}
+
+// [SL-20]
+TYPED_TEST(JavaSend, MakesOneAttemptMoreThanItHasRetries) {
+  EXPECT_EQ(this->send({{silent}, {silent}, {silent}}), Result(Ending::client_error, 10002, 3));
+  EXPECT_EQ(this->send({{silent}}, {.retries = 0}), Result(Ending::client_error, 10002, 1));
+  EXPECT_EQ(this->send({{send_failed}}, {.oneway = true}), Result(Ending::client_error, -1, 1));
+  EXPECT_EQ(this->send({{handed_off}}, {.oneway = true}), Result(Ending::handed_over, 0, 1));
+  EXPECT_EQ(this->send({{handed_off}}), std::nullopt);
+}
+
+// [SL-21]
+TEST_F(ClassicSend, GivesEachAttemptTheWholeTimeout) {
+  EXPECT_EQ(send({{silent, 0, 3s}, {silent, 0, 3s}, {answer}}), Result(Ending::answered, 0, 3));
+  EXPECT_EQ(limits, (std::vector<Duration>{3s, 3s, 3s}));
+  EXPECT_REFUSED(send({}, {.attempt_timeout = 1s}), "attempt_timeout");
+}
+
+// [SL-21] [SL-22]
+TEST_F(ModernSend, GivesAnAttemptTheRemainingTime) {
+  send({{send_failed, 0, 1s}, {silent, 0, 2s}, {no_time, 0, 0s}});
+  EXPECT_EQ(limits, (std::vector<Duration>{3s, 2s, 0s}));
+  EXPECT_EQ(send({{silent, 0, 3001ms}}), Result(Ending::call_timeout, 0, 1));
+}
+
+// [SL-23]
+TEST_F(ModernSend, CapsEveryAttemptButTheLast) {
+  send({{silent, 0, 500ms}, {silent, 0, 500ms}, {answer}}, {.attempt_timeout = 500ms});
+  EXPECT_EQ(limits, (std::vector<Duration>{500ms, 500ms, 2s}));
+}
+
+// [SL-25]
+TYPED_TEST(JavaSend, GivesUpAnAttemptAtItsDeadline) {
+  Send send(this->strategy, this->topic);
+  send.start(kStart);
+  EXPECT_FALSE(send.timer(kStart + 2999ms).queue);
+  EXPECT_EQ(send.timer(kStart + 3s).attempt, 2);
+  EXPECT_FALSE(send.report(1, answer, 0, kStart + 3s).end);
+  EXPECT_TRUE(send.report(2, answer, 0, kStart + 3s).stored());
+  EXPECT_TRUE(send.report(2, silent, 0, kStart + 3s).stored());
+  EXPECT_TRUE(send.cancel(kStart + 3s).stored());
+}
+
+// [SL-28]
+TEST_F(ModernSend, ResetsTheCounterForARetry) {
+  topic.set_send_which_queue(0);
+  send({{silent}, {answer}});
+  EXPECT_EQ(brokers, "ba");
+}
+
+// [SL-29]
+TYPED_TEST(JavaSend, SomeEndingsMakeNoUpdate) {
+  EXPECT_EQ(this->send({{undecodable}}), Result(Ending::unchecked, 0, 1));
+  EXPECT_EQ(this->send({{cancelled}}), Result(Ending::cancelled, 0, 1));
+  Send send(this->strategy, this->topic);
+  send.start(kStart);
+  EXPECT_EQ(result_of(send.cancel(kStart)), Result(Ending::cancelled, 0, 1));
+  EXPECT_FALSE(this->item("a") || this->item("b") || this->item("c"));
+}
+
+// [SL-30] [SL-31]
+TYPED_TEST(JavaSend, RetriesOnlyCertainCodes) {
+  std::set retried{1, 14, 16, 17, 204, 205};
+  if (std::same_as<TypeParam, Modern>) retried.insert({2, 1500});
+  for (int code = 1; code <= 1600; ++code) {
+    if (code >= 10 && code <= 12) continue;  // store statuses
+    if (retried.contains(code))
+      EXPECT_EQ(this->send({{broker_error, code}, {answer}}), Result(Ending::answered, 0, 2));
+    else
+      EXPECT_EQ(this->send({{broker_error, code}}), Result(Ending::broker_error, code, 1));
+  }
+}
+
+// [SL-32]
+TYPED_TEST(JavaSend, EndsWithTheCodeOfTheLastError) {
+  const std::pair<Outcome, int> cases[] = {
+      {{broker_error, 14}, 14},     {{connect_refused}, 10001}, {{connect_timed_out}, 10001},
+      {{name_not_resolved}, 10001}, {{no_time}, 10002},         {{no_address}, 10003},
+      {{bad_argument}, 10003},      {{closed_reused}, -1},      {{flow_control}, -1}};
+  for (const auto& [last, code] : cases)
+    EXPECT_EQ(this->send({{silent}, last}, {.retries = 1}), Result(Ending::client_error, code, 2));
+}
+
+// [SL-36]
+TYPED_TEST(JavaSend, KeepsTheLatestStoreStatus) {
+  EXPECT_EQ(this->send({{answer, 10}}), Result(Ending::answered, 10, 1));
+  const SendOptions retry{.retry_not_ok = true};
+  EXPECT_EQ(this->send({{answer, 10}, {answer}}, retry), Result(Ending::answered, 0, 2));
+  EXPECT_EQ(this->send({{answer, 10}, {answer, 12}, {silent}}, retry),
+            Result(Ending::answered, 12, 3));
+  EXPECT_EQ(this->send({{answer, 11}, {broker_error, 13}}, retry), Result(Ending::answered, 11, 2));
+  EXPECT_EQ(this->send({{answer, 11}, {interrupted}}, retry), Result(Ending::interrupted, 0, 2));
+}
+
+template <class Rule>
+FaultItem item_after(Outcome outcome) {
+  Client<Rule> client;
+  client.send({outcome}, {.retries = 0});
+  return client.item("a").value();
+}
+
+// [SL-50]
+TEST_F(ClassicSend, IsolatesAfterEachFailure) {
+  EXPECT_EQ(item_after<Classic>({answer, 10, 600ms}), (FaultItem{600ms, kStart + 30600ms}));
+  EXPECT_EQ(item_after<Classic>({interrupted}), (FaultItem{5ms, kStart + 5ms}));
+  for (const Outcome failure : {Outcome{no_address}, {broker_error, 13}, {connect_refused}})
+    EXPECT_EQ(item_after<Classic>(failure), (FaultItem{5ms, kStart + 5ms + 10min}));
+}
+
+// [SL-50]
+TEST_F(ModernSend, IsolatesAfterEachFailureButTheClients) {
+  EXPECT_EQ(item_after<Modern>({answer, 10, 600ms}), (FaultItem{600ms, kStart + 2600ms}));
+  EXPECT_EQ(item_after<Modern>({no_address}), (FaultItem{5ms, Time()}));
+  EXPECT_EQ(item_after<Modern>({broker_error, 13}), (FaultItem{5ms, kStart + 10005ms, false}));
+  EXPECT_EQ(item_after<Modern>({connect_refused}), (FaultItem{5ms, kStart + 10005ms, true}));
+}
+
+// [SL-12] [SL-53]
+TYPED_TEST(JavaSend, MakesOneAttemptAtANamedQueue) {
+  const SendOptions named{.queue = MessageQueue{"z", 7}, .retry_not_ok = true};
+  EXPECT_EQ(this->send({{answer, 10}}, named), Result(Ending::answered, 10, 1));
+  EXPECT_EQ(this->send({{broker_error, 1}}, named), Result(Ending::broker_error, 1, 1));
+  EXPECT_EQ(this->send({{silent}}, named), Result(Ending::remoting_error, 10002, 1));
+  EXPECT_EQ(this->send({{no_address}}, named), Result(Ending::client_error, -1, 1));
+  EXPECT_EQ(this->send({{flow_control}}, named), Result(Ending::call_timeout, 0, 1));
+  EXPECT_EQ(this->brokers, "zzzzz");
+  EXPECT_FALSE(this->item("z"));
+}
+
+TYPED_TEST(JavaSend, NamesABadArgument) {
+  MQFaultStrategy<TypeParam> other;
+  EXPECT_REFUSED(Send(other, this->topic), "topic");
+  EXPECT_REFUSED(this->send({}, {.retries = -1}), "retries");
+  Send send(this->strategy, this->topic);
+  EXPECT_REFUSED(send.timer(kStart), "send");
+  EXPECT_REFUSED(send.start(Time(-1ms)), "now");
+  send.start(kStart);
+  EXPECT_REFUSED(send.start(kStart), "send");
+  EXPECT_REFUSED(send.report(2, answer, 0, kStart), "attempt");
+  EXPECT_REFUSED(send.report(1, answer, 1, kStart), "code");
+  EXPECT_TRUE(send.report(1, answer, 0, kStart).stored());
+}
+
+}  // namespace
+}  // namespace sidestep::java_send_test
