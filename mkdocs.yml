@@ -64,7 +64,6 @@ nav:
       - spec/vocabulary.md
       - spec/route.md
       - spec/validation.md
-      - spec/adapter.md
       - spec/producer.md
       - docs/wire-format.md
       - Java releases:

@@ -48,6 +48,23 @@ if(SIDESTEP_FUZZING_ENGINE)
   target_sources(classes_fuzz PRIVATE record_mutator.cpp)
   target_sources(properties_fuzz PRIVATE record_mutator.cpp)
 endif()
+
+# The harnesses above print their scenario, so a failing input can be shrunk.
+if(SIDESTEP_FUZZING_ENGINE)
+  add_library(sidestep_shrink_main OBJECT shrink_main.cpp)
+  target_include_directories(sidestep_shrink_main PRIVATE ${PROJECT_SOURCE_DIR})
+  target_link_libraries(sidestep_shrink_main PRIVATE sidestep_warnings)
+  get_directory_property(fuzzers BUILDSYSTEM_TARGETS)
+  list(FILTER fuzzers INCLUDE REGEX "_fuzz$")
+  list(TRANSFORM fuzzers REPLACE "_fuzz$" "" OUTPUT_VARIABLE subjects)
+  foreach(subject IN LISTS subjects)
+    add_executable(sidestep_${subject}_shrink EXCLUDE_FROM_ALL)
+    set_target_properties(sidestep_${subject}_shrink PROPERTIES LINKER_LANGUAGE CXX)
+    target_link_libraries(sidestep_${subject}_shrink PRIVATE sidestep_shrink_main sidestep_${subject}_harness)
+    add_dependencies(${subject}_fuzz sidestep_${subject}_shrink)
+  endforeach()
+endif()
+
 if(SIDESTEP_TOOLS)
   add_subdirectory(outer)
 endif()
@@ -65,12 +82,12 @@ endfunction()
 # The caller of build.sh may have set it for the whole build.
 if(SIDESTEP_SANITIZE AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
   sidestep_fuzz_options("-fsanitize=fuzzer-no-link;-ffunction-sections"
-    core protocol support producer format properties guarantees public_classes class_calls conform classes_harness classic_harness guarantees_harness properties_harness model_harness
-      protocol_harness session_harness sockets_harness conform_harness)
+    core protocol support producer format properties guarantees public_classes class_calls classes_harness classic_harness guarantees_harness properties_harness model_harness
+      protocol_harness session_harness sockets_harness)
 endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang AND (SIDESTEP_SANITIZE OR CMAKE_CXX_FLAGS MATCHES "fuzzer-no-link"))
   sidestep_fuzz_options("-fsanitize-coverage-ignorelist=${CMAKE_CURRENT_SOURCE_DIR}/not_covered.txt"
-    core support producer format properties class_calls conform model_harness session_harness sockets_harness)
+    core support producer format properties class_calls model_harness session_harness sockets_harness)
   sidestep_fuzz_options("-O2"
     core model properties_harness)
   set_source_files_properties(../proptests/story.cpp TARGET_DIRECTORY sidestep_properties PROPERTIES COMPILE_OPTIONS -O2)

@@ -1,4 +1,4 @@
-# The harnesses of the protocol, the producer and the command, and what else needs more than standard C++.
+# The harnesses of the protocol and the producer.
 sidestep_fuzz(protocol 3 sidestep::protocol protocol_fuzz.cpp protocol_parts.cpp ${PROJECT_SOURCE_DIR}/tests/protocol/largest_allocation.cpp)
 target_link_libraries(sidestep_protocol_harness PUBLIC sidestep::model)
 if(NOT TARGET sidestep_sim)  # the simulated network belongs to the tests, which are not part of every build
@@ -8,17 +8,3 @@ if(NOT TARGET sidestep_sim)  # the simulated network belongs to the tests, which
 endif()
 sidestep_fuzz(session 3 sidestep_sim session_fuzz.cpp)
 sidestep_fuzz(sockets 2 sidestep_test_cluster sockets_fuzz.cpp INPUTS no-timeouts ENVIRONMENT SIDESTEP_NO_TIMEOUTS=1)
-sidestep_fuzz(conform 2 sidestep::conform conform_fuzz.cpp)
-if(SIDESTEP_FUZZING_ENGINE)
-  target_sources(conform_fuzz PRIVATE json_mutator.cpp)
-
-  add_library(sidestep_shrink_main OBJECT shrink_main.cpp)
-  target_include_directories(sidestep_shrink_main PRIVATE ${PROJECT_SOURCE_DIR})
-  target_link_libraries(sidestep_shrink_main PRIVATE sidestep_warnings)
-  foreach(subject classes classic guarantees model properties)
-    add_executable(sidestep_${subject}_shrink EXCLUDE_FROM_ALL)
-    set_target_properties(sidestep_${subject}_shrink PROPERTIES LINKER_LANGUAGE CXX)
-    target_link_libraries(sidestep_${subject}_shrink PRIVATE sidestep_shrink_main sidestep_${subject}_harness)
-    add_dependencies(${subject}_fuzz sidestep_${subject}_shrink)
-  endforeach()
-endif()

@@ -1,7 +1,5 @@
 """Every broker address in a file of test cases is in 127.0.0.0/8: a real client connects to the
 addresses that it gets.
-
-tests/conform/generate_test.cpp checks the same of random cases.
 """
 import re
 

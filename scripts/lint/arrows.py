@@ -26,9 +26,11 @@ IN_THE_CORE = {
     "src/core/releases/": ("src/core/common/", "src/core/releases/"),
 }
 
-# The files of the reference and of the library below it, and all that they may use besides.
+# The files of the reference and of the library below it, and all that they may use besides. The
+# shrinker needs POSIX, but only a build with libFuzzer has it.
 REFERENCE = re.compile(
-    r"src/(?!protocol/|producer/).*|(?:spec|model|proptests|tests/core)/.*" r"|fuzz/(?!outer/).*"
+    r"src/(?!protocol/|producer/).*|(?:spec|model|proptests|tests/core)/.*"
+    r"|fuzz/(?!outer/|shrink_main).*"
 )
 REFERENCE_INCLUDES = ("boost/json", "gtest/", "rapidcheck")
 REFERENCE_LINKS = {"Boost::json", "GTest::gtest", "GTest::gtest_main", "rapidcheck"}
@@ -68,10 +70,7 @@ ALLOWED = {
         ("boost/", "fcntl.h", "pugixml.hpp", "sys/", "unistd.h"),
     ),
     "tools/test_cluster": ((*LIBRARY, "tools/test_cluster"), ("boost/",)),
-    "tools/conform": (
-        (*SUPPORT, "spec/format", "proptests", "tools/common", "tools/conform"),
-        ("boost/", "fcntl.h", "unistd.h"),
-    ),
+    "tools/conform": ((*SUPPORT, "proptests", "tools/common", "tools/conform"), ()),
     "tools/check": (
         (*LIBRARY, "tools/common", "tools/test_cluster", "tools/check"),
         (
@@ -85,7 +84,7 @@ ALLOWED = {
         ),
     ),
     "tools/simulator": ((*SUPPORT, "tools/simulator"), ("boost/json/",)),
-    "tools/cli": ((*LIBRARY, "spec/format", "proptests", "tools"), ("boost/", "CLI/")),
+    "tools/cli": ((*LIBRARY, "proptests", "tools"), ("boost/", "CLI/")),
     "model": (("model", "src/core"), ()),
 }
 

@@ -7,7 +7,7 @@ import socket
 import subprocess
 import unittest
 
-from running import SIDESTEP, SMALL, Scratch, clock_case, misbehaving, run, vector_file
+from running import SIDESTEP, Scratch, run
 
 
 class CommandLine(Scratch):
@@ -28,12 +28,7 @@ class CommandLine(Scratch):
 
     def test_a_full_output_is_an_error(self):
         with open("/dev/full", "w", encoding="utf-8") as full:
-            for arguments in (
-                ["list"],
-                ["list", "vectors", "--vectors", SMALL],
-                ["explain", SMALL],
-                ["--help"],
-            ):
+            for arguments in (["list"], ["explain", "ST-14"], ["--help"]):
                 done = subprocess.run(
                     [SIDESTEP, *arguments],
                     stdout=full,
@@ -86,7 +81,7 @@ class CommandLine(Scratch):
             (["conform", "--rule", ""], "--rule"),
             (["conform", "--rule", "5.2.0", "--time", "0"], "--time"),
             (["conform", "--rule", "5.2.0", "--time", "-5"], "--time"),
-            (["conform", "--rule", "5.2.0-off"], "use --rule 5.2.0"),
+            (["conform", "--rule", "5.2.0-off"], "5.2.0-off"),
             (["conform", "--rule", "5.2.0", "--random", "-1"], "-1 is not a number"),
             (["conform", "--rule", "5.2.0", "--seed", "-1"], "-1 is not"),
             (["conform", "--rule", "5.2.0", "--seed", str(2**64)], f"{2**64} is not a seed"),
@@ -94,7 +89,7 @@ class CommandLine(Scratch):
             (["conform", "--junit", ""], "--junit"),
         ]:
             with self.subTest(arguments):
-                code, out, err = run(*arguments, *misbehaving("good"))
+                code, out, err = run(*arguments, "--", "true")
                 self.assertEqual((code, out), (2, ""))
                 self.assertIn(words, err)
 
@@ -122,23 +117,13 @@ class CommandLine(Scratch):
 
     def test_errors_say_what_to_do(self):
         for arguments, words in [
-            (["conform", "--vectors", SMALL], "COMMAND"),
-            (
-                ["conform", "--vectors", "nowhere.json", *misbehaving("good")],
-                "nowhere.json: can't be read",
-            ),
-            (["conform", "--vectors", SMALL, "--", "no-such-command"], "command not found"),
-            (["conform", "--vectors", SMALL, "--only", "colour", *misbehaving("good")], "colour"),
-            (
-                ["conform", "--vectors", SMALL, "--only", "pick", *misbehaving("good")],
-                "list vectors",
-            ),
-            (["conform", "--rule", "9.9", *misbehaving("good")], "sidestep list rules"),
-            (["explain", "nothing", "--vectors", SMALL], "sidestep list"),
-            (["explain", vector_file(self.folder, [clock_case(1, "9.9")])], "not a rule"),
+            (["conform", "--rule", "modern"], "COMMAND"),
+            (["conform", "--", "true"], "--rule is required"),
+            (["conform", "--rule", "modern", "--", "no-such-command"], "command not found"),
+            (["conform", "--rule", "9.9", "--", "true"], "the newest known release is"),
+            (["explain", "nothing"], "sidestep list"),
             (["fly"], "fly"),
             (["list", "colours"], "colours: no such list"),
-            (["explain", "ST-14", "--rule", "strict"], "only vectors and traces"),
         ]:
             with self.subTest(arguments):
                 code, out, err = run(*arguments)

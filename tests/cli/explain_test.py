@@ -7,7 +7,7 @@ import os
 import re
 import unittest
 
-from running import ROOT, SMALL, Scratch, clock_case, run, vector_file
+from running import ROOT, Scratch, run
 
 
 class Explain(Scratch):
@@ -29,10 +29,6 @@ class Explain(Scratch):
             self.listed("rules"),
         )
 
-    def test_the_program_contains_its_vectors(self):
-        source = os.path.join(ROOT, "spec", "vectors")
-        self.assertEqual(self.listed("vectors"), self.listed("vectors", "--vectors", source))
-
     def test_explains_each_kind_of_id(self):
         for subject, words in [
             ("ST-14", "ST-14 MUST: "),
@@ -46,7 +42,6 @@ class Explain(Scratch):
             ("round-robin", "a rival"),
             ("pause", '"troubles"'),
             ("random-12", '"troubles"'),
-            ("selection/report C01", "explained for"),
         ]:
             with self.subTest(subject):
                 code, out, err = run("explain", subject)
@@ -77,27 +72,15 @@ class Explain(Scratch):
         self.assertEqual(code, 0)
         self.assertIn(run("explain", "one-killed")[1], out)
 
-    def test_errors_in_vector_files_name_the_place(self):
-        good = json.dumps({"version": 1, "cases": [clock_case(1)]})
+    def test_errors_in_files_name_the_place(self):
         path = os.path.join(self.folder, "odd.json")
         for text, words in [
-            ("\ufeff" + good, "byte order mark"),
-            (
-                good.replace('"now": 1', '"now": 1, "now": 2'),
-                "cases[0].events[0].now: duplicate key",
-            ),
-            (
-                good.replace('"now": 1', '"now": 123456789012345678901234567890'),
-                "cases[0].events[0].now: is out of the range",
-            ),
-            ('{"version":1,\n "cases":]}', "line 2, column 10"),
-            (good + "\n{}", "line 2, column 1"),
+            ("\ufeff[]", "byte order mark"),
+            ('[{"id": "a", "id": "b"}]', "[0].id: duplicate key"),
+            ('[{"id": "a",\n "steps":]}', "line 2, column 10"),
+            ("[]\n{}", "line 2, column 1"),
             ("", "line 1, column 1"),
-            (good.replace('["5.2.0"]', "[]"), "cases[0].expect[0].for: is empty"),
-            (
-                good.replace('[{"do": "clock", "now": 1}]', "[]").replace("[{}]", "[]"),
-                "cases[0].events: is empty",
-            ),
+            ("[]", "contains no case"),
         ]:
             with self.subTest(words):
                 with open(path, "w", encoding="utf-8") as stream:
@@ -110,46 +93,9 @@ class Explain(Scratch):
             code, _, err = run("explain", special)
             self.assertEqual(code, 2)
             self.assertIn("not a regular file", err)
-        code, _, err = run("explain", vector_file(self.folder, []))
+        code, _, err = run("explain", "gone.json")
         self.assertEqual(code, 2)
-        self.assertIn("contains no case", err)
-
-    def test_compares_the_core_with_the_expectations(self):
-        self.assertEqual(run("explain", SMALL)[0], 0)
-        with open(SMALL, encoding="utf-8") as stream:
-            cases = json.load(stream)["cases"]
-        cases[0]["expect"][0]["outcomes"][2]["queue"][1] = 7
-        code, out, _ = run("explain", vector_file(self.folder, cases))
-        self.assertEqual(code, 1)
-        self.assertIn("small-round, 5.1.4, at event 3", out)
-
-    def test_compares_cursors(self):
-        events = [{"do": "cursor", "topic": "T", "value": 5}, {"do": "state"}]
-        for cursor, code in (5, 0), (6, 1):
-            state = {"topics": {"T": {"queues": [], "cursors": {"0": cursor}}}, "items": {}}
-            case = {
-                "id": "cursor",
-                "group": "index",
-                "events": events,
-                "expect": [{"for": ["5.2.0"], "outcomes": [{}, state]}],
-            }
-            self.assertEqual(run("explain", vector_file(self.folder, [case]))[0], code)
-
-    def test_shows_where_two_rules_differ(self):
-        code, out, _ = run(
-            "explain", "small-round", "--vectors", SMALL, "--rule", "5.2.0", "--rule", "strict"
-        )
-        self.assertEqual(code, 0)
-        self.assertIn("the first difference is at event 3", out)
-        pipe = os.path.join(self.folder, "pipe")
-        os.mkfifo(pipe)
-        for subject, words in (pipe, "not a regular file"), (
-            "gone.json",
-            "gone.json: can't be read",
-        ):
-            code, _, err = run("explain", subject, "--vectors", "nowhere")
-            self.assertEqual(code, 2)
-            self.assertIn(words, err)
+        self.assertIn("gone.json: can't be read", err)
 
 
 if __name__ == "__main__":

@@ -1,5 +1,4 @@
-"""Runs `sidestep`, the first argument of the test, on adapters and small vector files."""
-import json
+"""Runs `sidestep`, the first argument of the test."""
 import os
 import resource
 import signal
@@ -12,9 +11,6 @@ import unittest
 SIDESTEP = os.path.abspath(sys.argv.pop(1))
 HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
-SMALL = os.path.join(ROOT, "tests", "conform", "data", "small.json")
-ADAPTERS = os.path.join(ROOT, "tests", "conform", "adapters")
-JAVA = os.path.join(os.path.dirname(SIDESTEP), "core_adapter")
 
 
 def run(*arguments, limits=(), cwd=None):
@@ -40,11 +36,7 @@ def run(*arguments, limits=(), cwd=None):
 
 
 def adapter(program, *arguments):
-    return ["--", *([] if program == JAVA else [sys.executable, "-B"]), program, *arguments]
-
-
-def misbehaving(way):
-    return adapter(os.path.join(ADAPTERS, "misbehave.py"), way)
+    return ["--", sys.executable, "-B", program, *arguments]
 
 
 def eventually(condition):
@@ -69,26 +61,6 @@ def ended(pid):
             return stream.read().rpartition(")")[2].split()[0] == "Z"
     except OSError:
         return True
-
-
-def declaring(**changes):
-    return adapter(os.path.join(ADAPTERS, "declares.py"), JAVA, json.dumps(changes))
-
-
-def vector_file(folder, cases):
-    path = os.path.join(folder, "cases.json")
-    with open(path, "w", encoding="utf-8") as stream:
-        json.dump({"version": 1, "cases": cases}, stream)
-    return path
-
-
-def clock_case(now, rule="5.2.0"):
-    return {
-        "id": "clock-%d" % now,
-        "group": "fault_table",
-        "events": [{"do": "clock", "now": now}],
-        "expect": [{"for": [rule], "outcomes": [{}]}],
-    }
 
 
 class Scratch(unittest.TestCase):

@@ -25,11 +25,8 @@ add_executable(send_test
   send_begin_test.cpp
   send_exhaustive_test.cpp
   send_loop_test.cpp
-  send_rows_test.cpp
   updates_test.cpp)
 target_link_libraries(send_test PRIVATE sidestep::core sidestep_warnings GTest::gtest_main)
-target_compile_definitions(send_test PRIVATE
-  SIDESTEP_PLAYED="${PROJECT_SOURCE_DIR}/tests/external/conversation/play.sh")
 gtest_discover_tests(send_test)
 
 add_executable(vectors_test header_vectors_test.cpp vectors_test.cpp)

@@ -16,9 +16,6 @@ add_executable(sidestep
   serve_control.cpp
   simulate_command.cpp
   terminal.cpp)
-embed(sidestep built_in_vectors ${PROJECT_SOURCE_DIR}/spec/vectors/*.json)
-embed(sidestep built_in_properties_corpus ${PROJECT_SOURCE_DIR}/fuzz/corpus/properties/*)
-embed(sidestep built_in_model_corpus ${PROJECT_SOURCE_DIR}/fuzz/corpus/model/*)
 embed(sidestep built_in_guarantees_corpus ${PROJECT_SOURCE_DIR}/fuzz/corpus/guarantees/*)
 embed(sidestep built_in_scenarios ${PROJECT_SOURCE_DIR}/tools/simulator/scenarios/*.json)
 embed(sidestep built_in_check_cases ${PROJECT_SOURCE_DIR}/tools/check/cases.json)
@@ -27,5 +24,5 @@ embed(sidestep built_in_properties_page ${PROJECT_SOURCE_DIR}/docs/properties.md
 target_compile_options(sidestep PRIVATE $<$<CONFIG:Release>:-O1>)  # the libraries do the work
 target_compile_definitions(sidestep PRIVATE SIDESTEP_VERSION="${PROJECT_VERSION}")
 target_link_libraries(sidestep PRIVATE
-  sidestep_conform sidestep_verdict sidestep_check sidestep_simulator sidestep_test_cluster
+  sidestep_conform sidestep_properties sidestep_check sidestep_simulator sidestep_test_cluster
   CLI11::CLI11 sidestep_warnings)

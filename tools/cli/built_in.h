@@ -9,9 +9,6 @@
 
 namespace sidestep::cli {
 
-std::vector<support::TextFile> built_in_vectors();            ///< spec/vectors, with their schema
-std::vector<support::TextFile> built_in_properties_corpus();  ///< of fuzz/corpus
-std::vector<support::TextFile> built_in_model_corpus();
 std::vector<support::TextFile> built_in_guarantees_corpus();
 std::vector<support::TextFile> built_in_scenarios();
 std::vector<support::TextFile> built_in_check_cases();

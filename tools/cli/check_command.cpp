@@ -25,10 +25,10 @@ Exit code: 0 no failure; 1 a case failed; 2 the check could not run, or could no
 busy machine.)";
 
 struct CheckArguments : JudgeArguments {
-  std::vector<std::string> saved;
+  std::vector<std::string> only, saved;
   std::string html, markdown, json;
   std::string fail_on = "weak";
-  bool list = false;
+  bool list = false, allow_skips = false;
   std::uint64_t random = 0;
   std::size_t jobs = check::CheckOptions{}.jobs;
 };
@@ -178,6 +178,9 @@ void add_check(CLI::App& app, int& exit_code) {
   const auto arguments = std::make_shared<CheckArguments>();
   arguments->timeout = check::ProgramOptions{}.timeout;
   arguments->add_to(*command);
+  add_repeated(*command, "--only", arguments->only, "run only this case")->type_name("ID");
+  command->add_flag("--allow-skips", arguments->allow_skips,
+                    "accept cases that could not be judged");
   add_repeated(*command, "--cases", arguments->saved,
                "run the cases that --out saved, not the built-in ones")
       ->check(not_empty())

@@ -1,4 +1,4 @@
-// sidestep explain: explains a trace, a file of cases, or anything that has an id.
+// sidestep explain: explains a file with cases of `sidestep check`, or anything that has an id.
 #include <algorithm>
 #include <filesystem>
 #include <iostream>
@@ -10,16 +10,9 @@
 #include "cli/commands.h"
 #include "cli/options.h"
 #include "cli/scenarios.h"
-#include "cli/terminal.h"
-#include "conform/report/explain.h"
-#include "conform/report/failure.h"
-#include "conform/trace.h"
-#include "core/executor.h"
 #include "proptests/guarantees/judge.h"
 #include "proptests/properties.h"
 #include "simulator/rivals.h"
-#include "spec/format/describe.h"
-#include "spec/format/vectors.h"
 #include "support/rule_name.h"
 #include "support/text.h"
 
@@ -27,103 +20,16 @@ namespace sidestep::cli {
 namespace {
 
 constexpr const char* kExplainFooter =
-    R"(A vector is played step by step: what each probe saw, which requirement decided, where rules
-differ. A trace is compared with the rule, and the first broken property is named.
-
-Examples: sidestep explain ST-14
+    R"(Examples: sidestep explain ST-14
           sidestep explain one-killed
-          sidestep explain run.trace
+          sidestep explain pickOneAtLeast
 
-Exit code: 0 explained; 1 the rule differs from the trace or the vector, or a trace of strict
-breaks a property; 2 nothing could be explained.)";
+Exit code: 0 explained; 2 nothing could be explained.)";
 
 struct ExplainArguments {
   std::string subject;
-  std::vector<std::string> rules, vectors;
   std::uint64_t seed = 1;
 };
-
-void print_difference(const std::string& where, const core::Event& event,
-                      const conform::Difference& difference) {
-  std::cout << where << ", at event " << difference.event + 1 << " (" << spec::describe(event)
-            << "):\n"
-            << support::join(conform::difference_lines(difference), "\n") << "\n";
-}
-
-/// Compares the core with every step of a trace. Prints only the first difference: later ones may
-/// be its consequences. `other`: the rule that executes the trace; nullptr: the one that wrote it.
-int explain_trace(const std::string& file, const core::Rule* other) {
-  conform::TraceReader trace(file);
-  const core::Rule& rule = other ? *other : trace.rule();
-  core::Executor executor(rule, trace.settings());
-  proptests::PropertyCheck properties(trace.rule(), trace.settings());
-  std::size_t events = 0, differences = 0;
-  Progress progress;
-  while (const auto step = trace.next()) {
-    std::vector<std::string> isolated;
-    // After a difference, the core no longer knows which brokers the producer had isolated.
-    const bool knows_state = differences == 0 && &rule == &trace.rule();
-    const core::Outcome got = executor.step(step->event, knows_state ? &isolated : nullptr);
-    properties.step(step->event, step->outcome, isolated);
-    if (got != step->outcome && ++differences == 1)
-      print_difference(file + ", " + std::string(rule.name), step->event,
-                       {events, "", got, step->outcome});
-    if (++events % 65536 == 0) progress.print([&] { return std::to_string(events) + " events"; });
-  }
-  if (events == 0) throw FormError("the trace has no events, so nothing was compared");
-  // The Java releases lack most properties, so there a broken one is no failure.
-  const bool is_broken = !properties.first_broken().empty();
-  if (is_broken) {
-    std::cout << file;
-    if (!trace.rule().strict())
-      std::cout << ", which follows Java " << trace.rule().name << " with its weaknesses";
-    std::cout << ": " << properties.first_broken() << "\n";
-  }
-  if (!trace.is_complete())
-    std::cout << file << ": the end mark is missing, so the trace may be incomplete\n";
-  std::cout << support::counted(events, "event") << ", "
-            << support::counted(differences, "difference") << "\n";
-  return differences > 0 || (is_broken && trace.rule().strict()) ? kExitFailure : kExitSuccess;
-}
-
-/// The rules in `names`. Without names one rule of each expectation, and without expectations
-/// strict.
-std::vector<const core::Rule*> rules_for(const spec::Case& c, std::vector<std::string> names) {
-  if (names.empty())
-    for (const spec::Expectation& expectation : c.expect)
-      if (!expectation.rules.empty()) names.push_back(expectation.rules.front());
-  if (names.empty()) names.emplace_back("strict");
-  std::vector<const core::Rule*> rules;
-  for (const std::string& name : names) rules.push_back(&rule_for_cases(name));
-  return rules;
-}
-
-/// Prints each expectation of the case that the core does not meet. False: there is one.
-bool meets_expectations(const spec::Case& c) {
-  conform::Hello exposes_all;
-  exposes_all.exposes = {"queues", "cursor", "items", "pick"};
-  bool meets_all = true;
-  for (const spec::Expectation& expectation : c.expect) {
-    for (const std::string& rule : expectation.rules) {
-      const std::vector<core::Outcome> got = core::run(rule_for_cases(rule), c.settings, c.events);
-      const auto difference = conform::first_difference(expectation.outcomes, got, exposes_all);
-      if (!difference) continue;
-      print_difference(c.id + ", " + rule, c.events[difference->event], *difference);
-      meets_all = false;
-    }
-  }
-  return meets_all;
-}
-
-int explain_vectors(const std::vector<spec::Case>& cases, const ExplainArguments& arguments) {
-  int exit_code = kExitSuccess;
-  for (const spec::Case& c : cases) {
-    if (&c != &cases.front()) std::cout << "\n";
-    std::cout << conform::explain(c, rules_for(c, arguments.rules));
-    if (!meets_expectations(c)) exit_code = kExitFailure;
-  }
-  return exit_code;
-}
 
 std::string requirement_text(const std::string& id) {
   const std::string paragraph = support::requirement_in(specification(), id);
@@ -200,7 +106,7 @@ std::vector<std::string> java_name_texts(const std::string& subject) {
   return own.empty() ? mentions : own;
 }
 
-/// A text for each thing with this id, except vectors.
+/// A text for each thing with this id.
 std::vector<std::string> texts_about(const std::string& id, std::uint64_t seed) {
   std::vector<std::string> texts;
   for (const guarantees::GuaranteeText& guarantee : guarantees::kGuarantees)
@@ -221,47 +127,29 @@ std::vector<std::string> texts_about(const std::string& id, std::uint64_t seed) 
   return texts.empty() ? java_name_texts(id) : texts;
 }
 
-/// Whether the user means a file, existing or not. Ids of cases may contain a slash, but do not end
-/// like a vector file.
+/// Whether the user means a file, existing or not.
 bool names_a_file(const std::string& subject) {
   std::error_code error;
   return subject.ends_with(".json") || (std::filesystem::exists(subject, error) &&
                                         !std::filesystem::is_directory(subject, error));
 }
 
-int explain_file(const ExplainArguments& arguments) {
-  const std::string& name = arguments.subject;
-  if (conform::TraceReader::is_trace(name)) {
-    if (arguments.rules.size() > 1) throw FormError("--rule: a trace takes only one rule");
-    return explain_trace(name,
-                         arguments.rules.empty() ? nullptr : &rule_for_cases(arguments.rules[0]));
-  }
-  const std::vector<support::TextFile> files{{name, support::read_file(name)}};
-  // `sidestep check` saves an array, and a vector file is an object.
-  if (files.front().text.starts_with('[')) {
-    const std::vector<check::Case> cases = check::read_cases(files);
-    if (cases.empty()) throw FormError(name + ": contains no case");
-    for (const check::Case& c : cases) std::cout << check_case_text(c);
-    return kExitSuccess;
-  }
-  if (name.ends_with(".txt") && !files.front().text.starts_with('{'))
-    throw FormError(name + ": a saved story needs its port; `sidestep conform --part saved` " +
-                    "replays it, and tells what goes wrong");
-  const std::vector<spec::Case> cases = spec::read_vectors(files);
+int explain_file(const std::string& name) {
+  if (name.ends_with(".txt"))
+    throw FormError(name + ": a saved scenario needs its port; replay it with " +
+                    "`sidestep conform --part saved`");
+  const std::vector<check::Case> cases = check::read_cases({{name, support::read_file(name)}});
   if (cases.empty()) throw FormError(name + ": contains no case");
-  return explain_vectors(cases, arguments);
+  for (const check::Case& c : cases) std::cout << check_case_text(c);
+  return kExitSuccess;
 }
 
 int run_explain(const ExplainArguments& arguments) {
-  if (names_a_file(arguments.subject)) return explain_file(arguments);
-  std::vector<spec::Case> vectors = vectors_of(arguments.vectors);
-  std::erase_if(vectors, [&](const spec::Case& c) { return c.id != arguments.subject; });
-  if (!vectors.empty()) return explain_vectors(vectors, arguments);
+  if (names_a_file(arguments.subject)) return explain_file(arguments.subject);
   const std::vector<std::string> texts = texts_about(arguments.subject, arguments.seed);
   if (texts.empty())
     throw FormError(arguments.subject + ": neither a file, an id, nor a Java name of " +
                     "spec/classic.md or spec/modern.md; see: sidestep list --help");
-  if (!arguments.rules.empty()) throw FormError("--rule: only vectors and traces take a rule");
   std::cout << support::join(texts, "\n");
   return kExitSuccess;
 }
@@ -270,7 +158,7 @@ int run_explain(const ExplainArguments& arguments) {
 
 void add_explain(CLI::App& app, int& exit_code) {
   CLI::App* command =
-      app.add_subcommand("explain", "Explain an id from a report, a saved case or a trace");
+      app.add_subcommand("explain", "Explain an id from a report, a Java name or a saved case");
   command->footer(kExplainFooter);
   const auto arguments = std::make_shared<ExplainArguments>();
   command
@@ -278,10 +166,6 @@ void add_explain(CLI::App& app, int& exit_code) {
                    "a file, an id of `sidestep list`, a guarantee, or a Java name")
       ->required()
       ->type_name("");
-  add_repeated(*command, "--rule", arguments->rules,
-               "default: the rules that the vector or trace names")
-      ->type_name("NAME");
-  add_vectors(*command, arguments->vectors);
   add_seed(*command, arguments->seed);
   command->callback([arguments, &exit_code] { exit_code = run_explain(*arguments); });
 }

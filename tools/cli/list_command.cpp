@@ -24,7 +24,7 @@ using TextTable = std::vector<std::vector<std::string>>;
 
 constexpr const char* kRulesNote = R"(
 A Java release is one row of each of three tables (spec/releases/rows.md). It runs with
-sendLatencyFaultEnable on; add -off for Java's default, as in 4.9.8-off. Vectors and reports
+sendLatencyFaultEnable on; add -off for Java's default, as in 4.9.8-off. Reports
 call a rule by the name in the last column, if it has one.
 `sidestep simulate` also takes these rivals: )";
 
@@ -58,12 +58,6 @@ TextTable properties_table() {
   return rows;
 }
 
-TextTable vectors_table(const std::vector<std::string>& paths) {
-  TextTable rows{{"group", "id", "why"}};
-  for (const spec::Case& c : vectors_of(paths)) rows.push_back({c.group, c.id, c.why});
-  return rows;
-}
-
 TextTable cases_table() {
   TextTable rows{{"id", "requirement", "title"}};
   for (const check::Case& c : check::read_cases(built_in_check_cases()))
@@ -90,7 +84,6 @@ boost::json::array objects(const TextTable& text) {
 
 struct ListArguments {
   std::string what = "rules";
-  std::vector<std::string> vectors;
   bool json = false;
 };
 
@@ -99,13 +92,10 @@ void run_list(const ListArguments& arguments) {
       {"rules", rules_table},
       {"requirements", requirements_table},
       {"properties", properties_table},
-      {"vectors", [&] { return vectors_table(arguments.vectors); }},
       {"cases", cases_table},
       {"scenarios", scenarios_table}};
   if (!tables.contains(arguments.what))
     throw FormError(arguments.what + ": no such list; see: sidestep list --help");
-  if (!arguments.vectors.empty() && arguments.what != "vectors")
-    throw FormError("--vectors: only `sidestep list vectors` takes it");
   const TextTable rows = tables.at(arguments.what)();
   if (arguments.json) {
     std::cout << boost::json::serialize(objects(rows)) << "\n";
@@ -120,14 +110,13 @@ void run_list(const ListArguments& arguments) {
 
 void add_list(CLI::App& app, int& exit_code) {
   CLI::App* command = app.add_subcommand("list", "List the rules, or other things that have an id");
-  command->footer("`check` plays the cases, `conform` the vectors, and `simulate` the scenarios.");
+  command->footer("`check` runs the cases, and `simulate` the scenarios.");
   const auto arguments = std::make_shared<ListArguments>();
   command
       ->add_option("WHAT", arguments->what,
-                   "rules (default), requirements, properties, vectors, cases or scenarios")
+                   "rules (default), requirements, properties, cases or scenarios")
       ->type_name("");
   command->add_flag("--json", arguments->json, "print a JSON array with an object for each row");
-  add_vectors(*command, arguments->vectors);
   command->callback([arguments, &exit_code] {
     run_list(*arguments);
     exit_code = kExitSuccess;

@@ -4,9 +4,8 @@
 #include <iostream>
 #include <sstream>
 
-#include "cli/built_in.h"
 #include "common/process_groups.h"
-#include "spec/format/vectors.h"
+#include "support/files.h"
 #include "support/rule_name.h"
 
 namespace sidestep::cli {
@@ -53,37 +52,14 @@ void add_rule(CLI::App& command, producer::Settings& settings) {
       ->type_name("NAME");
 }
 
-const core::Rule& rule_for_cases(const std::string& name) {
-  const support::NamedRule named = support::parse_rule(name);
-  if (!named.latency_switch)
-    throw FormError(name + ": each case sets the latency switch by itself; use --rule " +
-                    std::string(named.rule.name));
-  return named.rule;
-}
-
-CLI::Option* add_vectors(CLI::App& command, std::vector<std::string>& paths) {
-  return add_repeated(command, "--vectors", paths,
-                      "a vector file or folder, instead of the built-in vectors")
-      ->type_name("PATH");
-}
-
-std::vector<spec::Case> vectors_of(const std::vector<std::string>& paths) {
-  if (!paths.empty()) return spec::load_vectors(paths);
-  std::vector<support::TextFile> files = built_in_vectors();
-  std::erase_if(files, [](const auto& file) { return file.name == support::kSchemaFile; });
-  return spec::read_vectors(files);
-}
-
 void JudgeArguments::add_to(CLI::App& app) {
   app.add_option("COMMAND", command, "your program and its arguments, after --")
       ->required()
       ->type_name("");
-  add_repeated(app, "--only", only, "run only this case")->type_name("ID");
   add_file(app, "--out", out, "save each failure in this folder")->type_name("DIR");
   add_file(app, "--junit", junit, "write a JUnit report");
   add_file(app, "--known-failures", known_failures_file,
            "ids of cases that must fail, one per line; # starts a comment");
-  app.add_flag("--allow-skips", allow_skips, "accept cases that could not be judged");
   add_seed(app, seed);
   const auto set_time = [this](int seconds) { time = std::chrono::seconds(seconds); };
   app.add_option_function<int>("--time", set_time, "begin no random case after this time")

@@ -12,8 +12,6 @@
 #include <type_traits>
 #include <vector>
 
-#include "conform/adapter/adapter.h"
-#include "core/rule.h"
 #include "producer/settings.h"
 
 namespace sidestep::cli {
@@ -56,24 +54,15 @@ CLI::Option* add_random(CLI::App& command, std::uint64_t& cases, std::uint64_t l
 
 /// --rule, for the commands that run a producer.
 void add_rule(CLI::App& command, producer::Settings& settings);
-/// The rule of --rule, for the commands that run cases. Throws FormError, also for a name with
-/// -off: a case sets the latency switch by itself.
-const core::Rule& rule_for_cases(const std::string& name);
-
-/// --vectors
-CLI::Option* add_vectors(CLI::App& command, std::vector<std::string>& paths);
-/// The cases of --vectors, or else those that are compiled into the program.
-std::vector<spec::Case> vectors_of(const std::vector<std::string>& paths);
 
 /// What `check` and `conform` have in common: both start a user's program and judge it.
 struct JudgeArguments {
-  std::vector<std::string> command, only;
+  std::vector<std::string> command;
   std::string junit, known_failures_file, out;
   std::int64_t timeout = 0;  ///< ms
   std::size_t memory_limit_mib = 2048;
   std::uint64_t seed = 1;
   std::optional<std::chrono::seconds> time;
-  bool allow_skips = false;
 
   /// The values that the members have now are shown as the defaults.
   void add_to(CLI::App& app);

@@ -20,8 +20,6 @@ namespace {
 
 constexpr std::size_t kStderrTailBytes = 4096;
 constexpr milliseconds kMemoryCheckInterval{100};
-constexpr std::size_t kShownOutput = 200;  ///< bytes of unexpected output that are shown
-const std::string kUnsolicited = "wrote unexpected output to stdout: ";
 
 }  // namespace
 
@@ -35,7 +33,6 @@ struct Process::State {
 
   std::string writing, queued;  ///< for stdin: the text of the running write, and that of the next
   std::string received;         ///< from stdout, not yet returned
-  std::string left_over;        ///< the beginning of the output after the last answer
   std::size_t scanned = 0;      ///< `received` has no line feed before this index
   bool out_closed = false, in_closed = false;
   std::string tail;
@@ -97,8 +94,8 @@ struct Process::State {
   /// reads and drops everything.
   void read_out() {
     if (draining) {
-      left_over.append(received, 0, kShownOutput - std::min(kShownOutput, left_over.size()));
-      received.clear(), scanned = 0;
+      received.clear();
+      scanned = 0;
     }
     if (reading || out_closed || line_ready() || too_long()) return;
     reading = true;
@@ -169,18 +166,6 @@ Process::~Process() {
   }
 }
 
-ProcessReply Process::exchange(const std::string& line, milliseconds limit) {
-  State& state = *state_;
-  state.io.restart();
-  state.io.poll();
-  if (!state.received.empty()) {
-    state.kill();
-    return {ProcessReply::Kind::unsolicited, kUnsolicited + state.received.substr(0, kShownOutput)};
-  }
-  send(line + "\n");
-  return receive(limit);
-}
-
 void Process::send(const std::string& text) {
   state_->queued += text;
   state_->write_in();
@@ -212,24 +197,16 @@ ProcessReply Process::receive(milliseconds limit) {
   return reply;
 }
 
-std::string Process::finish(milliseconds grace) {
+void Process::finish(milliseconds grace) {
   State& state = *state_;
-  if (state.killed) return state.out_of_memory ? state.describe_memory_limit() : "";
+  if (state.killed) return;
   error_code ignored;
   state.child.in.close(ignored);
   state.io.restart();
   state.draining = true;  // otherwise the process could block on a full pipe
   state.read_out();
-  const bool exited = state.wait_exit(grace);
-  if (exited)
-    state.run_until(std::chrono::steady_clock::now() + milliseconds(200),
-                    [&] { return state.out_closed; });
-  const int status = exited ? *state.child.status() : 0;
+  state.wait_exit(grace);
   state.kill();
-  if (!state.left_over.empty()) return kUnsolicited + state.left_over;
-  if (!exited)
-    return "did not exit within " + std::to_string(grace.count()) + " ms after the end of stdin";
-  return status == 0 ? "" : describe_status(status);
 }
 
 std::string Process::stderr_tail() const {

@@ -1,5 +1,5 @@
-// A running adapter process: sends a line and waits for the answer line. Knows nothing about the
-// protocol.
+// A running adapter process: writes to its stdin, and reads lines from its stdout. Knows nothing
+// about the protocol.
 #pragma once
 
 #include <chrono>
@@ -16,7 +16,7 @@ struct StartError : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
-/// The answer to one line.
+/// A line of stdout, or the reason why there is none.
 struct ProcessReply {
   enum class Kind {
     line,           ///< a line, without the line feed
@@ -24,7 +24,6 @@ struct ProcessReply {
     silent,         ///< no complete line in time; the process group was killed
     too_long,       ///< a line above the limit; the process group was killed
     out_of_memory,  ///< the process group used more memory than allowed, and was killed
-    unsolicited,    ///< there was output before the line was sent; the process group was killed
   };
   Kind kind = Kind::line;
   std::string text;  ///< the line, or a description of the failure
@@ -45,18 +44,13 @@ class Process {
   Process(const Process&) = delete;
   Process& operator=(const Process&) = delete;
 
-  /// Sends `line`, without a line feed, and waits up to `limit` for the answer. If the answer is
-  /// not Kind::line, the process has ended.
-  ProcessReply exchange(const std::string& line, std::chrono::milliseconds limit);
-
-  /// For a protocol without one answer for each line: send() queues any text, and receive() waits
-  /// up to `limit` for the next line of stdout. If that is not Kind::line, the process has ended.
+  /// Queues text for stdin.
   void send(const std::string& text);
+  /// Waits up to `limit` for a line of stdout. After any other reply, the process has ended.
   ProcessReply receive(std::chrono::milliseconds limit);
 
-  /// Closes stdin, waits up to `grace` for the exit, then kills the process group. Describes
-  /// unexpected output or a bad exit status. Empty: the process exited with 0.
-  std::string finish(std::chrono::milliseconds grace = std::chrono::seconds(5));
+  /// Closes stdin, waits up to `grace` for the exit, then kills the process group.
+  void finish(std::chrono::milliseconds grace = std::chrono::seconds(5));
 
   /// The last 4 KiB of stderr.
   std::string stderr_tail() const;

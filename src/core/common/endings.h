@@ -1,5 +1,5 @@
 // How a send ends, and the kinds of faults: the words in the outcomes of all rules.
-// Spec: spec/adapter.md.
+// Spec: spec/vocabulary.md.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // The members of route data in JSON: in a name server's answer (docs/wire-format.md), and in the
-// event `route` (spec/adapter.md).
+// event `route`.
 #pragma once
 
 #include "../../core/event.h"

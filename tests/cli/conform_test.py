@@ -1,0 +1,342 @@
+"""Tests `sidestep conform` on the sample port of `modern`, and on changed copies of it.
+
+    conform_test.py SIDESTEP
+"""
+import os
+import pathlib
+import re
+import resource
+import signal
+import subprocess
+import sys
+import unittest
+import unittest.mock
+import xml.etree.ElementTree
+
+from running import ROOT, SIDESTEP, Scratch, adapter, content, ended, eventually, run
+
+SAMPLE = pathlib.Path(ROOT, "examples/port")
+NEXT = "queue = self.queues[self.counter % len(self.queues)]"
+ANSWER = 'print(f"sidestep: {queue.broker}/{queue.id}", flush=True)'
+FIRST_PASS = "b != last and now >= self.isolated_until[b]"
+
+# Each is a list of (old text, new text).
+SOUND_DESIGNS = {
+    "brokers take turns": [
+        ("self.counter = random", "self.queues.sort(key=lambda q: q.id); self.counter = random")
+    ],
+    "one step for each selection": [
+        ("for _ in self.queues:", "self.counter += 1\n        for i in range(len(self.queues)):"),
+        (
+            f"self.counter += 1\n            {NEXT}",
+            "queue = self.queues[(self.counter + i) % len(self.queues)]",
+        ),
+    ],
+}
+# The finding -> the bug.
+BUGS = {
+    "answers": [
+        ("or topic.next_queue(lambda b: True)", "or topic.queues[len(topic.queues) // 2 * 2]")
+    ],
+    "exists": [("MessageQueue(b, i) for", "MessageQueue(b, i + (n > 3)) for")],
+    "avoids": [("max(self.isolated_until[broker], end)", "end")],
+    "moves-on": [(FIRST_PASS, "now >= self.isolated_until[b]")],
+    "last-resort": [("self.reachable[broker] = reachable", "pass")],
+    "returns": [
+        ("self.counter +=", "TopicPublishInfo.shared +="),
+        ("[self.counter %", "[self.shared %"),
+        ("class TopicPublishInfo:", "class TopicPublishInfo:\n    shared = 0"),
+    ],
+    "shares": [
+        ("self.counter = random", "self.queues += self.queues[:1] * 2; self.counter = random")
+    ],
+}
+TYPO_IN_THE_TABLES = [("6000, 10000", "600, 10000")]
+CLASSIC = [
+    ("1800, 3000, 5000", "1000, 2000, 3000"),
+    ("2000, 5000, 6000, 10000, 30000", "30000, 60000, 120000, 180000, 600000"),
+    ("ERROR_LATENCY = 10000", "ERROR_LATENCY = 30000"),
+    *BUGS["avoids"],
+    *BUGS["last-resort"],
+]
+# Java 4.2.0 looks for the last broker in a retry.
+CLASSIC_RETRY = [
+    (
+        FIRST_PASS,
+        "(last in (None, b) if self.enabled else b != last) and now >= self.isolated_until[b]",
+    )
+]
+REAL_CLOCK = [
+    ("import sys", "import os, sys, time"),
+    ('== "1", now)', '== "1", now + time.time() * 1000)'),
+    ("[name], last, now)", "[name], last, now + time.time() * 1000)"),
+]
+
+
+def findings(out, origin="own"):
+    return re.findall(rf"^{origin} finding, (\S+):", out, re.MULTILINE)
+
+
+class Ports(Scratch):
+    def changed(self, changes):
+        """The folder of a changed copy of the sample."""
+        files = {path.name: path.read_text(encoding="utf-8") for path in SAMPLE.glob("*.py")}
+        for old, new in changes:
+            name = "port.py" if old in files["port.py"] else "adapter.py"
+            self.assertEqual(files[name].count(old), 1, old)
+            files[name] = files[name].replace(old, new)
+        for name, text in files.items():
+            pathlib.Path(self.folder, name).write_text(text, encoding="utf-8")
+        return self.folder
+
+    def conform(self, changes, *options, rule="modern", cases=60, limits=()):
+        port = adapter(os.path.join(self.changed(changes), "adapter.py"))
+        chosen = (
+            []
+            if any(o.startswith("--part") for o in options)
+            else [f"--random={cases}", "--seed=1"]
+        )
+        code, out, err = run("conform", "--rule", rule, *chosen, *options, *port, limits=limits)
+        return code, out + err
+
+    def passes_table(self, changes, rule="modern"):
+        test, table = (
+            os.path.join(self.changed(changes), "table_test.py"),
+            f"{ROOT}/spec/{rule}.txt",
+        )
+        return (
+            subprocess.run(
+                [sys.executable, "-B", test, table], capture_output=True, check=False
+            ).returncode
+            == 0
+        )
+
+
+class Findings(Ports):
+    def test_sound_ports_conform_and_pass_the_tables(self):
+        for name, changes in {"the sample": [], **SOUND_DESIGNS}.items():
+            with self.subTest(name):
+                code, out = self.conform(changes, "--clock")
+                self.assertEqual((code, findings(out, r"\w+")), (0, []), out)
+                self.assertNotIn("Not checked", out)
+                self.assertTrue(self.passes_table(changes))
+        self.assertTrue(self.passes_table(CLASSIC, "classic"))
+
+    def test_each_bug_gets_its_finding_without_a_clock_and_fails_the_table(self):
+        for name, changes in BUGS.items():
+            with self.subTest(name):
+                code, out = self.conform(changes)
+                self.assertEqual(code, 1, out)
+                self.assertEqual(findings(out).count(name), 1, out)
+                self.assertIn("Not checked: how long an isolation lasts", out)
+                self.assertFalse(self.passes_table(changes))
+
+    def test_a_story_is_short_and_other_guarantees_are_still_judged(self):
+        out = self.conform(BUGS["moves-on"] + BUGS["last-resort"])[1]
+        self.assertEqual(findings(out), ["moves-on", "last-resort"], out)
+        self.assertRegex(
+            out,
+            r"alternative exists\n(    sendLatencyFaultEnable is off\n)?    topic T has 1 queue on"
+            r" \w, 1 on \w\n"
+            r"    (2 times: )?retry after \w in T -> .*\n    \^ the retry stays on \w, and ",
+        )
+
+    def test_an_inherited_finding_fails_only_on_request(self):
+        code, out = self.conform(CLASSIC + CLASSIC_RETRY, "--clock", rule="classic")
+        self.assertEqual((code, findings(out)), (0, []), out)
+        self.assertIn("moves-on", findings(out, "inherited"))
+        self.assertIn("The first Java release without this defect is 5.1.1.", out)
+        self.assertEqual(
+            self.conform(CLASSIC + CLASSIC_RETRY, "--fail-on-inherited", rule="classic")[0], 1
+        )
+
+    def test_a_defect_of_java_does_not_hide_an_own_bug(self):
+        off_ignores_last = [
+            (
+                "        return (\n",
+                "        last = last if self.enabled else None\n        return (\n",
+            )
+        ]
+        out = self.conform(CLASSIC + CLASSIC_RETRY + off_ignores_last, rule="classic")[1]
+        self.assertRegex(out, r"\nmoves-on +broken: own, inherited\n")
+
+    def test_other_tables_are_named_and_the_selection_is_not_blamed(self):
+        code, out = self.conform(TYPO_IN_THE_TABLES, "--clock")
+        self.assertEqual((code, findings(out)), (1, ["tables"]), out)
+        self.assertIn(
+            "a latency of 3000 ms isolates a broker for 600 ms, but should isolate it for 6000 ms",
+            out,
+        )
+        [tables] = re.findall(r"--tables (\S+)", out)
+        self.assertEqual(self.conform(TYPO_IN_THE_TABLES, "--clock", "--tables", tables)[0], 0)
+        out = self.conform([("100, 550", "100, 700")])[1]
+        self.assertEqual(findings(out), ["tables"], out)
+        self.assertIn("a latency of 550 ms does not isolate a broker", out)
+
+    def test_the_wrong_rule_is_named(self):
+        for options in ["--clock"], []:
+            code, out = self.conform(CLASSIC, *options)
+            self.assertEqual(code, 1, out)
+            self.assertIn("use --rule classic", out)
+
+    def test_a_finding_is_saved_once_and_replayed(self):
+        saved = os.path.join(self.folder, "saved")
+        for _ in range(2):
+            self.conform(BUGS["last-resort"], "--out", saved)
+        self.assertEqual(os.listdir(saved), ["last-resort.txt"])
+        pathlib.Path(saved, "left-by-a-full-disk.txt").touch()
+        self.assertEqual(self.conform(BUGS["last-resort"], "--out", saved, "--part=saved")[0], 1)
+        code, out = self.conform([], "--out", saved, "--part=saved")
+        self.assertEqual(code, 0)
+        self.assertIn("left-by-a-full-disk.txt: skipped, because it is empty", out)
+        pathlib.Path(saved, "bad.txt").write_text("case on\nroute T a many\n", encoding="utf-8")
+        code, out = self.conform([], "--out", saved)
+        self.assertEqual(code, 2)
+        self.assertIn("bad.txt: line 2: many is not a number", out)
+
+    def test_junit_has_one_test_for_each_guarantee(self):
+        junit = os.path.join(self.folder, "report.xml")
+        self.conform(BUGS["last-resort"], "--junit", junit)
+        tests = xml.etree.ElementTree.fromstring(content(junit)).iter("testcase")
+        failed = {test.get("name"): test.find("failure") is not None for test in tests}
+        self.assertEqual(failed, {name: name == "last-resort" for name in BUGS})
+
+    def test_a_known_failure_passes_until_it_is_repaired(self):
+        known = pathlib.Path(self.folder, "known")
+        known.write_text("last-resort\n", encoding="utf-8")
+        self.assertEqual(self.conform(BUGS["last-resort"], f"--known-failures={known}")[0], 0)
+        code, out = self.conform([], f"--known-failures={known}")
+        self.assertEqual(code, 1)
+        self.assertIn("Not found any more", out)
+        known.write_text("avoid\n", encoding="utf-8")
+        self.assertIn(
+            "avoid is neither a guarantee", self.conform([], f"--known-failures={known}")[1]
+        )
+
+    def test_an_invalid_rule_or_table_is_refused(self):
+        for rule, option, words in [
+            ("strict", "--clock", "use classic, modern"),
+            ("modern", "--tables=550", '"550" is neither'),
+        ]:
+            code, out = self.conform([], option, rule=rule)
+            self.assertEqual(code, 2)
+            self.assertIn(words, out)
+
+
+class Options(Ports):
+    @unittest.mock.patch.dict(os.environ, SIDESTEP_SEED="77")
+    def test_the_seed_is_new_unless_the_environment_or_an_option_sets_it(self):
+        def seed(*options):
+            out = self.conform([], "--part=random", "--random=1", *options)[1]
+            return re.search(r"^seed (\d+)$", out, re.MULTILINE)[1]
+
+        self.assertEqual((seed(), seed("--seed=5")), ("77", "5"))
+        del os.environ["SIDESTEP_SEED"]
+        self.assertNotEqual(seed(), seed())
+
+    def test_unusable_files_are_reported_before_the_run(self):
+        for option, path, words in [
+            ("--junit", f"{self.folder}/no/such/file", "no/such/file"),
+            ("--known-failures", self.folder, self.folder),
+            ("--out", f"{SAMPLE}/port.py/x", "is not a folder"),
+        ]:
+            code, out, err = run("conform", "--rule=modern", option, path, "--", "no-such-command")
+            self.assertEqual((code, out), (2, ""))
+            self.assertIn(words, err)
+
+    def test_a_report_that_fails_late_does_not_lose_the_findings(self):
+        code, out = self.conform(BUGS["last-resort"], "--junit=/dev/full")
+        self.assertEqual((code, findings(out)), (2, ["last-resort"]))
+
+    def test_a_full_disk_leaves_no_part_of_a_finding(self):
+        saved, limits = os.path.join(self.folder, "saved"), [(resource.RLIMIT_FSIZE, 10)]
+        code, out = self.conform(BUGS["last-resort"], "--out", saved, limits=limits)
+        self.assertEqual((code, os.listdir(saved)), (2, []))
+        self.assertIn("can't be written", out)
+
+    def test_a_missing_list_of_known_failures_is_empty(self):
+        code, out = self.conform([], "--known-failures=missing.txt", cases=1)
+        self.assertEqual(code, 0)
+        self.assertIn("missing.txt does not exist yet", out)
+
+
+class Adapters(Ports):
+    def test_an_adapter_and_its_children_end_with_the_command(self):
+        for number in signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGKILL:
+            note = os.path.join(self.folder, number.name)
+            script = f"sleep 60 & echo $$ $! >{note}; wait"
+            command = [SIDESTEP, "conform", "--rule=modern", "--", "sh", "-c", script]
+            with self.subTest(number), subprocess.Popen(command, cwd=self.folder) as program:
+                self.assertTrue(eventually(lambda: content(note).endswith("\n")))
+                program.send_signal(number)
+                self.assertEqual(program.wait(10), -9 if number == signal.SIGKILL else 128 + number)
+                for pid in content(note).split():
+                    self.assertTrue(eventually(lambda: ended(int(pid))))
+
+    def test_the_output_of_a_test_runner_is_ignored(self):
+        noise = 'print("running 1 test"); print("test adapter ... ", end=""); '
+        self.assertEqual(self.conform([(ANSWER, noise + ANSWER)], cases=5)[0], 0)
+
+    def test_an_unusable_adapter_gets_advice(self):
+        for answer, words in [
+            ("pass", "gave no answer in 1000 ms"),
+            ("print('sidestep: a-0', flush=True)", 'answered "a-0", which is no queue'),
+            (f"{ANSWER}; {ANSWER}", "they were a/0 and a/0"),
+            ("sys.exit('out of luck')", "out of luck"),
+        ]:
+            with self.subTest(answer):
+                limit = ["--start-timeout=1000"] if answer == "pass" else []
+                code, out = self.conform([(ANSWER, answer)], *limit)
+                self.assertEqual(code, 2, out)
+                self.assertIn(words, out)
+                self.assertIn("must flush stdout", out)
+
+    def test_a_wrong_number_of_answers_gives_no_finding(self):
+        for times, words in ("2 if last else 1", "more answers"), (
+            "0 if last else 1",
+            "fewer answers",
+        ):
+            code, out = self.conform([(ANSWER, f"for _ in range({times}): {ANSWER}")])
+            self.assertEqual((code, findings(out)), (2, []), out)
+            self.assertIn(words, out)
+
+    def test_a_late_crash_is_not_blamed_on_its_story_alone(self):
+        counting = "for number, line in enumerate(sys.stdin):\n    assert number < 20000"
+        code, out = self.conform([("for line in sys.stdin:", counting)], cases=200)
+        self.assertEqual((code, findings(out)), (1, ["answers"]), out)
+        self.assertIn("earlier stories may be the cause", out)
+
+    def test_an_ignored_clock_is_named(self):
+        out = self.conform([("now += int(name)", "pass")], "--clock", cases=5)[1]
+        self.assertIn("Does the adapter move the port's clock", out)
+
+    def test_a_hang_is_a_finding(self):
+        hangs = [(ANSWER, f"last == 'b' and sys.stdin.read(); {ANSWER}")]
+        saved = pathlib.Path(self.folder, "saved")
+        saved.mkdir()
+        (saved / "hang.txt").write_text("case on\nroute T b 1\nselect T b\n", encoding="utf-8")
+        code, out = self.conform(hangs, "--timeout=1000", "--part=saved", f"--out={saved}")
+        self.assertEqual((code, findings(out)), (1, ["answers"]), out)
+        self.assertIn("^ the adapter gave no answer in 1000 ms", out)
+
+    def test_a_pause_gives_no_finding(self):
+        """The machine pauses once: for longer than an isolation, or than the timeout."""
+        for seconds, timeout in (2.1, 60000), (60, 1500):
+            mark = os.path.join(self.folder, f"paused for {seconds} s")
+            pause = (
+                f"    if line == 'update a 550 0 1\\n' and not os.path.exists({mark!r}):\n"
+                f"        os.mkdir({mark!r}); time.sleep({seconds})\n"
+            )
+            changes = [*REAL_CLOCK, (ANSWER, ANSWER + "\n" + pause)]
+            code, out = self.conform(changes, f"--timeout={timeout}", cases=5)
+            self.assertTrue(os.path.exists(mark))
+            self.assertEqual((code, findings(out)), (0, []), out)
+
+    def test_a_clock_that_runs_by_itself_is_refused(self):
+        code, out = self.conform(REAL_CLOCK, "--clock")
+        self.assertEqual(code, 2, out)
+        self.assertIn("clock must stand still", out)
+
+
+if __name__ == "__main__":
+    unittest.main()

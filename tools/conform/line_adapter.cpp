@@ -1,0 +1,159 @@
+#include "conform/line_adapter.h"
+
+#include <algorithm>
+#include <thread>
+
+#include "support/text.h"
+
+namespace sidestep::conform {
+
+using namespace guarantees;
+using std::chrono::milliseconds;
+
+namespace {
+
+/// An answer follows this mark. All other output belongs to the port or to its test runner.
+constexpr std::string_view kMark = "sidestep: ";
+constexpr std::size_t kShownBytes = 200, kShownBytesOfAScript = 600;
+constexpr int kShownLines = 5;
+
+constexpr const char* kHowToAnswer =
+    "An adapter answers each `select`, and no other line, with a line such as `sidestep: a/0`. It "
+    "must flush stdout. A test runner must pass stdin and stdout through. See "
+    "docs/test-your-port.md.";
+
+/// Follows each script. One answer too many or too few would shift all later ones, and so give
+/// false findings.
+constexpr const char* kEndMark = "case off\nroute T Z 1\nselect T -\n";
+bool is_end_mark(const std::string& answer) { return answer.starts_with("Z/"); }
+
+/// The longer of two clocks' times. The steady clock does not count the sleep of a laptop.
+class Stopwatch {
+ public:
+  milliseconds elapsed() const {
+    return std::max(std::chrono::ceil<milliseconds>(std::chrono::steady_clock::now() - steady_),
+                    std::chrono::ceil<milliseconds>(std::chrono::system_clock::now() - system_));
+  }
+
+ private:
+  std::chrono::steady_clock::time_point steady_ = std::chrono::steady_clock::now();
+  std::chrono::system_clock::time_point system_ = std::chrono::system_clock::now();
+};
+
+std::string quoted_output(const std::string& stream, const std::string& text) {
+  if (text.empty()) return "";
+  std::string lines = support::last_lines(text, kShownLines);
+  if (lines.ends_with('\n')) lines.pop_back();
+  return "\nlast lines of " + stream + ":\n" + lines;
+}
+
+}  // namespace
+
+LineAdapter::Played LineAdapter::play(const Script& script, milliseconds timeout) {
+  if (!process_) start();
+  const auto selections = std::ranges::count_if(
+      script.calls, [](const Call& call) { return std::holds_alternative<Select>(call); });
+  const std::string lines = lines_of(script);
+  Played played = exchange(lines + kEndMark, static_cast<std::size_t>(selections) + 1, timeout);
+  Answers& answers = played.answers;
+  const bool is_complete = std::ssize(answers) > selections;
+  const bool has_failed = !queue_of(answers.back());
+  if (!has_failed && (!is_complete || !is_end_mark(answers.back()))) {
+    throw AdapterError(std::string("the adapter gave ") + (is_complete ? "more" : "fewer") +
+                       " answers than these lines have selections:\n" +
+                       lines.substr(0, kShownBytesOfAScript) +
+                       (lines.size() > kShownBytesOfAScript ? "...\n" : "") + kHowToAnswer);
+  }
+  // A failure at the end mark counts for the last selection.
+  if (is_complete) answers.erase(answers.end() - (has_failed ? 2 : 1));
+  return played;
+}
+
+void LineAdapter::start() {
+  try {
+    process_ = std::make_unique<support::Process>(options_.command, options_.limits);
+  } catch (const support::StartError& error) {
+    throw AdapterError(error.what());
+  }
+  // An adapter that answers too many lines would shift all answers. Two topics reveal that.
+  const Script greeting{
+      true,
+      {Route{"T", {{"a", 1}}}, Update{"a", 0}, Select{"T"}, Route{"U", {{"b", 1}}}, Select{"U"}}};
+  const Answers answers = exchange(lines_of(greeting), 2, options_.start_timeout).answers;
+  const std::optional<model::Queue> last = queue_of(answers.back());
+  if (last && last->broker == "b" && queue_of(answers.front())->broker == "a") return;
+  throw AdapterError("the adapter got these lines:\n" + lines_of(greeting) +
+                     "The answers must be a/0 and b/0, but " +
+                     (last ? "they were " + support::join(answers, " and ") : answers.back()) +
+                     "\n" + kHowToAnswer);
+}
+
+LineAdapter::Played LineAdapter::exchange(const std::string& lines, std::size_t selections,
+                                          milliseconds timeout) {
+  const Stopwatch stopwatch;
+  Played played;
+  other_output_.clear();
+  process_->send(lines);
+  while (played.answers.size() < selections) {
+    std::string& answer = played.answers.emplace_back(next_answer(timeout));
+    if (!queue_of(answer)) {
+      process_->finish(milliseconds(0));
+      answer +=
+          quoted_output("stdout", other_output_) + quoted_output("stderr", process_->stderr_tail());
+      process_.reset();
+      ++failures_;
+      break;
+    }
+    if (is_end_mark(answer)) break;
+    played.time = stopwatch.elapsed();
+  }
+  return played;
+}
+
+std::string LineAdapter::next_answer(milliseconds timeout) {
+  const auto deadline = std::chrono::steady_clock::now() + timeout;
+  for (milliseconds left = timeout; left.count() > 0;
+       left = std::chrono::ceil<milliseconds>(deadline - std::chrono::steady_clock::now())) {
+    const support::ProcessReply reply = process_->receive(left);
+    if (reply.kind == support::ProcessReply::Kind::silent) break;
+    has_hung_ = false;
+    if (reply.kind != support::ProcessReply::Kind::line) return "the adapter " + reply.text;
+    const std::size_t mark = reply.text.rfind(kMark);
+    if (mark != std::string::npos) {
+      std::string answer = reply.text.substr(mark + kMark.size(), kShownBytes);
+      std::ranges::replace(answer, '\0', '?');  // it would end the text of an exception
+      answer.erase(answer.find_last_not_of(" \t") + 1);
+      return queue_of(answer) ? answer
+                              : "the adapter answered \"" + answer + "\", which is no queue";
+    }
+    other_output_ =
+        support::last_lines(other_output_ + reply.text.substr(0, kShownBytes) + "\n", kShownLines);
+  }
+  has_hung_ = true;
+  return "the adapter gave no answer in " + std::to_string(timeout.count()) + " ms";
+}
+
+void LineAdapter::check_that_the_clock_stands_still(const IsolationRule& rule) {
+  constexpr std::size_t kSelections = 32;
+  std::string selections;
+  for (std::size_t i = 0; i < kSelections; ++i) selections += line_of(Select{"T"}) + "\n";
+  const auto avoids_a = [&](const std::string& lines) {
+    return std::ranges::count(exchange(lines, kSelections, options_.timeout).answers, "a/0") == 0;
+  };
+
+  // A slow machine may need more than the time that is left of the isolation. Then we leave more.
+  for (Millis left = 50; left < std::min<Millis>(rule.after_failure, 4000); left *= 4) {
+    if (!process_) start();
+    const Script almost_over{
+        true,
+        {Route{"T", {{"a", 1}, {"b", 1}}}, Update{"a", 0, true}, Wait{rule.after_failure - left}}};
+    if (!avoids_a(lines_of(almost_over) + selections)) continue;
+    std::this_thread::sleep_for(milliseconds(left + 10));
+    if (!process_ || avoids_a(selections)) return;
+    throw AdapterError(
+        "an isolation has ended without a line `wait`. With --clock, the port's clock must stand "
+        "still between these lines. Give the port such a clock, or leave out --clock.");
+  }
+}
+
+}  // namespace sidestep::conform

@@ -1,0 +1,61 @@
+// Plays scripts on a port, through its adapter. Spec: spec/guarantees.md, "The five lines".
+#pragma once
+
+#include <chrono>
+#include <memory>
+
+#include "common/process.h"
+#include "proptests/guarantees/judge.h"
+
+namespace sidestep::conform {
+
+struct AdapterOptions {
+  std::vector<std::string> command;
+  std::chrono::milliseconds start_timeout{60000};  ///< for the first answers after a start
+  std::chrono::milliseconds timeout{10000};        ///< for each later answer
+  support::ProcessLimits limits;
+};
+
+/// The adapter does not start, or does not follow the protocol.
+struct AdapterError : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
+
+class LineAdapter {
+ public:
+  /// The adapter starts with the first script, and again after each crash or hang.
+  explicit LineAdapter(AdapterOptions options) : options_(std::move(options)) {}
+
+  struct Played {
+    guarantees::Answers answers;
+    std::chrono::milliseconds time{};  ///< of the machine's clocks, until the last queue
+  };
+  /// Waits up to `timeout` for each answer. Throws AdapterError if the adapter can't be started, or
+  /// does not answer two simple selections after its start, or gives too many or too few answers.
+  Played play(const guarantees::Script& script, std::chrono::milliseconds timeout);
+
+  /// Throws AdapterError if an isolation ends although no line `wait` has moved the clock.
+  void check_that_the_clock_stands_still(const guarantees::IsolationRule& rule);
+
+  /// The next script gets a new process.
+  void restart() { process_.reset(); }
+
+  /// How often the adapter has crashed, hung or answered nonsense.
+  std::size_t failures() const { return failures_; }
+  /// Whether the latest failure was a hang, which a paused machine can fake.
+  bool has_hung() const { return has_hung_; }
+
+ private:
+  void start();
+  Played exchange(const std::string& lines, std::size_t selections,
+                  std::chrono::milliseconds timeout);
+  std::string next_answer(std::chrono::milliseconds timeout);
+
+  AdapterOptions options_;
+  std::unique_ptr<support::Process> process_;
+  std::string other_output_;  ///< the last lines of stdout that were no answers
+  std::size_t failures_ = 0;
+  bool has_hung_ = false;
+};
+
+}  // namespace sidestep::conform

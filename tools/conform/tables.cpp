@@ -1,0 +1,180 @@
+#include "conform/tables.h"
+
+#include <algorithm>
+#include <regex>
+#include <sstream>
+
+#include "proptests/guarantees/java_release.h"
+#include "support/json/parse.h"
+
+namespace sidestep::conform {
+
+using namespace guarantees;
+
+namespace {
+
+/// So many selections show an available broker, even if the port chooses at random.
+constexpr std::size_t kSelectionsOfALook = 32;
+/// Above this latency, no tables are expected to have a further level.
+constexpr Millis kLongestLatency = 1'000'000;
+constexpr std::size_t kMostLevels = 32;
+
+/// The answers fit no tables.
+struct NoTables {};
+
+/// Whether the broker a gets no message after these calls, while b is healthy.
+bool avoids_a(const Player& play, std::vector<Call> calls) {
+  calls.insert(calls.begin(), Route{"T", {{"a", 1}, {"b", 1}}});
+  calls.insert(calls.end(), kSelectionsOfALook, Select{"T"});
+  const std::optional<Answers> answers = play({true, calls});
+  const auto is_known = [](const std::string& answer) {
+    return answer == "a/0" || answer == "b/0";
+  };
+  if (!answers || !std::ranges::all_of(*answers, is_known)) throw NoTables{};
+  return std::ranges::count(*answers, "a/0") == 0;
+}
+
+class Measurement {
+ public:
+  Measurement(const Player& play, const IsolationRule& expected, bool has_clock)
+      : play_(play), expected_(expected), has_clock_(has_clock) {}
+
+  IsolationRule run() {
+    if (avoids_a(play_, {})) throw NoTables{};
+    std::set<Millis> latencies{0, kLongestLatency};
+    for (const auto& level : expected_.levels)
+      latencies.insert({std::max<Millis>(level.first - 1, 0), level.first});
+
+    Millis below = -1, isolation_below = 0;
+    for (const Millis latency : latencies) {
+      const Millis isolation = after_latency(latency);
+      find_levels(below, isolation_below, latency, isolation);
+      below = latency;
+      isolation_below = isolation;
+    }
+    measured_.after_failure = isolation_after({"a", 0, true}, expected_.after_failure);
+    // A port that ignores failures, or all latencies, has a bug and not other tables.
+    if (measured_.levels.empty()) measured_.levels = expected_.levels;
+    if (measured_.after_failure == 0) measured_.after_failure = expected_.after_failure;
+    return measured_;
+  }
+
+ private:
+  Millis after_latency(Millis latency) {
+    return isolation_after({"a", latency}, expected_.after_latency(latency));
+  }
+
+  /// Mostly the guess is right, and two more looks confirm it.
+  Millis isolation_after(const Update& update, Millis guess) {
+    if (!avoids_a(play_, {update})) return 0;
+    if (!has_clock_) return std::max(guess, shortest_isolation(expected_));
+    const auto lasts_beyond = [&](Millis time) { return avoids_a(play_, {update, Wait{time}}); };
+    if (guess > 0 && lasts_beyond(guess - 1) && !lasts_beyond(guess)) return guess;
+    if (lasts_beyond(kLongestWait)) throw NoTables{};
+    Millis isolated = 0, available = kLongestWait;
+    while (available - isolated > 1) {
+      const Millis middle = (isolated + available) / 2;
+      (lasts_beyond(middle) ? isolated : available) = middle;
+    }
+    return available;
+  }
+
+  /// Finds by bisection the levels that begin above `low`, up to `high`.
+  void find_levels(Millis low, Millis isolation_at_low, Millis high, Millis isolation_at_high) {
+    if (isolation_at_low == isolation_at_high) return;
+    if (high - low == 1) {
+      measured_.levels[high] = isolation_at_high;
+      if (measured_.levels.size() > kMostLevels) throw NoTables{};
+      return;
+    }
+    const Millis middle = (low + high) / 2;
+    const Millis isolation = isolation_after({"a", middle}, isolation_at_low);
+    find_levels(low, isolation_at_low, middle, isolation);
+    find_levels(middle, isolation, high, isolation_at_high);
+  }
+
+  const Player& play_;
+  const IsolationRule& expected_;
+  bool has_clock_;
+  IsolationRule measured_{.levels = {}, .is_modern = expected_.is_modern};
+};
+
+}  // namespace
+
+IsolationRule parse_tables(const std::string& text, model::Behaviour release) {
+  static const std::regex kEntry(R"((failure|\d{1,6}):(\d{1,9}))");
+  IsolationRule rule = isolation_rule_of(release);
+  rule.levels.clear();
+  std::optional<Millis> after_failure;
+  std::istringstream entries(text);
+  for (std::string entry; std::getline(entries, entry, ',');) {
+    std::smatch parts;
+    if (!std::regex_match(entry, parts, kEntry)) {
+      throw FormError(
+          "--tables: \"" + entry +
+          "\" is neither LATENCY:ISOLATION nor failure:ISOLATION, in ms. Example: --tables " +
+          tables_as_text(isolation_rule_of(release)));
+    }
+    const Millis isolation = std::stoll(parts[2]);
+    const bool is_new = parts[1] == "failure"
+                            ? !std::exchange(after_failure, isolation)
+                            : rule.levels.emplace(std::stoll(parts[1]), isolation).second;
+    if (!is_new) throw FormError("--tables: " + parts[1].str() + " occurs twice");
+  }
+  rule.after_failure = after_failure.value_or(rule.after_latency(latency_of_a_failure(release)));
+  return rule;
+}
+
+std::string tables_as_text(const IsolationRule& rule) {
+  std::string text;
+  for (const auto& [latency, isolation] : rule.levels)
+    text += std::to_string(latency) + ":" + std::to_string(isolation) + ",";
+  return text + "failure:" + std::to_string(rule.after_failure);
+}
+
+IsolationRule measure_tables(const Player& play, const IsolationRule& expected, bool has_clock) {
+  try {
+    return Measurement(play, expected, has_clock).run();
+  } catch (const NoTables&) {
+    return expected;
+  }
+}
+
+bool isolates_for_ever(const Player& play) {
+  try {
+    return !avoids_a(play, {}) && avoids_a(play, {Update{"a", 0, true}, Wait{kLongestWait}});
+  } catch (const NoTables&) {
+    return false;
+  }
+}
+
+std::optional<std::string> first_difference(const IsolationRule& port,
+                                            const IsolationRule& expected, bool has_clock) {
+  const auto differ = [&](Millis one, Millis other) {
+    return has_clock ? one != other : (one > 0) != (other > 0);
+  };
+  const auto sentence = [&](const std::string& cause, Millis got, Millis wanted) {
+    const std::string isolates =
+        has_clock ? "isolates a broker for " + std::to_string(got) + " ms" : "isolates a broker";
+    return cause + " " + (got == 0 ? "does not isolate a broker" : isolates) + ", but should " +
+           (wanted == 0 ? "not" : "isolate it for " + std::to_string(wanted) + " ms");
+  };
+  std::map<Millis, Millis> edges = port.levels;
+  edges.insert(expected.levels.begin(), expected.levels.end());
+  for (const auto& edge : edges) {
+    const Millis got = port.after_latency(edge.first), wanted = expected.after_latency(edge.first);
+    if (differ(got, wanted))
+      return sentence("a latency of " + std::to_string(edge.first) + " ms", got, wanted);
+  }
+  if (!differ(port.after_failure, expected.after_failure)) return std::nullopt;
+  return sentence("a failure", port.after_failure, expected.after_failure);
+}
+
+Millis shortest_isolation(const IsolationRule& rule) {
+  Millis shortest = rule.after_failure > 0 ? rule.after_failure : kLongestWait;
+  for (const auto& level : rule.levels)
+    if (level.second > 0) shortest = std::min(shortest, level.second);
+  return shortest;
+}
+
+}  // namespace sidestep::conform

@@ -1,0 +1,66 @@
+// Judges a port of a Java release by the seven guarantees. Spec: spec/guarantees.md.
+#pragma once
+
+#include <functional>
+
+#include "conform/line_adapter.h"
+#include "proptests/guarantees/evidence.h"
+#include "proptests/guarantees/java_release.h"
+#include "support/files.h"
+
+namespace sidestep::conform {
+
+struct VerdictOptions {
+  AdapterOptions adapter;
+  guarantees::JavaRelease release{};  ///< the Java release that the port copies
+  guarantees::IsolationRule rule;     ///< the release's tables, or the port's own
+  bool has_clock = false;             ///< the adapter executes the line `wait`
+
+  bool plays_fixed_stories = true;
+  std::vector<support::TextFile> saved;   ///< the lines of earlier findings
+  std::vector<support::TextFile> corpus;  ///< inputs of the guarantees' fuzzer
+  std::uint64_t seed = 1, from = 0;       ///< the first random story is number `from`
+  std::uint64_t random_stories = 0;
+  std::optional<std::chrono::seconds> time;  ///< for the random stories
+  std::function<void(std::uint64_t done)> progress;
+};
+
+struct PortFinding {
+  guarantees::Evidence evidence;
+  /// The release breaks the guarantee in the same story. Otherwise the finding is the port's own.
+  bool is_inherited = false;
+  std::string source;  ///< such as "story 7 of seed 1"
+
+  guarantees::Guarantee guarantee() const { return evidence.breach.guarantee; }
+};
+
+struct Verdict {
+  /// The tables by which the selection was judged: those that the port follows.
+  guarantees::IsolationRule rule;
+  /// Set if these are not the expected tables. It says how they differ.
+  std::optional<std::string> other_tables;
+  /// Set if the port behaves like the other one of `classic` and `modern`: that name.
+  std::optional<std::string> better_rule;
+  std::vector<PortFinding> findings;  ///< at most one for each guarantee and origin; own ones first
+
+  struct {
+    std::uint64_t fixed = 0, saved = 0, corpus = 0, random = 0;
+    std::uint64_t total() const { return fixed + saved + corpus + random; }
+  } judged;
+  std::uint64_t next = 0;          ///< the number of the next random story
+  std::uint64_t too_slow = 0;      ///< stories that were not judged, because real time had passed
+  std::uint64_t need_a_clock = 0;  ///< saved stories that were not played
+  std::uint64_t not_repeated = 0;  ///< breaches that no replay has shown again
+  bool ignores_the_clock = false;  ///< an isolation outlasts the longest `wait`
+  bool was_cut_short = false;      ///< the adapter failed too often
+};
+
+/// Throws AdapterError, and FormError for a saved file.
+Verdict judge_port(const VerdictOptions& options);
+
+/// Whether Java breaks the guarantee in this script, with one of so many starts of its counters.
+bool java_breaks(model::Behaviour release, const guarantees::IsolationRule& rule,
+                 const guarantees::Script& script, guarantees::Guarantee guarantee,
+                 std::size_t starts);
+
+}  // namespace sidestep::conform

@@ -1,0 +1,212 @@
+#include "conform/verdict_report.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "common/junit.h"
+#include "conform/tables.h"
+#include "proptests/guarantees/java_release.h"
+#include "support/text.h"
+
+namespace sidestep::conform {
+
+using namespace guarantees;
+
+namespace {
+
+constexpr std::size_t kStartsOfALaterRelease = 300;
+
+std::string finding_name(const PortFinding& finding) {
+  return std::string(text_of(finding.guarantee()).name);
+}
+
+std::string indented(const std::string& text) {
+  std::string lines = "    ";
+  for (const char c : text) lines += c == '\n' ? "\n    " : std::string(1, c);
+  return lines + "\n";
+}
+
+std::string stories(std::uint64_t n) {
+  return std::to_string(n) + (n == 1 ? " story" : " stories");
+}
+
+}  // namespace
+
+bool VerdictReport::applies(Guarantee guarantee) const {
+  return guarantee != Guarantee::last_resort || verdict_.rule.is_modern;
+}
+
+std::set<std::string> VerdictReport::found() const {
+  std::set<std::string> names;
+  if (verdict_.other_tables) names.emplace(kTablesFinding);
+  for (const PortFinding& finding : verdict_.findings)
+    if (counts(finding)) names.insert(finding_name(finding));
+  return names;
+}
+
+std::vector<std::string> VerdictReport::failures() const {
+  std::vector<std::string> names;
+  std::ranges::set_difference(found(), known_, std::back_inserter(names));
+  return names;
+}
+
+std::vector<std::string> VerdictReport::stale() const {
+  std::vector<std::string> names;
+  std::ranges::set_difference(known_, found(), std::back_inserter(names));
+  return names;
+}
+
+std::string VerdictReport::tables_text() const {
+  std::string text = *verdict_.other_tables + "\n";
+  if (verdict_.better_rule)
+    text += "The port has the tables of " + *verdict_.better_rule +
+            ". Its selection was not judged.\n"
+            "If it copies that rule, use --rule " +
+            *verdict_.better_rule + ".\n";
+  else
+    text += "Its selection was judged by its own tables.\n";
+  text += "If the difference is intended, name the tables";
+  text += options_.has_clock ? ":\n--tables " + tables_as_text(verdict_.rule)
+                             : " with --tables. A run with --clock shows them.";
+  return "own finding, " + std::string(kTablesFinding) + ": the port follows other tables\n" +
+         indented(text);
+}
+
+std::string VerdictReport::later_releases(const PortFinding& finding) const {
+  std::string without, again;
+  const std::vector<JavaRelease> releases = java_releases();
+  const auto copied = std::ranges::find(releases, options_.release.name, &JavaRelease::name);
+  for (auto later = copied + 1; later != releases.end(); ++later) {
+    if (later->behaviour == later[-1].behaviour) continue;
+    const IsolationRule own = isolation_rule_of(later->behaviour);
+    const IsolationRule& rule = own.is_modern == verdict_.rule.is_modern ? verdict_.rule : own;
+    const bool has_it = java_breaks(later->behaviour, rule, finding.evidence.script,
+                                    finding.guarantee(), kStartsOfALaterRelease);
+    if (!has_it && without.empty()) without = later->name;
+    if (has_it && !without.empty() && again.empty()) again = later->name;
+  }
+  if (without.empty()) return "All later Java releases do the same.";
+  return "The first Java release without this defect is " + without +
+         (again.empty() ? "." : "; " + again + " has it again.");
+}
+
+std::string VerdictReport::finding_text(const PortFinding& finding) const {
+  std::vector<std::string> lines = in_words(finding.evidence, verdict_.rule);
+  lines.push_back(finding.is_inherited ? later_releases(finding)
+                                       : "Found in " + finding.source + ".");
+  return (finding.is_inherited ? "inherited finding, " : "own finding, ") + finding_name(finding) +
+         ": " + std::string(text_of(finding.guarantee()).sentence) + "\n" +
+         indented(support::join(lines, "\n"));
+}
+
+std::string VerdictReport::result_of(Guarantee guarantee) const {
+  if (!applies(guarantee)) return "does not apply";
+  std::vector<std::string> origins;
+  for (const PortFinding& finding : verdict_.findings)
+    if (finding.guarantee() == guarantee)
+      origins.emplace_back(finding.is_inherited ? "inherited" : "own");
+  if (!origins.empty()) return "broken: " + support::join(origins, ", ");
+  return verdict_.judged.total() == 0 ? "not judged" : "holds";
+}
+
+std::string VerdictReport::summary() const {
+  const auto& judged = verdict_.judged;
+  std::string text = stories(judged.total()) + ": " + std::to_string(judged.fixed) + " fixed, " +
+                     std::to_string(judged.saved) + " saved, " + std::to_string(judged.corpus) +
+                     " of the corpus, " + std::to_string(judged.random) + " random";
+  if (judged.random > 0)
+    text += "; to go on: --seed " + std::to_string(options_.seed) + " --from " +
+            std::to_string(verdict_.next);
+  text += "\n";
+  if (verdict_.was_cut_short)
+    text += "The run ended early, because the adapter failed too often.\n";
+  if (verdict_.ignores_the_clock)
+    text +=
+        "No isolation has ended. Does the adapter move the port's clock at `wait`? If not, "
+        "leave\nout --clock.\n";
+  if (verdict_.too_slow > 0)
+    text += "Not judged: " + stories(verdict_.too_slow) +
+            " took so long that an isolation could have ended.\n";
+  if (verdict_.not_repeated > 0)
+    text +=
+        "Not counted: " + stories(verdict_.not_repeated) + " went wrong once, and in no replay.\n";
+  if (verdict_.need_a_clock > 0)
+    text += "Not played: " + stories(verdict_.need_a_clock) +
+            " of the saved ones can run only with --clock.\n";
+  if (!options_.has_clock)
+    text +=
+        "Not checked: how long an isolation lasts, and what happens after its end. For that, let\n"
+        "the adapter move the port's clock, and add --clock.\n";
+  if (verdict_.better_rule && !verdict_.other_tables)
+    text += "In its own findings, the port behaves like " + *verdict_.better_rule +
+            ". If it was copied from that rule,\nuse --rule " + *verdict_.better_rule +
+            ". Otherwise these findings are bugs. With --clock, its tables show which it is.\n";
+  return text;
+}
+
+std::string VerdictReport::text() const {
+  std::string text;
+  if (verdict_.other_tables) text += tables_text() + "\n";
+  for (const PortFinding& finding : verdict_.findings) text += finding_text(finding) + "\n";
+  std::vector<std::vector<std::string>> rows{{"guarantee", "verdict"}};
+  for (const GuaranteeText& one : kGuarantees)
+    rows.push_back({std::string(one.name), result_of(one.guarantee)});
+  return text + support::table(rows, 2) + "\n" + summary();
+}
+
+std::vector<std::string> VerdictReport::save(const std::string& folder) const {
+  const std::vector<support::TextFile> saved = load_findings(folder);
+  std::vector<std::string> files;
+  for (const PortFinding& finding : verdict_.findings) {
+    const std::string lines = lines_of(finding.evidence.script);
+    const bool is_saved = std::ranges::any_of(saved, [&](const support::TextFile& file) {
+      return file.name == finding.source || file.text == lines;
+    });
+    if (!counts(finding) || is_saved) continue;
+    std::error_code error;
+    std::filesystem::create_directories(folder, error);
+    const std::string stem = (std::filesystem::path(folder) / finding_name(finding)).string();
+    std::string file = stem + ".txt";
+    for (int number = 2; std::filesystem::exists(file, error); ++number)
+      file = stem + "-" + std::to_string(number) + ".txt";
+    support::save_file(file, lines);
+    files.push_back(file);
+  }
+  return files;
+}
+
+void VerdictReport::write_junit(const std::string& suite, const std::string& file) const {
+  std::vector<support::JUnitTest> tests;
+  const auto note_failure = [&](support::JUnitTest& test, const std::string& reason) {
+    (known_.contains(test.name) ? test.skipped : test.failure) = reason;
+  };
+  for (const GuaranteeText& one : kGuarantees) {
+    support::JUnitTest& test = tests.emplace_back(support::JUnitTest{suite, std::string(one.name)});
+    if (!applies(one.guarantee) || verdict_.judged.total() == 0)
+      test.skipped = result_of(one.guarantee);
+    for (const PortFinding& finding : verdict_.findings) {
+      if (finding.guarantee() != one.guarantee) continue;
+      if (finding.is_inherited)
+        test.properties.emplace_back("inherited", finding.evidence.breach.why);
+      if (!counts(finding)) continue;
+      note_failure(test, "broken: " + std::string(one.sentence));
+      test.details += finding_text(finding);
+    }
+  }
+  if (verdict_.other_tables) {
+    support::JUnitTest& test =
+        tests.emplace_back(support::JUnitTest{suite, std::string(kTablesFinding)});
+    note_failure(test, *verdict_.other_tables);
+    test.details = tables_text();
+  }
+  support::write_junit("sidestep conform", tests, file);
+}
+
+std::vector<support::TextFile> load_findings(const std::string& folder) {
+  std::vector<support::TextFile> files;
+  for (const std::string& file : support::files_in(folder, ".txt"))
+    files.push_back({file, support::read_file(file)});
+  return files;
+}
+
+}  // namespace sidestep::conform

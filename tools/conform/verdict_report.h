@@ -1,0 +1,57 @@
+// Shows a verdict: as text, as JUnit, and as saved findings.
+#pragma once
+
+#include <set>
+
+#include "conform/verdict.h"
+
+namespace sidestep::conform {
+
+/// The name of the finding that the port follows other tables.
+inline constexpr std::string_view kTablesFinding = "tables";
+
+class VerdictReport {
+ public:
+  /// `known`: the names of the findings that the user accepts for now.
+  VerdictReport(const VerdictOptions& options, const Verdict& verdict, bool fails_on_inherited,
+                std::set<std::string> known)
+      : options_(options),
+        verdict_(verdict),
+        fails_on_inherited_(fails_on_inherited),
+        known_(std::move(known)) {}
+
+  /// The findings with their stories, a line for each guarantee, and what was not checked.
+  std::string text() const;
+  /// The names of the findings that fail the run.
+  std::vector<std::string> failures() const;
+  /// The names of known findings that were not found.
+  std::vector<std::string> stale() const;
+
+  /// Writes the lines of each finding that fails the run to a file NAME.txt, unless the folder has
+  /// them. Returns the new files. Throws FormError.
+  std::vector<std::string> save(const std::string& folder) const;
+  /// One test for each guarantee. Throws FormError.
+  void write_junit(const std::string& suite, const std::string& file) const;
+
+ private:
+  bool counts(const PortFinding& finding) const {
+    return !finding.is_inherited || fails_on_inherited_;
+  }
+  bool applies(guarantees::Guarantee guarantee) const;
+  std::set<std::string> found() const;
+  std::string tables_text() const;
+  std::string finding_text(const PortFinding& finding) const;
+  std::string later_releases(const PortFinding& finding) const;
+  std::string result_of(guarantees::Guarantee guarantee) const;
+  std::string summary() const;
+
+  const VerdictOptions& options_;
+  const Verdict& verdict_;
+  bool fails_on_inherited_;
+  std::set<std::string> known_;
+};
+
+/// The files that VerdictReport::save() has written. The folder need not exist. Throws FormError.
+std::vector<support::TextFile> load_findings(const std::string& folder);
+
+}  // namespace sidestep::conform
