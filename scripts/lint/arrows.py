@@ -84,7 +84,7 @@ ALLOWED = {
         ),
     ),
     "tools/simulator": ((*SUPPORT, "tools/simulator"), ("boost/json/",)),
-    "tools/cli": ((*LIBRARY, "proptests", "tools"), ("boost/", "CLI/")),
+    "tools/cli": ((*LIBRARY, "spec/format", "proptests", "tools"), ("boost/", "CLI/")),
     "model": (("model", "src/core"), ()),
 }
 

@@ -158,7 +158,13 @@ def rate_of(scenario):
 
 def start_java(stack, release, cap, scenario, clusters):
     """Load.java describes its input and its output."""
-    java = start(stack, [os.path.join(results.ROOT, "scripts/simulator/java_load.sh"), release])
+    run = os.path.join(results.ROOT, "tests/external/jars/run.sh")
+    options = [
+        "-Xss256k",
+        "-Djava.net.preferIPv4Stack=true",
+        "-Dcom.rocketmq.remoting.client.worker.size=1",
+    ]
+    java = start(stack, [run, release, *options, "Load"])
     producers = [
         f"{clusters[client].address} {client.mode} {client.switch} {cap}"
         for client in clusters

@@ -17,7 +17,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 SIDESTEP = "build/release/bin/sidestep"
 REPORT = pathlib.Path("build/report")
 PAGE = pathlib.Path("docs/test-your-port.md")
-JAVA = "tests/external/java-selection"
+JAVA = "tests/external/jars"
 LINE = "{:<28} {:<7} {:<16} {}"
 
 
@@ -36,7 +36,7 @@ def adapter_of(software):
     version = software.split()[-1]
     if software.startswith("Java"):
         output_of(f"{JAVA}/build.sh", version)
-        return [f"{JAVA}/run.sh", "--lines", version]
+        return [f"{JAVA}/run.sh", version]
     return [output_of("tests/external/rust-crate/build.sh", version).strip()]
 
 

@@ -16,7 +16,6 @@
 #include "cli/options.h"
 #include "cli/send_tally.h"
 #include "cli/terminal.h"
-#include "conform/trace.h"
 #include "producer/producer.h"
 
 namespace sidestep::cli {
@@ -35,7 +34,6 @@ struct SendArguments {
   double rate = 0;
   std::size_t size = 0;
   bool async = false, oneway = false;
-  std::string trace;
 };
 
 /// Waits until message `i` is due. False: interrupted.
@@ -99,24 +97,8 @@ int run_send(SendArguments& arguments) {
   arguments.settings.timeout =
       arguments.settings.async_timeout.value_or(arguments.settings.timeout);
   arguments.settings.wait_for_room = true;
-  producer::check(arguments.settings);  // before the trace file is created
-  std::optional<conform::TraceWriter> trace;
-  if (!arguments.trace.empty()) {
-    std::error_code ignored;  // the writer reports a file that it can't write
-    if (std::filesystem::is_regular_file(arguments.trace, ignored))
-      std::filesystem::permissions(
-          arguments.trace, std::filesystem::perms::owner_read | std::filesystem::perms::owner_write,
-          ignored);
-    trace.emplace(arguments.trace, arguments.settings.rule,
-                  producer::rule_settings(arguments.settings));
-    arguments.settings.watch = [&trace](const core::Event& event, const core::Outcome& outcome) {
-      trace->add(event, outcome);
-    };
-  }
-  if (arguments.size > 0) arguments.message.body.assign(arguments.size, 'x');
+
   catch_interrupts();
-  // if the trace goes to a pipe that closes, trace->close() reports it after the summary
-  std::signal(SIGPIPE, SIG_IGN);
   SendTally tally;
   {
     producer::Producer producer(arguments.settings);
@@ -129,7 +111,6 @@ int run_send(SendArguments& arguments) {
   std::cout << tally.report(arguments.oneway ? "handed over" : "stored");
   if (interrupted())
     std::cout << "interrupted: " << arguments.count - tally.ended() << " not sent\n";
-  if (trace) trace->close();
   return tally.stored() == arguments.count ? kExitSuccess : kExitFailure;
 }
 
@@ -202,11 +183,6 @@ void add_send(CLI::App& app, int& exit_code) {
   isolation->needs(latency);
   command->add_flag("--detector", arguments->settings.detector,
                     "Java's startDetectorEnable, from 5.1.4 on");
-  command
-      ->add_option("--trace", arguments->trace,
-                   "write every event of the rule to this file; see: sidestep explain")
-      ->check(not_empty())
-      ->type_name("FILE");
   add_access_options(*command, arguments->access);
   command->footer(
       R"(Without --credentials, the keys are read from the variables SIDESTEP_ACCESS_KEY,

@@ -1,0 +1,119 @@
+import com.google.gson.Gson;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.apache.commons.lang3.reflect.FieldUtils;
+import org.apache.rocketmq.client.impl.factory.MQClientInstance;
+import org.apache.rocketmq.client.impl.producer.DefaultMQProducerImpl;
+import org.apache.rocketmq.client.impl.producer.TopicPublishInfo;
+import org.apache.rocketmq.client.producer.DefaultMQProducer;
+import org.apache.rocketmq.common.ServiceState;
+import org.apache.rocketmq.common.message.MessageQueue;
+
+/** Executes the five lines of spec/guarantees.md, and those of README.md, on a published client. */
+@SuppressWarnings("deprecation") // getDefaultMQProducerImpl, in some releases
+final class Adapter {
+    private static final Gson GSON = new Gson();
+
+    private final Map<String, ExecutorService> threads = new HashMap<>();
+    private ExecutorService thread; // null: the main thread
+    private DefaultMQProducer producer;
+    private DefaultMQProducerImpl impl;
+    private Object strategy;
+
+    public static void main(String[] arguments) throws Exception {
+        Adapter adapter = new Adapter();
+        try (BufferedReader in = new BufferedReader(new InputStreamReader(System.in, "UTF-8"))) {
+            for (String line = in.readLine(); line != null; line = in.readLine()) {
+                String[] words = line.split(" ");
+                String answer = adapter.thread == null
+                        ? adapter.execute(words)
+                        : adapter.thread.submit(() -> adapter.execute(words)).get();
+                if (answer != null) {
+                    System.out.println("sidestep: " + answer);
+                }
+            }
+        } finally {
+            adapter.threads.values().forEach(ExecutorService::shutdown);
+        }
+    }
+
+    static String nameOf(MessageQueue queue) {
+        return queue.getBrokerName() + "/" + queue.getQueueId();
+    }
+
+    /** Returns null if the line has no answer. */
+    private String execute(String[] words) throws ReflectiveOperationException {
+        switch (words[0]) {
+            case "case": newProducer(words[1].equals("on")); break;
+            case "route": impl.updateTopicPublishInfo(words[1], publishInfo(words)); break;
+            case "update":
+                Reflect.call(strategy, "updateFaultItem", words[1], Long.parseLong(words[2]),
+                        words[3].equals("1"), words[4].equals("1"));
+                break;
+            case "wait": Injected.now += Long.parseLong(words[1]); break;
+            case "select": return select(words[1], words[2].equals("-") ? null : words[2]);
+            case "random": Injected.randomNumber = Integer.parseInt(words[1]); break;
+            case "order": Injected.order = List.of(words).subList(1, words.length); break;
+            case "thread":
+                thread =
+                        threads.computeIfAbsent(words[1], n -> Executors.newSingleThreadExecutor());
+                break;
+            case "item": return faultItem(words[1]);
+            case "send": return new ScriptedSend(words).run(producer);
+            default: throw new IllegalArgumentException("unknown line: " + words[0]);
+        }
+        return null;
+    }
+
+    /** The producer only believes that it was started. It opens no socket and runs no timer. */
+    private void newProducer(boolean latencySwitch) throws ReflectiveOperationException {
+        Injected.reset();
+        producer = new DefaultMQProducer("sidestep");
+        impl = producer.getDefaultMQProducerImpl();
+        impl.setServiceState(ServiceState.RUNNING);
+        strategy = Reflect.field(impl, "mqFaultStrategy");
+        Reflect.call(strategy, "setSendLatencyFaultEnable", latencySwitch);
+    }
+
+    /** The route goes through JSON, because the package of its classes depends on the release. */
+    private static TopicPublishInfo publishInfo(String[] words)
+            throws ReflectiveOperationException {
+        List<Object> queues = new ArrayList<>();
+        List<Object> brokers = new ArrayList<>();
+        for (int i = 2; i < words.length; i += 2) {
+            queues.add(Map.of("brokerName", words[i], "writeQueueNums", words[i + 1], "perm", 6));
+            brokers.add(Map.of("brokerName", words[i], "brokerAddrs", Map.of(0, "127.0.0.1:1")));
+        }
+        String json = GSON.toJson(Map.of("queueDatas", queues, "brokerDatas", brokers));
+        Method convert = Reflect.method(MQClientInstance.class, "topicRouteData2TopicPublishInfo");
+        Object route = GSON.fromJson(json, convert.getParameterTypes()[1]);
+        return (TopicPublishInfo) convert.invoke(null, words[1], route);
+    }
+
+    private String select(String topic, String last) throws ReflectiveOperationException {
+        TopicPublishInfo info = impl.getTopicPublishInfoTable().get(topic);
+        boolean resetIndex = last != null; // as in the synchronous send
+        return nameOf((MessageQueue) Reflect.call(
+                strategy, "selectOneMessageQueue", info, last, resetIndex));
+    }
+
+    private String faultItem(String broker) {
+        Object table = Reflect.field(strategy, "latencyFaultTolerance");
+        Object item = ((Map<?, ?>) Reflect.field(table, "faultItemTable")).get(broker);
+        if (item == null) {
+            return "none";
+        }
+        long isolation = Math.max((long) Reflect.field(item, "startTimestamp") - Injected.now, 0);
+        boolean reachable = FieldUtils.getField(item.getClass(), "reachableFlag", true) == null
+                || (boolean) Reflect.field(item, "reachableFlag");
+        return "latency " + Reflect.field(item, "currentLatency") + " isolation " + isolation
+                + " reachable " + (reachable ? 1 : 0);
+    }
+}

@@ -1,0 +1,98 @@
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import org.apache.rocketmq.client.exception.MQBrokerException;
+import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.client.producer.DefaultMQProducer;
+import org.apache.rocketmq.client.producer.SendResult;
+import org.apache.rocketmq.client.producer.SendStatus;
+import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.common.message.MessageQueue;
+import org.apache.rocketmq.remoting.exception.RemotingConnectException;
+import org.apache.rocketmq.remoting.exception.RemotingException;
+import org.apache.rocketmq.remoting.exception.RemotingSendRequestException;
+import org.apache.rocketmq.remoting.exception.RemotingTimeoutException;
+import org.apache.rocketmq.remoting.exception.RemotingTooMuchRequestException;
+
+/** One send of the real producer, whose attempts end as the line `send` says. See README.md. */
+final class ScriptedSend {
+    private static final List<Integer> STATUS_CODES = List.of(0, 10, 11, 12);
+    private static final List<SendStatus> STATUSES =
+            List.of(SendStatus.SEND_OK, SendStatus.FLUSH_DISK_TIMEOUT,
+                    SendStatus.SLAVE_NOT_AVAILABLE, SendStatus.FLUSH_SLAVE_TIMEOUT);
+
+    private final Iterator<String> words;
+    private final StringBuilder attempts = new StringBuilder();
+
+    ScriptedSend(String[] line) {
+        words = Arrays.asList(line).listIterator(1);
+    }
+
+    /** Returns the queue and the timeout of each attempt, and how the send has ended. */
+    String run(DefaultMQProducer producer) throws ReflectiveOperationException {
+        Message message = new Message(words.next(), new byte[1]);
+        String mode = words.next();
+        producer.setSendMsgTimeout(nextNumber());
+        producer.setRetryTimesWhenSendFailed(nextNumber());
+        producer.setRetryAnotherBrokerWhenNotStoreOK(nextNumber() == 1);
+        String cap = words.next();
+        if (!cap.equals("-")) {
+            Reflect.call(producer, "setSendMsgMaxTimeoutPerRequest", Integer.parseInt(cap));
+        }
+        Injected.send = this;
+        String ending = send(producer, message, mode);
+        return attempts + ending;
+    }
+
+    SendResult attempt(MessageQueue queue, long timeout) throws Exception {
+        attempts.append(Adapter.nameOf(queue) + " within " + timeout + ", ");
+        String outcome = words.next();
+        int code = nextNumber();
+        Injected.now += nextNumber();
+        switch (outcome) {
+            case "answer":
+                SendResult result = new SendResult();
+                result.setSendStatus(STATUSES.get(STATUS_CODES.indexOf(code)));
+                return result;
+            case "handed_off": return null;
+            case "broker_error": throw new MQBrokerException(code, outcome);
+            case "connect_failed": throw new RemotingConnectException(outcome);
+            case "send_failed": throw new RemotingSendRequestException(outcome);
+            case "timed_out": throw new RemotingTimeoutException(outcome);
+            case "flow_control": throw new RemotingTooMuchRequestException(outcome);
+            case "client_error": throw new MQClientException(outcome, null);
+            case "interrupted": throw new InterruptedException();
+            case "undecodable": throw new NullPointerException();
+            default: throw new IllegalArgumentException("unknown outcome: " + outcome);
+        }
+    }
+
+    private static String send(DefaultMQProducer producer, Message message, String mode) {
+        try {
+            if (mode.equals("oneway")) {
+                producer.sendOneway(message);
+                return "handed_over";
+            }
+            SendResult result = mode.equals("named")
+                    ? producer.send(message, new MessageQueue(message.getTopic(), "a", 0))
+                    : producer.send(message);
+            return "answered " + STATUS_CODES.get(STATUSES.indexOf(result.getSendStatus()));
+        } catch (MQClientException e) {
+            return "client_error " + e.getResponseCode();
+        } catch (MQBrokerException e) {
+            return "broker_error " + e.getResponseCode();
+        } catch (RemotingTooMuchRequestException e) {
+            return "call_timeout";
+        } catch (RemotingException e) {
+            return "remoting_error";
+        } catch (InterruptedException e) {
+            return "interrupted";
+        } catch (NullPointerException e) {
+            return "unchecked";
+        }
+    }
+
+    private int nextNumber() {
+        return Integer.parseInt(words.next());
+    }
+}
