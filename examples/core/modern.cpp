@@ -2,28 +2,29 @@
 
 #include <iostream>
 
+using sidestep::ObservationKind;
 const auto now = std::chrono::steady_clock::now;
 
-// Your transport goes here. This one finds broker-a down.
-bool send_to(const sidestep::MessageQueue& queue) { return queue.broker_name != "broker-a"; }
+// Your transport goes here, and returns by the deadline. This one finds broker-a down.
+ObservationKind send_to(const sidestep::MessageQueue& queue, sidestep::Time /*deadline*/) {
+  if (queue.broker_name == "broker-a") return ObservationKind::connect_refused;
+  return ObservationKind::answer;
+}
 
 int main() {
-  sidestep::MQFaultStrategy<sidestep::Modern> strategy({.send_latency_fault_enable = true});
+  // The seed gives the same output in each run. Any number of threads may share these two objects.
+  sidestep::MQFaultStrategy<sidestep::Modern> strategy(
+      {.send_latency_fault_enable = true, .seed = 1});
   sidestep::TopicPublishInfo orders(strategy, {{"broker-a", 2}, {"broker-b", 2}});
-  orders.set_send_which_queue(3);  // for the same output in each run
   for (int message = 1; message <= 4; ++message) {
     std::cout << "message " << message << ":";
-    std::string last_broker;  // empty for the first attempt
-    for (int attempt = 0; attempt < 3; ++attempt) {
-      const sidestep::Time start = now();
-      const auto queue = strategy.select_one_message_queue(orders, last_broker, start);
-      std::cout << " " << queue;
-      const bool stored = send_to(queue);
-      strategy.update_fault_item(queue.broker_name, now() - start, /*isolation=*/!stored,
-                                 /*reachable=*/stored, now());
-      if (stored) break;
-      last_broker = queue.broker_name;
+    sidestep::Send send(strategy, orders);
+    sidestep::Step step = send.start(now());
+    while (!step.end) {
+      std::cout << " " << *step.queue;
+      const ObservationKind what = send_to(*step.queue, step.deadline);
+      step = send.report(step.attempt, what, /*code=*/0, now());
     }
-    std::cout << "\n";
+    std::cout << (step.stored() ? " stored\n" : " failed\n");
   }
 }

@@ -21,3 +21,7 @@ Proof. intros i I. change (0 <= i < 3) in I. now assert (i = 0 \/ i = 1 \/ i = 2
 (* After 30 s no broker of the sample is isolated. *)
 Lemma sample_recovers : nobody_is_isolated (sample true 2) 30000.
 Proof. intros i I. change (0 <= i < 3) in I. now assert (i = 0 \/ i = 1 \/ i = 2) as [->|[->| ->]] by lia. Qed.
+
+Definition sample_strategy := sample true 2.
+Definition sample_send retries := Send.make sample_strategy (new_progress retries).
+Lemma sample_is_strategy : is_strategy 2 sample_strategy. Proof. split; [apply sample_is_ok|easy]. Qed.

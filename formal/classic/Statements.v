@@ -1,5 +1,5 @@
 (* What is claimed about src/core/classic.h, for lists and tables of any size. Names.v has the short names. *)
-From Sidestep Require Export Names.
+From Sidestep Require Export SendRuns.
 
 Notation select := MQFaultStrategy_select_one_message_queue.
 Notation size s := (T.size (S.tp_info s)).
@@ -93,3 +93,10 @@ Definition nobody_is_isolated s now := forall pos, 0 <= pos < size s -> availabl
 Definition available_brokers_take_turns := forall time s k, let c := counter (S.tp_info s) in
   ok s -> is_on s = true -> 0 <= c -> 0 <= k < int_max - c -> (forall i, 0 <= i <= k -> nobody_is_isolated s (time i)) ->
   fst (first_attempt time s k) = (c + k + 1) mod size s.
+
+(* ---- 8. The send loop of classic_send.h ends within its attempts, and has no undefined behaviour. SendRuns.v has the wording. ---- *)
+
+Definition next_attempt s (unused_random_number : Z) := Send_next_attempt s.
+Definition is_strategy brokers s := ok s /\ L.brokers (table s) = brokers.
+Definition send_ends_within_its_attempts := ends_within_its_attempts next_attempt is_strategy.
+Definition send_has_no_undefined_behaviour := is_defined next_attempt is_strategy.

@@ -1,6 +1,6 @@
 (* What is proved about the C++ source of the classic algorithm. Statements.v has the wording. *)
 From Sidestep Require Import Statements.
-From Sidestep Require Proofs.  (* not imported, so the proofs can't change the meaning of a word *)
+From Sidestep Require Proofs SendProofs.  (* not imported, so the proofs can't change the meaning of a word *)
 
 (* With the switch on and the counter far from its overflow, a first attempt goes to an available broker if the list has one. *)
 Theorem first_attempts_avoid_isolated_brokers : Statements.first_attempts_avoid_isolated_brokers.
@@ -37,3 +37,11 @@ Proof. exact Proofs.queue_exists. Qed.
 (* With the switch on and no broker of the list isolated, first attempts take the positions in turn until the counter overflows. *)
 Theorem available_brokers_take_turns : Statements.available_brokers_take_turns.
 Proof. exact Proofs.turns_with_the_switch_on. Qed.
+
+(* [SL-20] A send makes at most 1 + retries attempts, whatever their outcomes are and whatever other threads do. *)
+Theorem send_ends_within_its_attempts : Statements.send_ends_within_its_attempts.
+Proof. exact SendProofs.send_ends. Qed.
+
+(* No call of a send has undefined behaviour. *)
+Theorem send_has_no_undefined_behaviour : Statements.send_has_no_undefined_behaviour.
+Proof. exact SendProofs.send_is_defined. Qed.

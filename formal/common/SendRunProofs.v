@@ -3,21 +3,32 @@ From Sidestep Require Export SendRuns.
 
 Definition with_result p ending code final := P.set_is_final (P.set_code (P.set_ending p ending) code) final.
 
+Lemma helpers_are_safe what code : safe (error_code what code) /\ safe (ending_without_response what).
+Proof. unfold error_code, ending_without_response. repeat (cbn; by_cases); tauto. Qed.
+Local Arguments error_code : simpl never.
+
 (* The end of an attempt changes only the result. *)
 Lemma end_attempt_spec p what code retryable :
   gives (SendLoop_end_attempt p what code retryable) (fun p' => exists e c f, p' = with_result p e c f).
 Proof.
-  assert (safe (error_code what code)) by (unfold error_code; cbn; by_cases; cbn; tauto).
+  pose proof (helpers_are_safe what code) as [? ?].
   repeat (enter; execute); do 3 eexists; reflexivity.
 Qed.
 #[global] Arguments SendLoop_end_attempt : simpl never.
 
 Lemma only_attempt_is_safe p what code : safe (SendLoop_end_only_attempt p what code).
-Proof. destruct (end_attempt_spec p what code false) as [? _]. unfold SendLoop_end_only_attempt. repeat (cbn; by_cases); tauto. Qed.
+Proof.
+  destruct (end_attempt_spec p what code false) as [? _], (helpers_are_safe what code).
+  unfold SendLoop_end_only_attempt. repeat (cbn; by_cases); tauto.
+Qed.
 
 (* The send has made n of its `allowed` attempts. *)
 Definition in_order brokers allowed n s := settings_ok (progress s) /\ allowed_attempts s = allowed /\ P.times (progress s) = n /\
   0 <= n <= allowed /\ (0 < n -> 0 <= last_broker s < brokers /\ is_time (P.begin_timestamp_prev (progress s))).
+Ltac open_order := unfold in_order, settings_ok, allowed_attempts in *.
+
+Lemma times_total_spec brokers allowed n s : in_order brokers allowed n s -> gives (SendLoop_times_total (progress s)) (eq allowed).
+Proof. open_order. intros. enter. execute; arithmetic. Qed.
 
 Section Runs.
 Variables (next_attempt : Send.t -> Z -> Z -> checked (bool * Send.t)) (valid : Z -> S.t -> Prop).
@@ -32,7 +43,7 @@ Hypotheses (Selecting : selecting_keeps_order) (Reporting : reporting_keeps_orde
 Lemma runs_are_in_order brokers first s n : send_run next_attempt valid brokers first s n -> in_order brokers (allowed_attempts first) n s.
 Proof.
   induction 1 as [[Ok ?]| |]; [|now apply Selecting|now apply Reporting].
-  unfold in_order, settings_ok, allowed_attempts in *. arithmetic.
+  open_order. arithmetic.
 Qed.
 
 Lemma runs_end : ends_within_its_attempts next_attempt valid.

@@ -34,3 +34,6 @@ Definition is_defined := forall brokers first s n strategy random what code now,
   (0 < n -> safe (Send_report (Send.set_strategy s strategy) what code now)) /\
   safe (SendLoop_end_only_attempt (progress s) what code).
 End Runs.
+
+(* A send with a timeout of 3 s that begins at the time 0, for examples and counterexamples. *)
+Definition new_progress retries := P.set_retry_times_when_send_failed P.default retries.

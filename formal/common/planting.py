@@ -18,6 +18,31 @@ class Fault(NamedTuple):
     old: str  # a text that the header has once
     new: str
     proof: str  # leads from `Holds`, the statement, to a contradiction
+    header: str = ""  # by default classic.h or modern.h
+
+
+# Both send loops are built on java_send.h, so these faults apply to both rules.
+SEND_FAULTS = [
+    Fault(
+        "send_ends_within_its_attempts",
+        "times >= times_total()",
+        "times > times_total()",
+        """eassert (Run : send_run _ _ 2 (sample_send 0) _ _) by now apply starts.
+           do 2 (apply (selects _ _ _ _ _ _ sample_strategy 0 0) in Run;
+             [|exact sample_is_strategy|easy..]).
+           apply Holds in Run. now apply Run.""",
+        "java_send.h",
+    ),
+    Fault(
+        "send_has_no_undefined_behaviour",
+        "std::int64_t{1} + retry_times",
+        "1 + retry_times",
+        """destruct (Holds 2 (sample_send int_max) (sample_send int_max) 0 sample_strategy 0 0 0 0)
+             as [[[H _] _] _]; [now apply starts|exact sample_is_strategy|easy|easy|].
+           specialize (H eq_refl). vm_compute in H. now decompose [and] H.""",
+        "java_send.h",
+    ),
+]
 
 
 def compiles(folder, name):
@@ -69,9 +94,9 @@ def is_refuted(folder, base, translation, wording, claim, proof):
 def refute_all(folder, rule, wording, faults):
     """Plants each fault in the header of `rule`, classic or modern."""
     prepare(folder, "Machine", "Logic")
-    files = [COMMON / "Names.v", *(ROOT / "formal" / rule / name for name in wording)]
-    for statement, old, new, proof in faults:
-        translation = translate(folder, rule, f"{rule}.h", old, new)
+    files = [COMMON / "Names.v", COMMON / "SendRuns.v", *(ROOT / "formal" / rule / name for name in wording)]
+    for statement, old, new, proof, header in faults + SEND_FAULTS:
+        translation = translate(folder, rule, header or f"{rule}.h", old, new)
         if not is_refuted(folder, "Logic", translation, files, statement, proof):
             sys.exit(f"planting.py: Coq does not show that `{new}` makes {statement} false")
         print(f"{rule}: the fault `{new}` makes the theorem {statement} false", flush=True)

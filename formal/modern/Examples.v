@@ -25,3 +25,7 @@ Proof. now vm_compute. Qed.
 (* The last broker is no alternative: a retry leaves the available broker 1 for the isolated broker 0. *)
 Example false_if_the_last_broker_counts : goes_to [fails 0 true] 2 1 0 = 0.
 Proof. now vm_compute. Qed.
+
+(* A send can fail at the broker 0 under the premises of send_fails_at_no_broker_twice. *)
+Example conditions_of_a_whole_send_are_met : exists h s, failing sample [0; 1] 1 0 3000 h s [0].
+Proof. assert (Run : failing sample [0; 1] 1 0 3000 [] (sample_send 2) []) by now apply begins. times_out Run. do 2 eexists. exact Run. Qed.

@@ -1,5 +1,5 @@
 (* A strategy, a topic and some updates that meet the conditions of the statements. Examples.v and refute.py start from them. *)
-From Sidestep Require Export Statements.
+From Sidestep Require Export WholeSend.
 
 (* The broker 0 has two queues, and the broker 1 has the third. *)
 Definition topic counter := T.make (array_of (Queue.make 0 0) [Queue.make 0 1; Queue.make 1 0]) 3 (ThreadLocalIndex.make counter).
@@ -50,3 +50,12 @@ Ltac conditions := lazymatch goal with
   | |- forall _ : Z, _ => intros ? _; conditions
   | |- _ => now cbv
   end.
+
+Definition sample_strategy := S.set_tp_info sample (topic 2).
+Definition sample_send retries := Send.make sample_strategy (new_progress retries) (-1).
+Lemma sample_is_strategy : is_strategy 2 sample_strategy. Proof. exists sample, [], (topic 2). conditions. Qed.
+
+(* Adds a timeout at the time 0 to `Run`, a failing send of the sample. *)
+Ltac times_out Run := apply (fails_again _ _ _ _ _ [] [] (topic 2) 0 0 ObservationKind.silent 0 0) in Run;
+  [|cbn [app]; unfold update_of; conditions|conditions|conditions|conditions
+   |intros i I; cbn in I; each_of_seven i; cbv; auto|easy|easy|cbv; tauto|easy].

@@ -1,6 +1,6 @@
 (* What is proved about the C++ source of the modern algorithm. Invariant.v and Statements.v have the wording. *)
-From Sidestep Require Import Statements.
-From Sidestep Require Proofs.  (* not imported, so the proofs can't change the meaning of a word *)
+From Sidestep Require Import WholeSend.
+From Sidestep Require Proofs SendProofs.  (* not imported, so the proofs can't change the meaning of a word *)
 
 (* Far from the counter's overflow, the chosen broker is neither isolated nor the last one, if the list has such a broker. *)
 Theorem isolated_broker_is_never_chosen : Invariant.isolated_broker_is_never_chosen.
@@ -37,3 +37,20 @@ Proof. exact Proofs.shares_are_equal. Qed.
 (* `remove` and `pick_one_at_least` have no undefined behaviour, either. *)
 Theorem no_undefined_behaviour : Statements.no_undefined_behaviour.
 Proof. exact Proofs.the_rest_is_defined. Qed.
+
+(* [SL-20] A send makes at most 1 + retries attempts, whatever their outcomes are and whatever other threads do. *)
+Theorem send_ends_within_its_attempts : WholeSend.send_ends_within_its_attempts.
+Proof. exact SendProofs.send_ends. Qed.
+
+(* No call of a send has undefined behaviour. *)
+Theorem send_has_no_undefined_behaviour : WholeSend.send_has_no_undefined_behaviour.
+Proof. exact SendProofs.send_is_defined. Qed.
+
+(* [SL-50] A transport error or an error code is recorded as a failure of the attempt's broker. *)
+Theorem send_records_its_failures : WholeSend.send_records_its_failures.
+Proof. exact SendProofs.failures_are_recorded. Qed.
+
+(* While a broker is not isolated, a send fails at no broker twice, whatever other threads do. Premises: the switch is on, the timeout
+   is shorter than an error's isolation, the failures are transport errors or error codes, and the counter is far from its overflow. *)
+Theorem send_fails_at_no_broker_twice : WholeSend.send_fails_at_no_broker_twice.
+Proof. exact SendProofs.no_broker_fails_twice. Qed.

@@ -92,8 +92,28 @@ FAULTS = [
             " as [_ H]; [conditions..|]. vm_compute in H. now decompose [and] H."
         ),
     ),
+    Fault(
+        "send_records_its_failures",
+        "&& !java::is_client_exception(what)",
+        "&& what != ObservationKind::silent",
+        """unshelve epose proof (Holds sample [] (sample_send 2) ObservationKind.silent 0 0 _) as H;
+             [cbv; tauto|].
+           apply (f_equal (fun s => item (table s) none)) in H. now vm_compute in H.""",
+        "modern_send.h",
+    ),
+    # A retry forgets the last broker, and reads a clock that is ahead.
+    Fault(
+        "send_fails_at_no_broker_twice",
+        "select_one_message_queue(progress.mq.broker, reset_index, random_number, now)",
+        "select_one_message_queue(kNoBroker, reset_index, random_number, now + kErrorLatency)",
+        """assert (Run : failing sample [0; 1] 1 0 3000 [] (sample_send 2) []) by now apply begins.
+           do 2 times_out Run.
+           apply (Holds _ _ _ _ _ 10000) in Run as [_ H];
+             [cbn [length] in H; lia|conditions|easy|now apply failure_earns|easy|cbn; auto].""",
+        "modern_send.h",
+    ),
 ]
 
 if __name__ == "__main__":
-    wording = ["Invariant.v", "Statements.v", "Sample.v"]
+    wording = ["Invariant.v", "Statements.v", "WholeSend.v", "Sample.v"]
     refute_all(pathlib.Path(sys.argv[1]).resolve(), "modern", wording, FAULTS)

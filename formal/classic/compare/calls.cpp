@@ -3,7 +3,8 @@
 // usage: sidestep_classic_calls SEQUENCES SEED
 #include <random>
 
-#include "formal/common/print.h"
+#include "core/classic_send.h"
+#include "formal/common/print_send.h"
 #include "proptests/classic_history.h"
 
 namespace sidestep::core::recording {
@@ -35,7 +36,7 @@ void print(const classic::MQFaultStrategy& strategy) {
                std::span(strategy.not_available_duration, levels), strategy.levels);
 }
 
-void print_calls(proptests::Classic state, proptests::ClassicCall call) {
+void print_calls(proptests::Classic state, proptests::ClassicCall call, std::mt19937_64& random) {
   classic::MQFaultStrategy strategy = state.view();
   for (const BrokerId last : {kNoBroker, call.broker}) {
     std::cout << "select_one_message_queue";
@@ -53,6 +54,7 @@ void print_calls(proptests::Classic state, proptests::ClassicCall call) {
   const BrokerId picked = strategy.latency_fault_tolerance.pick_one_at_least(state.now);
   print_struct(picked, strategy.latency_fault_tolerance);
   std::cout << '\n';
+  print_send(classic::Send{strategy, {}}, state.now, random);
 }
 
 }  // namespace sidestep::core::recording
@@ -66,5 +68,5 @@ int main(int count, char** arguments) {
   std::ios::sync_with_stdio(false);
   std::mt19937_64 random(std::stoull(arguments[2]));
   for (std::uint64_t left = std::stoull(arguments[1]); left > 0; --left)
-    proptests::play_classic(proptests::random_bytes(random), core::recording::print_calls);
+    proptests::play_classic(proptests::random_bytes(random), [&](const auto& state, auto call) { core::recording::print_calls(state, call, random); });
 }

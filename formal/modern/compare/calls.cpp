@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "core/modern.h"
-#include "formal/common/print.h"
+#include "core/modern_send.h"
+#include "formal/common/print_send.h"
 
 namespace sidestep::core::recording {
 
@@ -109,6 +109,11 @@ void print_sequence(Random& random) {
     print_update(strategy, now, random);
     now += 1000 * below(random, 3);
     print_selection(strategy, now, random);
+    if (below(random, 4) == 0) {
+      const Millis caps[] = {-1, 0, 1500};
+      const modern::Send send{strategy, {}, caps[below(random, 3)]};
+      print_send(send, now, random, any_int(random));
+    }
     if (below(random, 8) == 0) print_pick_and_removal(strategy.latency_fault_tolerance, random);
   }
 }

@@ -1,0 +1,83 @@
+(* Proves WholeSend.v. *)
+From Sidestep Require Import Java WholeSend SendRunProofs Proofs.
+Local Arguments MQFaultStrategy_select_one_message_queue : simpl never.
+Local Arguments MQFaultStrategy_update_fault_item : simpl never.
+
+(* ---- Both calls of the send loop keep the invariant of SendRunProofs.v ---- *)
+
+Lemma selecting : selecting_keeps_order Send_next_attempt is_strategy.
+Proof.
+  intros count allowed n s random now Order (start & h & topic & New & Count & Valid & Topic & Is) R Now.
+  destruct (times_total_spec _ _ _ _ Order). open_order. run; [exact Order|].
+  rewrite Is. call queue_exists; [easy|now constructor|]. intros [pos next] (Pos & Same & _).
+  destruct Topic as (_ & Size & _ & Known). specialize (Known _ Pos). rewrite <- Same in *.
+  execute; try (unfold min; by_cases; exact I); repeat run; cbn; arithmetic.
+Qed.
+
+Lemma reporting : reporting_keeps_order is_strategy.
+Proof.
+  intros count allowed n s what code now Order (start & h & topic & New & Count & Valid & _ & Is) N Now.
+  assert (agrees start h (Send.strategy s)).
+  { rewrite Is. destruct (always_agrees _ _ New Valid) as (f & t & -> & ?). now exists f, topic. }
+  open_order. run.
+  1: call (update_keeps_agreement start h); [easy..|cbn; lia|]; intros next _; execute.
+  all: call end_attempt_spec; intros ? (? & ? & ? & ->); execute; exact Order.
+Qed.
+
+Definition send_ends := runs_end _ _ selecting reporting.
+Definition send_is_defined := runs_are_defined _ _ selecting reporting.
+
+(* ---- A send fails at no broker twice ---- *)
+
+Lemma failure_spec start h s what code now : is_remote_failure what -> let s' := report_after start h s what code now in
+  Send.strategy s' = after start (update_of s what now :: h) /\ exists e c f, progress s' = with_result (progress s) e c f.
+Proof. intros Is. repeat destruct Is as [<-|Is]; [..|easy]; (split; [reflexivity|cbn; apply end_attempt_spec]). Qed.
+
+Lemma failures_are_recorded : send_records_its_failures.
+Proof. repeat intro. now apply failure_spec. Qed.
+
+(* An attempt begins within the timeout, at the queue that the strategy selects. *)
+Lemma attempt_spec s random now : let result := value (Send_next_attempt s random now) in let p := progress s in
+  let '(pos, next) := value (MQFaultStrategy_select_one_message_queue (Send.strategy s) (last_broker s) (P.times p >? 0) random now) in
+  fst result = true -> now <= P.begin_timestamp_first p + P.timeout p /\ last_broker (snd result) = broker_at (S.tp_info next) pos /\
+    P.begin_timestamp_first (progress (snd result)) = P.begin_timestamp_first p /\ P.timeout (progress (snd result)) = P.timeout p.
+Proof.
+  unfold Send_next_attempt. cbn. destruct (_ || _); cbn; destruct (value (MQFaultStrategy_select_one_message_queue _ _ _ _ _)); [easy|].
+  repeat (cbn; by_cases); lia.
+Qed.
+
+Section OneSend.
+Variables (start : S.t) (route : list Z) (good first timeout isolation : Z).
+Hypotheses (New : is_new start) (On : is_on start = true) (Earned : earns start 10000 isolation) (Short : 0 <= timeout < isolation).
+
+(* Each tried broker has a failure in the history since the send began, so it stays isolated until the timeout. *)
+Lemma tried_brokers_stay_isolated h s tried : failing start route good first timeout h s tried ->
+  P.begin_timestamp_first (progress s) = first /\ P.timeout (progress s) = timeout /\ last_broker s <> good /\
+  NoDup tried /\ ~ In good tried /\ incl tried route /\ forall b, In b tried -> exists l r t, In (Update b l true r t) h /\ first <= t.
+Proof.
+  induction 1 as [|before during topic random now what code later h s tried _ (F & T & L & Once & NotGood & Routed & Recorded)
+    reset result Valid Far Has Free Route Tries Other Failure Later].
+  { repeat split; auto using NoDup_nil, incl_nil_l. easy. }
+  destruct (failure_spec start (during ++ before ++ h) (snd result) what code later Failure) as (_ & ? & ? & ? & ->).
+  destruct (queue_exists _ _ _ _ _ _ _ New Valid) as [_ Exists].
+  destruct (invariant_holds _ _ _ _ _ _ _ New Valid Far) as [_ Avoids].
+  { destruct Has as (pos & ? & Is). exists pos. rewrite <- Is. auto. }
+  pose proof (attempt_spec (Send.set_strategy s (S.set_tp_info (after start (before ++ h)) topic)) random now) as Attempt.
+  change (value (Send_next_attempt _ _ _)) with result in Attempt. clearbody result. cbv zeta in Attempt.
+  set (selection := value _) in Exists, Avoids. change (value _) with selection in Attempt. destruct selection as [pos next].
+  destruct (Attempt Tries) as (InTime & Chosen & F' & T'), Exists as (Pos & Same & _). rewrite Same in Chosen. cbn in InTime, F', T'.
+  unfold update_of. cbn. rewrite Chosen in *. repeat split; auto using incl_cons; [lia|lia| |tauto|].
+  - constructor; [|easy]. intros (l & r & t & ? & ?)%Recorded. apply (proj1 Avoids). split; [easy|].
+    exists l, true, r, t, isolation. repeat split; auto using in_or_app; lia.
+  - intros b [<-|(l & r & t & ? & ?)%Recorded]; do 3 eexists.
+    + split; [now left|easy].
+    + split; [right; do 2 (apply in_or_app; right); eassumption|easy].
+Qed.
+End OneSend.
+
+Lemma no_broker_fails_twice : send_fails_at_no_broker_twice.
+Proof.
+  intros start route good first timeout isolation h s tried ? ? ? ? ? Run.
+  eapply tried_brokers_stay_isolated in Run as (_ & _ & _ & ? & ? & ? & _); eauto.
+  split; [easy|]. apply (NoDup_incl_length (l := good :: tried)); auto using NoDup_cons, incl_cons.
+Qed.
