@@ -27,7 +27,8 @@ SEND_FAULTS = [
         "send_ends_within_its_attempts",
         "times >= times_total()",
         "times > times_total()",
-        """eassert (Run : send_run _ _ 2 (sample_send 0) _ _) by now apply starts.
+        """assert (Run : send_run next_attempt is_strategy 2 (sample_send 0) (sample_send 0) 0)
+             by now apply starts.
            do 2 (apply (selects _ _ _ _ _ _ sample_strategy 0 0) in Run;
              [|exact sample_is_strategy|easy..]).
            apply Holds in Run. now apply Run.""",

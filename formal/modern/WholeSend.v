@@ -1,11 +1,12 @@
 (* What is claimed about the send loop of src/core/modern_send.h. Read Invariant.v and formal/common/SendRuns.v first. *)
 From Sidestep Require Export Statements SendRuns.
 
+Notation next_attempt := Send_next_attempt.
 (* A strategy with n brokers is valid after any valid history, with any valid topic. *)
 Definition is_strategy n s := exists start history topic,
   is_new start /\ brokers start = n /\ Forall (is_valid start) history /\ is_topic start topic /\ s = S.set_tp_info (after start history) topic.
-Definition send_ends_within_its_attempts := ends_within_its_attempts Send_next_attempt is_strategy.
-Definition send_has_no_undefined_behaviour := is_defined Send_next_attempt is_strategy.
+Definition send_ends_within_its_attempts := ends_within_its_attempts next_attempt is_strategy.
+Definition send_has_no_undefined_behaviour := is_defined next_attempt is_strategy.
 
 (* ---- A send fails at no broker twice ---- *)
 

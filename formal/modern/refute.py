@@ -109,7 +109,8 @@ FAULTS = [
         """assert (Run : failing sample [0; 1] 1 0 3000 [] (sample_send 2) []) by now apply begins.
            do 2 times_out Run.
            apply (Holds _ _ _ _ _ 10000) in Run as [_ H];
-             [cbn [length] in H; lia|conditions|easy|now apply failure_earns|easy|cbn; auto].""",
+             [cbn [length] in H; lia|exact sample_is_new|reflexivity|apply failure_earns; reflexivity
+             |clear; lia|right; left; reflexivity].""",
         "modern_send.h",
     ),
 ]

@@ -1,0 +1,338 @@
+// Sends of `strict` whose attempts get no response in time. Spec: spec/strict/send.md.
+#include "fixture.h"
+
+namespace sidestep::strict {
+namespace {
+
+const SendOptions kOneRetry{.retries = 1, .attempt_timeout = 1s};
+const MessageQueue kElsewhere{"z", 0};
+
+class StrictHedging : public Fixture {
+ protected:
+  /// The brokers b and c need 5 ms, and the first attempt is open at a since 10000.
+  void one_open(const SendOptions& options = {}, int count = 3) {
+    reset(brokers(count));
+    took("b", 5);
+    took("c", 5);
+    begin(options);
+  }
+  /// At 11000 the second attempt has started at b.
+  void two_open(const SendOptions& options = {}, int count = 3) {
+    one_open(options, count);
+    EXPECT_EQ(wait_until(11000), "try b0 1000, refresh");
+  }
+
+  /// Begins a send at a, and returns how long it waits before it also tries b.
+  std::optional<Millis> hedging_delay(const SendOptions& options = {}) {
+    const Millis start = now;
+    set_cursor(0);
+    EXPECT_TRUE(begin(options).starts_with("try a0"));
+    while (now < start + 2999)
+      if (timer(now + 1).starts_with("try b0")) return now - start;
+    return std::nullopt;
+  }
+};
+
+TEST_F(StrictHedging, TheExampleOfTheSpecification) {
+  two_open();
+  now = 11005;
+  EXPECT_EQ(report_code(2), "try c0 1000");
+  now = 11008;
+  EXPECT_EQ(report_attempt(1, answer), "stored, refresh");
+
+  reset(brokers(3));
+  took("b", 1200);
+  took("c", 1200);
+  begin();
+  EXPECT_EQ(timer(11000), "wait 100, refresh");
+  EXPECT_EQ(strategy->cursor("T"), 1);
+  EXPECT_EQ(report(answer), "stored");
+}
+
+// [ST-21]
+TEST_F(StrictHedging, LaterAttemptsLeaveTimeForAThirdBroker) {
+  two_open();
+  now = 12000;
+  took("c", 5);
+  EXPECT_EQ(timer(12000), "try c0 750");
+  EXPECT_EQ(timer(12750), "wait 250");
+  EXPECT_EQ(timer(13000), "client error 10002");
+}
+
+// [ST-22]
+TEST_F(StrictHedging, EachHandOverRestartsTheWait) {
+  one_open();
+  EXPECT_EQ(timer(9000), "wait 1000");
+  for (const Millis at : {10400, 10900}) {
+    now = at;
+    EXPECT_EQ(report(handed_off), "wait 1000");
+  }
+
+  EXPECT_EQ(wait_until(11900), "try b0 825, refresh");
+}
+
+// [ST-22]
+TEST_F(StrictHedging, TheAttemptWithTheShortestWaitCounts) {
+  one_open();
+  EXPECT_EQ(timer(11800), "try b0 900, refresh");
+  EXPECT_EQ(report_attempt(1, handed_off), "wait 900");
+  ++now;
+  EXPECT_EQ(report_attempt(1, handed_off), "wait 1000");
+  EXPECT_EQ(report_attempt(1, closed_reused), "wait 899");
+}
+
+// [ST-23]
+TEST_F(StrictHedging, NeedsAMuchFasterBroker) {
+  reset(brokers(2), 50);
+  took("b", 475);
+  EXPECT_EQ(hedging_delay(), 2 * 475 + 50 + 1);
+  reset(brokers(2), 990);
+  took("b", 5);
+  EXPECT_EQ(hedging_delay(), 2 * 5 + 990 + 1);
+  for (const int status : {0, 11}) {
+    reset(brokers(2));
+    took("b", 3000, answer, status);
+    EXPECT_EQ(hedging_delay(), std::nullopt);
+  }
+}
+
+// [ST-23]
+TEST_F(StrictHedging, ASilentBrokerIsNotFasterUntilItResponds) {
+  one_open({}, 2);
+  waits("b", 0);
+  EXPECT_EQ(timer(11000), "wait 100, refresh");
+  took("b", 5);
+  EXPECT_EQ(timer(11100), "try b0 1000");
+}
+
+// [ST-23]
+TEST_F(StrictHedging, TriesAnUnknownBrokerLate) {
+  EXPECT_EQ(hedging_delay({.attempt_timeout = 500ms}), 1500);
+  reset(brokers(2));
+  EXPECT_EQ(hedging_delay(), 2250);
+  reset(brokers(2));
+  took("b", 3000, silent);
+  EXPECT_EQ(hedging_delay(), 2250);
+}
+
+// [ST-23]
+TEST_F(StrictHedging, ABrokerThatWasAskedMeanwhileIsNotUnknown) {
+  for (const auto& [age, next] :
+       {std::pair{2250, "try b0 562, refresh"}, {2249, "wait 75, refresh"}}) {
+    reset(brokers(2));
+    begin();
+    now = 12250;
+    took("b", age, silent);
+    EXPECT_EQ(timer(now), next);
+  }
+
+  for (const Millis age : {10, 3250}) {
+    reset(brokers(2));
+    begin();
+    now = 12250;
+    waits("b", age);
+    EXPECT_EQ(timer(now), "wait 75, refresh");
+  }
+}
+
+// [ST-23]
+TEST_F(StrictHedging, DoesNotHedgeEarlyOnStaleLatencyData) {
+  for (const Millis start : {Millis{0}, Millis{1'790'000'000'000}}) {
+    for (const auto& [age, delay] : {std::pair{1500, 1501}, {10000, 2250}}) {
+      reset(brokers(2));
+      now = start + 5;
+      took("b", 5);
+      now = start + age;
+      EXPECT_EQ(hedging_delay(), delay);
+    }
+  }
+}
+
+// [ST-6] [ST-23]
+TEST_F(StrictHedging, AResultWithoutAStartTimeIsStale) {
+  now = 0;
+  begin({.queue = MessageQueue{"b", 0}});
+  strategy->set_route("T", brokers(1));
+  report(answer);
+  strategy->set_route("T", brokers(2));
+  EXPECT_EQ(hedging_delay(), 2250);
+}
+
+// [ST-23]
+TEST_F(StrictHedging, ARecentlyBusyBrokerGetsALateHedge) {
+  returns_code("b", 2);
+  took("b", 5);
+  took("a", 5);
+  EXPECT_EQ(hedging_delay(), 2250);
+}
+
+// [ST-23]
+TEST_F(StrictHedging, ARecentlyBusyBrokerGetsAnEarlyHedgeIfTheOtherHangs) {
+  const auto after = [&](Millis latency, ObservationKind what) {
+    reset(brokers(2));
+    begin();
+    took("a", 0, closed_reused);
+    took("a", latency, what);
+    returns_code("b", 2);
+    took("b", 5);
+    return timer(11000);
+  };
+  EXPECT_EQ(after(2000, silent), "try b0 1000, refresh");
+  EXPECT_EQ(after(1999, silent), "wait 100, refresh");
+  EXPECT_EQ(after(2000, answer), "wait 100, refresh");
+}
+
+// [ST-23]
+TEST_F(StrictHedging, WithoutACandidateItSelectsAgainSoon) {
+  for (const auto& [cap, again] : {std::pair{99, 10}, {109, 10}, {110, 11}, {1000, 100}}) {
+    one_open({.attempt_timeout = 1ms * cap}, 1);
+    EXPECT_EQ(timer(10000 + cap), "wait " + std::to_string(again) + ", refresh");
+  }
+
+  strategy->set_route("T", brokers(2));
+  EXPECT_EQ(timer(11100), "try b0 1000");
+}
+
+// [ST-18]
+TEST_F(StrictHedging, AHedgeNeeds10Ms) {
+  one_open();
+  EXPECT_EQ(timer(12990), "try b0 7, refresh");
+  one_open();
+  EXPECT_EQ(timer(12991), "wait 9, refresh");
+}
+
+// [ST-24]
+TEST_F(StrictHedging, NeverHedgesAtANamedQueue) {
+  one_open({.queue = MessageQueue{"a", 0}});
+  EXPECT_EQ(timer(11000), "wait 2000, refresh");
+  now = 12999;
+  EXPECT_EQ(report(answer), "stored");
+}
+
+// [ST-26]
+TEST_F(StrictHedging, AStalledClientBlamesNoBroker) {
+  for (const auto what : {answer, cancelled}) {
+    for (const Millis late : {100, 101}) {
+      one_open();
+      now = 11000 + late;
+      report(what);
+      EXPECT_EQ(strategy->fault_item("a").latest, late == 100 ? 1100 : 0);
+    }
+  }
+}
+
+// [ST-27]
+TEST_F(StrictHedging, TheFirstConfirmationEndsTheSend) {
+  for (const int number : {1, 2}) {
+    two_open();
+    EXPECT_EQ(report_attempt(number, answer), "stored");
+  }
+}
+
+// [SL-1]
+TEST_F(StrictHedging, IgnoresAnAttemptThatHasEnded) {
+  two_open();
+  EXPECT_EQ(report_attempt(1, silent), "wait 1000");
+  EXPECT_EQ(report_attempt(1, answer), "wait 1000");
+  EXPECT_EQ(report_attempt(1, cancelled), "cancelled");
+}
+
+// [ST-28] [ST-35]
+TEST_F(StrictHedging, OnlyAConfirmationReplacesAFinalError) {
+  const auto gets_code_13 = [&] {
+    two_open();
+    EXPECT_EQ(report_code(13), "wait 2000");
+  };
+  gets_code_13();
+  EXPECT_EQ(report_attempt(1, answer), "stored");
+  gets_code_13();
+  EXPECT_EQ(report_attempt(1, closed_fresh), "broker error 13");
+  gets_code_13();
+  EXPECT_EQ(report_attempt(1, broker_error, 1500), "broker error 13");
+  gets_code_13();
+  EXPECT_EQ(timer(13000), "broker error 13");
+}
+
+// [ST-31] [ST-33]
+TEST_F(StrictHedging, AnAttemptStaysOpenDuringARouteQuery) {
+  const auto queries = [&] {
+    two_open({}, 2);
+    EXPECT_EQ(report_code(16), "query 1000");
+  };
+  queries();
+  EXPECT_EQ(report_attempt(1, answer), "stored");
+  queries();
+  EXPECT_EQ(found(brokers(2)), "wait 100");
+  EXPECT_EQ(timer(11100), "try b0 1000");
+  queries();
+  now = 11300;
+  EXPECT_EQ(report_attempt(1, broker_error, 1500), "try a0 1000");
+  EXPECT_EQ(timer(now), "wait 700");
+  EXPECT_EQ(found(brokers(2)), "wait 1000");
+}
+
+// [ST-32]
+TEST_F(StrictHedging, ABackOffGoesOnWhenAnOpenAttemptFails) {
+  two_open({}, 2);
+  EXPECT_EQ(report(silent), "wait 100");
+  now = 11030;
+  EXPECT_EQ(report_attempt(1, closed_reused), "wait 70");
+  EXPECT_EQ(timer(11100), "try a0 1000");
+}
+
+// [ST-19] [ST-34] [ST-35]
+TEST_F(StrictHedging, WaitsForAnOpenAttemptUntilTheTimeout) {
+  two_open(kOneRetry);
+  EXPECT_EQ(timer(12000), "wait 1000");
+  EXPECT_EQ(report(closed_fresh), "wait 1000");
+  EXPECT_EQ(wait_until(13000), "client error 10002");
+}
+
+// [ST-36]
+TEST_F(StrictHedging, TheWaitMustBeUnusualForTheProducer) {
+  const auto delay_after = [&](ObservationKind what, int code) {
+    reset(brokers(2));
+    begin({.queue = kElsewhere});
+    now += 600;
+    report(what, code);
+    took("b", 5);
+    return hedging_delay();
+  };
+  EXPECT_EQ(delay_after(broker_error, 13), 1000);
+  EXPECT_EQ(delay_after(flow_control, 0), 1000);
+  EXPECT_EQ(delay_after(cancelled, 0), 1000);
+  EXPECT_EQ(delay_after(answer, 11), 2 * 600 + 25 + 1);
+  EXPECT_EQ(delay_after(answer, 0), 2 * 600 + 25 + 1);
+
+  report(answer);  // only the latest confirmation counts
+  took("a", 5);
+  EXPECT_EQ(hedging_delay(), 1000);
+}
+
+// [ST-36]
+TEST_F(StrictHedging, ATimeoutCountsAsTheUsualWait) {
+  begin({.timeout = 700ms, .queue = kElsewhere});
+  timer(10700);
+  took("b", 5);
+  EXPECT_EQ(hedging_delay(), 2 * 700 + 25 + 1);
+  reset(brokers(2));
+  begin({.queue = kElsewhere});
+  timer(13000);
+  EXPECT_EQ(hedging_delay(), std::nullopt);
+}
+
+// [ST-36]
+TEST_F(StrictHedging, TheUsualWaitIs1000SecondsAtMost) {
+  for (const bool is_confirmed : {false, true}) {
+    reset(brokers(2));
+    begin({.timeout = 1500s, .retries = 0, .queue = kElsewhere});
+    now += 1'500'000;
+    is_confirmed ? report(answer) : timer(now);
+    begin({.timeout = 10000s, .attempt_timeout = 1s});
+    EXPECT_EQ(timer(now + 2'000'025), "wait 100, refresh");
+    EXPECT_EQ(timer(now + 1), "try b0 1000");
+  }
+}
+
+}  // namespace
+}  // namespace sidestep::strict
