@@ -30,14 +30,14 @@ SEND_FAULTS = [
         """assert (Run : send_run next_attempt is_strategy 2 (sample_send 0) (sample_send 0) 0)
              by now apply starts.
            do 2 (apply (selects _ _ _ _ _ _ sample_strategy 0 0) in Run;
-             [|exact sample_is_strategy|easy..]).
-           apply Holds in Run. now apply Run.""",
+             [|exact sample_is_strategy|clear; easy..]).
+           apply Holds in Run. apply Run. vm_compute. reflexivity.""",
         "java_send.h",
     ),
     Fault(
         "send_has_no_undefined_behaviour",
-        "std::int64_t{1} + retry_times",
-        "1 + retry_times",
+        "oneway ? 1 : std::int64_t{1} + retry_times_when_send_failed",
+        "1 + retry_times_when_send_failed",
         """destruct (Holds 2 (sample_send int_max) (sample_send int_max) 0 sample_strategy 0 0 0 0)
              as [[[H _] _] _]; [now apply starts|exact sample_is_strategy|easy|easy|].
            specialize (H eq_refl). vm_compute in H. now decompose [and] H.""",

@@ -53,7 +53,8 @@ class Fixture : public testing::Test {
   /// "unknown", or the broker's state and current cost, such as "isolated 200".
   std::string health(const std::string& broker) {
     const core::FaultItem item = strategy->fault_item(broker);
-    if (!core::is_present(item)) return "unknown";
+    if (item.last == core::AttemptResult::none && item.silent_since == core::kNever)
+      return "unknown";
     std::string text = strategy->is_isolated("T", broker, time()) ? "isolated " : "available ";
     if (core::is_failing(item)) text += "and failing ";
     return text + std::to_string(core::current_cost(item, now));

@@ -29,6 +29,29 @@ TEST_F(StrictSend, EndsIfNoQueryBringsAQueue) {
   EXPECT_EQ(not_found(RouteQueryFailure::unknown_topic), "client error 10005");
 }
 
+// [ST-17] [ST-18]
+TEST_F(StrictSend, AFailedOrLateQueryIsNoUnknownTopic) {
+  reset({});
+  using enum RouteQueryFailure;
+  for (const auto failure : {bad_answer, timed_out, connect_failed}) {
+    begin();
+    EXPECT_EQ(not_found(failure), "client error 10005");
+  }
+  begin();
+  now += 4000;
+  EXPECT_EQ(found(brokers(1)), "timeout");
+}
+
+// [ST-19]
+TEST_F(StrictSend, MakesOneAttemptMoreThanItHasRetries) {
+  reset(brokers(3, 8));
+  begin();
+  for (const char* next : {"try b0 1000", "try c0 1000", "client error -1"})
+    EXPECT_EQ(report(send_failed), next);
+  begin({.oneway = true});
+  EXPECT_EQ(report(send_failed), "client error -1");
+}
+
 // [ST-19] [ST-30]
 TEST_F(StrictSend, AnAttemptThatReachedNoBrokerUsesNoRetry) {
   for (const bool oneway : {false, true}) {
@@ -323,11 +346,19 @@ TEST_F(StrictSend, AResendNeeds10Ms) {
 }
 
 // [ST-35]
-TEST_F(StrictSend, TimesOutIfItsLastAttemptHadNoTime) {
-  begin();
-  report(closed_fresh);
-  now = 12995;
-  EXPECT_EQ(report(no_time), "timeout");
+TEST_F(StrictSend, EndsWithItsLastError) {
+  const auto after = [&](ObservationKind what, int code) {
+    reset(brokers(2));
+    begin();
+    report(closed_fresh);
+    now = 12995;
+    return report(what, code);
+  };
+  EXPECT_EQ(after(no_time, 0), "timeout");
+  EXPECT_EQ(after(connect_refused, 0), "client error 10001, refresh");
+  EXPECT_EQ(after(silent, 0), "client error 10002");
+  EXPECT_EQ(after(no_address, 0), "client error 10003, refresh");
+  EXPECT_EQ(after(broker_error, 14), "broker error 14, refresh");
 }
 
 // [SL-1] [ST-16]
