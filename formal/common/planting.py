@@ -39,7 +39,7 @@ SEND_FAULTS = [
         "oneway ? 1 : std::int64_t{1} + retry_times_when_send_failed",
         "1 + retry_times_when_send_failed",
         """destruct (Holds 2 (sample_send int_max) (sample_send int_max) 0 sample_strategy 0 0 0 0)
-             as [[[H _] _] _]; [now apply starts|exact sample_is_strategy|easy|easy|].
+             as [[[H _] _] _]; [now apply starts|exact sample_is_strategy|clear; easy..|].
            specialize (H eq_refl). vm_compute in H. now decompose [and] H.""",
         "java_send.h",
     ),
@@ -95,7 +95,11 @@ def is_refuted(folder, base, translation, wording, claim, proof):
 def refute_all(folder, rule, wording, faults):
     """Plants each fault in the header of `rule`, classic or modern."""
     prepare(folder, "Machine", "Logic")
-    files = [COMMON / "Names.v", COMMON / "SendRuns.v", *(ROOT / "formal" / rule / name for name in wording)]
+    files = [
+        COMMON / "Names.v",
+        COMMON / "SendRuns.v",
+        *(ROOT / "formal" / rule / name for name in wording),
+    ]
     for statement, old, new, proof, header in faults + SEND_FAULTS:
         translation = translate(folder, rule, header or f"{rule}.h", old, new)
         if not is_refuted(folder, "Logic", translation, files, statement, proof):

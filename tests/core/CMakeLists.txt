@@ -6,10 +6,15 @@ sidestep_optimize_for_tests(0)
 add_executable(core_tests
   constants_test.cpp
   fault_strategy_test.cpp
+  java_selection_test.cpp
   java_send_test.cpp
   publish_info_test.cpp
   rule_names_test.cpp
   select_strict_test.cpp
+  strict/fault_table_test.cpp
+  strict/hedging_test.cpp
+  strict/selection_test.cpp
+  strict/send_test.cpp
   strict_test.cpp
   validation_test.cpp)
 target_compile_definitions(core_tests PRIVATE SPEC_PAGES="${PROJECT_SOURCE_DIR}/spec")
