@@ -1,4 +1,4 @@
-import com.google.gson.Gson;
+import com.alibaba.fastjson.JSON;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.lang.reflect.Method;
@@ -19,8 +19,6 @@ import org.apache.rocketmq.common.message.MessageQueue;
 /** Executes the five lines of spec/guarantees.md, and those of README.md, on a published client. */
 @SuppressWarnings("deprecation") // getDefaultMQProducerImpl, in some releases
 final class Adapter {
-    private static final Gson GSON = new Gson();
-
     private final Map<String, ExecutorService> threads = new HashMap<>();
     private ExecutorService thread; // null: the main thread
     private DefaultMQProducer producer;
@@ -91,9 +89,9 @@ final class Adapter {
             queues.add(Map.of("brokerName", words[i], "writeQueueNums", words[i + 1], "perm", 6));
             brokers.add(Map.of("brokerName", words[i], "brokerAddrs", Map.of(0, "127.0.0.1:1")));
         }
-        String json = GSON.toJson(Map.of("queueDatas", queues, "brokerDatas", brokers));
+        String json = JSON.toJSONString(Map.of("queueDatas", queues, "brokerDatas", brokers));
         Method convert = Reflect.method(MQClientInstance.class, "topicRouteData2TopicPublishInfo");
-        Object route = GSON.fromJson(json, convert.getParameterTypes()[1]);
+        Object route = JSON.parseObject(json, convert.getParameterTypes()[1]);
         return (TopicPublishInfo) convert.invoke(null, words[1], route);
     }
 

@@ -14,7 +14,6 @@ die() { printf '%s\n' "$0: $*" >&2; exit 1; }
 shared_jars() {
   cat <<JARS
 org.ow2.asm asm 9.7 lib
-com.google.code.gson gson 2.10.1 lib
 io.netty netty-all 4.1.65.Final jars/shared
 org.apache.commons commons-lang3 3.12.0 jars/shared
 commons-validator commons-validator 1.7 jars/shared

@@ -9,7 +9,7 @@ shift
 [ -f "$out/adapter/$version/ready" ] || { echo "run this first: tests/external/jars/build.sh $version" >&2; exit 2; }
 classes=$out/programs
 if [ $# = 0 ]; then
-  classes="$out/adapter/$version:$out/lib/*"
+  classes=$out/adapter/$version
   set -- Adapter
 fi
 
