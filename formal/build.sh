@@ -82,7 +82,7 @@ else
   compile_all Extract.v
   cp "$formal/$rule/compare/functions.ml" "$formal/common/compare.ml" .
   ocamlfind ocamlopt -w -a rule.mli rule.ml functions.ml compare.ml -o compare
-  seed=${SIDESTEP_SEED:-$SRANDOM}
+  seed=${SIDESTEP_SEED:-$RANDOM}
   say "running the translated $rule beside the compiled one: $5 random sequences with SIDESTEP_SEED=$seed"
   if [ "$rule" = strict ]; then "$calls" "$root/spec/vectors" "$5" "$seed"; else "$calls" "$5" "$seed"; fi | ./compare
 fi

@@ -1,7 +1,8 @@
 """Runs libFuzzer on all cores, and explains what it finds. ./dev fuzz builds the programs first.
 
-    python3 fuzz/fuzz.py SECONDS [--merge] HARNESS…
+    python3 fuzz/fuzz.py [--merge] PROGRAMS SECONDS HARNESS…
 
+PROGRAMS is the folder of the programs that replay and shrink an input.
 --merge adds the inputs that reach new code to fuzz/corpus.
 """
 import argparse
@@ -13,7 +14,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-FUZZERS, PROGRAMS = Path("build/fuzz/out"), Path("build/asan/bin")
+FUZZERS = Path("build/fuzz/out")
 REPORT = Path("build/report/fuzz")
 SLOWEST_INPUT = 60  # s
 
@@ -34,7 +35,7 @@ def libfuzzer(name, log, *arguments):
 
 def run(program, file, **environment):
     """The bytes of stdout and stderr. An input that hangs has told its story until then."""
-    command = ["timeout", str(SLOWEST_INPUT), PROGRAMS / program, file]
+    command = ["timeout", str(SLOWEST_INPUT), program, file]
     done = subprocess.run(command, capture_output=True, env=os.environ | environment)
     return done.stdout, done.stderr
 
@@ -42,7 +43,7 @@ def run(program, file, **environment):
 def as_text(output):
     """With the paths of sources as they are seen from the project's folder."""
     text = output.decode(errors="replace").replace(f"{Path.cwd()}/", "")
-    text = re.sub(r"(?:\S*build/asan/|(?<![\w./]))\.\./\.\./", "", text)
+    text = re.sub(r"(?:\S*build/(?:core-)?asan/|(?<![\w./]))\.\./\.\./", "", text)
     return re.sub(r"\w+/\.\./", "", text)
 
 
@@ -58,18 +59,18 @@ def crash_in(log):
     return "\n".join([(thrown or cause or ["the program crashes"])[0], *lines])
 
 
-def explain(name, found, log):
+def explain(programs, name, found, log):
     """Shrinks the input, keeps it, and returns the report."""
     data = found.read_bytes()
-    if (PROGRAMS / f"sidestep_{name}_shrink").exists() and found.name.startswith("crash-"):
+    if (programs / f"sidestep_{name}_shrink").exists() and found.name.startswith("crash-"):
         quick = {"ASAN_OPTIONS": "symbolize=0", "UBSAN_OPTIONS": "symbolize=0"}
-        data = run(f"sidestep_{name}_shrink", found, **quick)[0] or data
+        data = run(programs / f"sidestep_{name}_shrink", found, **quick)[0] or data
     kept = REPORT / f"{name}-{hashlib.sha1(data).hexdigest()[:8]}"
     draft = kept.with_suffix(".part")
     draft.write_bytes(data)
     draft.replace(kept)
     stack = {"UBSAN_OPTIONS": "print_stacktrace=1"}
-    told, errors = map(as_text, run(f"sidestep_{name}_replay", kept, **stack))
+    told, errors = map(as_text, run(programs / f"sidestep_{name}_replay", kept, **stack))
     story, _, broken = told.partition("found: ")
     # Some finds do not come again: a timeout, a lack of memory, a race.
     what = broken.strip() or crash_in(errors or as_text(log.read_bytes()))
@@ -84,7 +85,7 @@ To keep it as a test:  cp {kept} fuzz/corpus/{name}/WHAT-IT-BROKE
 """
 
 
-def fuzz(name, seconds, merges):
+def fuzz(programs, name, seconds, merges):
     """Returns the report of a find, or None."""
     corpus, folder = Path("fuzz/corpus", name), REPORT / name
     new, log = folder / "new-inputs", folder / "fuzzer.log"
@@ -105,11 +106,11 @@ def fuzz(name, seconds, merges):
     for path in sorted(folder.iterdir()):
         is_new = path.stat().st_mtime_ns != older.get(path)
         if is_new and path.name.startswith(("crash-", "leak-", "oom-", "timeout-")):
-            return explain(name, path, log)
+            return explain(programs, name, path, log)
     if failed:
         sys.exit(f"{name}: the fuzzer has failed without an input; see {log}")
-    runs, edges = re.findall(rb"^#(\d+): cov: (\d+)", log.read_bytes(), re.MULTILINE)[-1]
-    print(f"{name}: nothing found in {int(runs):,} runs, which reach {int(edges):,} edges")
+    runs, features = re.findall(rb"^#(\d+): cov: \d+ ft: (\d+)", log.read_bytes(), re.MULTILINE)[-1]
+    print(f"{name}: nothing found in {int(runs):,} runs, which reach {int(features):,} features")
     if merges:
         # The tests replay each input, so only a new edge counts, and not a new count of an edge.
         if libfuzzer(name, log, "-set_cover_merge=1", "-use_counters=0", corpus, new):
@@ -120,13 +121,14 @@ def fuzz(name, seconds, merges):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
+    parser.add_argument("programs", type=Path)
     parser.add_argument("seconds", type=int)
     parser.add_argument("--merge", action="store_true")
     parser.add_argument("names", nargs="+", metavar="HARNESS")
     options = parser.parse_args()
     has_found = False
     for name in options.names:
-        if report := fuzz(name, options.seconds, options.merge):
+        if report := fuzz(options.programs, name, options.seconds, options.merge):
             print(f"\n{report}", flush=True)
             (REPORT / f"{name}.txt").write_text(report, encoding="utf-8")
             has_found = True

@@ -17,6 +17,7 @@ value. So the order of evaluation never matters. A reference is translated as a 
 refused wherever its object could change meanwhile. So is a pointer, in a method that writes arrays.
 """
 import json
+import os
 import pathlib
 import re
 import subprocess
@@ -726,7 +727,8 @@ def translate(declaration):
 
 
 def clang(source_folder, header, *options):
-    command = ["clang++-16", "-std=c++20", "-I", source_folder, *options, "-xc++", "-"]
+    compiler = os.environ.get("SIDESTEP_CLANG", "clang++")  # ./dev sets it
+    command = [compiler, "-std=c++20", "-I", source_folder, *options, "-xc++", "-"]
     return subprocess.check_output(command, input=f'#include "{header}"', text=True)
 
 

@@ -218,16 +218,10 @@ class SideBySide {
         {"compute_not_available_duration", "current_latency",
          [&] { strategy_.compute_not_available_duration(bad); }},
         {"set_route", "route", [&] { topic.set_route(route); }},
-        {"TopicPublishInfo", "route",
-         [&] {
-           select_in({strategy_, route});
-         }},
+        {"TopicPublishInfo", "route", [&] { select_in({strategy_, route}); }},
         {"select_one_message_queue", "now",
          [&] { strategy_.select_one_message_queue(topic, broker, Time(bad)); }},
-        {"a selection without queues", "topic",
-         [&] {
-           select_in({strategy_, {{broker, 0}}});
-         }},
+        {"a selection without queues", "topic", [&] { select_in({strategy_, {{broker, 0}}}); }},
         {"a selection of another strategy", "topic",
          [&] { MQFaultStrategy<Rule>({.seed = 1}).select_one_message_queue(topic, now_); }},
         {"MQFaultStrategy", "latency_max",

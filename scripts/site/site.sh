@@ -18,9 +18,9 @@ build_wasm() {
   mkdir -p $SITE/include
   ln -sfn /usr/include/boost $SITE/include/boost
   printf '#include "%s"\n' "$@" >"$module.cpp"
-  ccache clang++-16 --target=wasm32-wasi -std=c++20 -O2 -isystem /usr/lib/llvm-16/include/wasm32-wasi/c++/v1 -isystem $SITE/include -I. -Isrc -Itools \
+  $(command -v ccache) "$SIDESTEP_CLANG" --target=wasm32-wasi -std=c++20 -O2 -isystem "$(dirname "$(llvm_tool clang)")/../include/wasm32-wasi/c++/v1" -isystem $SITE/include -I. -Isrc -Itools \
     -DBOOST_DISABLE_THREADS -DBOOST_SYSTEM_DISABLE_THREADS -c "$module.cpp" -o "$module.o"
-  clang++-16 --target=wasm32-wasi -mexec-model=reactor -Wl,--strip-all,-z,stack-size=1048576,--max-memory=1073741824 "$module.o" -o "$module.wasm"
+  "$SIDESTEP_CLANG" --target=wasm32-wasi -mexec-model=reactor -Wl,--strip-all,-z,stack-size=1048576,--max-memory=1073741824 "$module.o" -o "$module.wasm"
 }
 
 build_playground() {
@@ -35,6 +35,7 @@ build_playground() {
 cmd_site() {
   no_options site "$@"
   need build venv fonts wasm
+  find_clang
   need_programs npm chromium
   if ! cmp -s scripts/site/requirements.txt $SITE/venv/requirements.txt; then
     say "installing MkDocs"

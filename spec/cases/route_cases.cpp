@@ -330,9 +330,7 @@ void refreshes(std::vector<Draft>& all) {
       {"scope", [](core::QueueMapping& m) { m.scope = "t"; }},
       {"total", [](core::QueueMapping& m) { m.total_queues = 3; }},
       {"ids",
-       [](core::QueueMapping& m) {
-         m.curr_id_map = std::map<std::int32_t, std::int32_t>{{1, 0}};
-       }},
+       [](core::QueueMapping& m) { m.curr_id_map = std::map<std::int32_t, std::int32_t>{{1, 0}}; }},
   };
   for (const auto& [what, change] : mapping_changes) {
     core::RouteData other = mapped(1);

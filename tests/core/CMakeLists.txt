@@ -37,14 +37,7 @@ gtest_discover_tests(send_test)
 add_executable(vectors_test header_vectors_test.cpp vectors_test.cpp)
 gtest_discover_tests(vectors_test)
 
-# The same with the core's files compiled for coverage: ./dev test --coverage. Exceptions are off since they add branches, and the core throws none.
-get_target_property(core_files sidestep_core SOURCES_IN_CORE)
-list(TRANSFORM core_files PREPEND ${PROJECT_SOURCE_DIR}/src/core/)
-add_executable(vectors_cover EXCLUDE_FROM_ALL ${core_files} vectors_test.cpp)
-set_source_files_properties(${core_files} PROPERTIES COMPILE_OPTIONS "-O0;--coverage;-fprofile-abs-path;-fprofile-update=atomic;-fno-exceptions")
-set_target_properties(vectors_cover PROPERTIES UNITY_BUILD OFF LINK_OPTIONS --coverage)
-
-foreach(test vectors_test vectors_cover)
+foreach(test vectors_test)
   target_compile_definitions(${test} PRIVATE
     SIDESTEP_VECTORS="${PROJECT_SOURCE_DIR}/spec/vectors")
   target_link_libraries(${test} PRIVATE sidestep_format sidestep_model GTest::gtest_main sidestep_warnings)

@@ -30,8 +30,8 @@ Finding are_stored(const Sends& sends) {
 
 /// [DL-13] A sender with one thread can't send while it waits.
 Finding are_quick(const Sends& sends) {
-  Finding finding = count_of(
-      sends, [](const Sent& send) { return send.took() > kLongWait; }, "sends wait");
+  Finding finding =
+      count_of(sends, [](const Sent& send) { return send.took() > kLongWait; }, "sends wait");
   Millis lost = 0;
   for (const Sent* send : finding.witnesses) lost += send->took();
   const Millis percent = 100 * lost / std::max<Millis>(duration_of(sends), 1);

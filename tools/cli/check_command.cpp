@@ -110,7 +110,7 @@ void require_advice(const check::Report& report, const check::Case& c) {
 /// The first Ctrl-C ends the plays, so that the report so far is written. The second one ends this
 /// program.
 void report_on_interrupt() {
-  struct sigaction action {};
+  struct sigaction action{};
   ::sigaction(SIGINT, nullptr, &action);
   if (action.sa_handler == SIG_IGN) return;
   action.sa_handler = [](int) { check::interrupt_plays(); };

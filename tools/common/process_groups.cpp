@@ -63,10 +63,10 @@ void replace(pid_t old_group, pid_t new_group) {
 
 void kill_adapters_on_signal() {
   for (const int signal : kTerminationSignals) {
-    struct sigaction before {};
+    struct sigaction before{};
     ::sigaction(signal, nullptr, &before);
     if (before.sa_handler == SIG_IGN) continue;
-    struct sigaction action {};
+    struct sigaction action{};
     action.sa_handler = kill_all;
     ::sigfillset(&action.sa_mask);
     ::sigaction(signal, &action, nullptr);
@@ -102,7 +102,7 @@ BlockedSignals::~BlockedSignals() { ::pthread_sigmask(SIG_SETMASK, &before_, nul
 
 void BlockedSignals::in_child() const {
   for (const int signal : kTerminationSignals) {
-    struct sigaction action {};
+    struct sigaction action{};
     ::sigaction(signal, nullptr, &action);
     if (action.sa_handler != SIG_IGN) ::signal(signal, SIG_DFL);
   }

@@ -35,7 +35,7 @@ constexpr bool is_among(TroubleKind kind, std::uint32_t set) { return (kinds({ki
 /// it, and its range.
 struct TroubleMember {
   const char* name;
-  std::optional<std::int64_t> Trouble::*member;
+  std::optional<std::int64_t> Trouble::* member;
   std::uint32_t required_by, optional_for;
   std::int64_t least, most;
 };

@@ -13,7 +13,7 @@ namespace {
 /// [QL-16] The broker that has a queue of the topic. `owners`: the list of the publish info that
 /// says so.
 std::string owner_of(const ProducerState& producer, const std::string& name, const QueueName& named,
-                     std::vector<std::string> PublishInfo::*owners = &PublishInfo::owners) {
+                     std::vector<std::string> PublishInfo::* owners = &PublishInfo::owners) {
   const auto topic = producer.topics.find(name);
   if (topic == producer.topics.end() || (topic->second.active->info.*owners).empty())
     return named.broker;

@@ -206,7 +206,7 @@ class MemberReader {
     if (value == nullptr || (kNullIsAbsent<T> && value->is_null())) return;
     read_member(*value, name, member);
   }
-  void optional_name(std::string_view name, std::optional<std::string> T::*member) {
+  void optional_name(std::string_view name, std::optional<std::string> T::* member) {
     optional(name, member);
     if (const auto& text = object_.*member)
       check_size(*text, fields_.options().name_limit, fields_.path_of(name));
@@ -252,7 +252,7 @@ class MemberWriter {
     if (std::invoke(member, object_) != std::invoke(member, defaults))
       write_member(name, std::invoke(member, object_));
   }
-  void optional_name(std::string_view name, std::optional<std::string> T::*member) {
+  void optional_name(std::string_view name, std::optional<std::string> T::* member) {
     optional(name, member);
   }
   template <class M>

@@ -55,7 +55,7 @@ public final class Admin implements AutoCloseable {
         String key = System.getenv("SIDESTEP_ACCESS_KEY");
         return key == null ? null
                            : new AclClientRPCHook(new SessionCredentials(
-                                   key, System.getenv("SIDESTEP_SECRET_KEY")));
+                                     key, System.getenv("SIDESTEP_SECRET_KEY")));
     }
 
     private Object perform(String[] words) throws Exception {

@@ -1,0 +1,141 @@
+# Finds the tools that ./dev needs, and installs them if it can. Sourced by ./dev.
+# shellcheck shell=bash
+
+# Only the formatters are pinned, because other versions format differently.
+CLANG_FORMAT_VERSION=19
+BLACK_VERSION=23.1.0
+OLDEST_CLANG=16
+
+# The Debian packages of a group.
+packages() {
+  local boost="" llvm=""
+  # The defaults of Debian 12 are too old: Clang 14, and Boost 1.74 without Boost.JSON.
+  if grep -qs '^VERSION_CODENAME=bookworm' /etc/os-release; then boost=1.81 llvm=-$OLDEST_CLANG; fi
+  case $1 in
+    compiler) echo cmake make ninja-build g++ ;;
+    reference) packages compiler; echo libboost{,-json}$boost-dev libgtest-dev librapidcheck-dev ;;
+    build) packages compiler; echo git ccache libboost{,-json}$boost-dev libcli11-dev libpugixml-dev libnghttp2-dev libprotozero-dev zlib1g-dev libssl-dev ;;
+    test) packages reference; echo pkg-config python3 python3-h2 openssl ;;
+    java) echo maven default-jdk-headless bsdextrautils openssl ;;
+    go) echo golang-go ;;
+    node) echo nodejs ;;
+    npm) echo nodejs npm ;;
+    cargo) echo cargo-web rustc-web ;;  # Debian's package `cargo` is too old
+    chromium) echo chromium fonts-dejavu-core ;;
+    fonts) echo fonts-dejavu-core fonts-wqy-microhei ;;
+    python) echo python3 ;;
+    bench) echo libbenchmark-dev ;;
+    cover) echo gcovr ;;
+    venv) echo python3 python3-venv ;;
+    faults) echo nftables strace iproute2 ;;  # for the real servers of tests/external/clients
+    proof) echo clang$llvm coq ocaml-nox ocaml-findlib ;;
+    package) echo mmdebstrap python3 python3-pip python3-wheel ;;
+    arm64) echo g++-aarch64-linux-gnu qemu-user-static ;;
+    format) echo clang-format-$CLANG_FORMAT_VERSION git ;;
+    wasm) echo {clang,lld}$llvm {libc++,libc++abi,libclang-rt}$llvm-dev-wasm32 wasi-libc ;;
+    portable) echo g++-mingw-w64-x86-64-posix clang$llvm {libc++,libc++abi}$llvm-dev ;;
+    plot) echo gnuplot-nox ;;
+    sanitizers) echo {clang,llvm}$llvm libclang-rt$llvm-dev ;;
+    tidy) echo {clang,clang-tidy}$llvm ;;
+    *) die "no such package group: $1" ;;
+  esac
+}
+
+# The program that we run from a package, if any. CMake reports missing compilers and libraries.
+program_of() {
+  case $1 in
+    cmake | git | python3 | gcovr | npm | chromium | strace | mmdebstrap) echo "$1" ;;
+    ninja-build | cargo-web | gnuplot-nox) echo "${1%-*}" ;;
+    maven) echo mvn ;;
+    default-jdk-headless) echo javac ;;
+    golang-go) echo go ;;
+    nodejs) echo node ;;
+    coq) echo coqc ;;
+    ocaml-findlib) echo ocamlfind ;;
+  esac
+}
+
+has() { command -v "$1" >/dev/null; }
+is_installed() { [ "$(dpkg-query -W -f '${db:Status-Status}' "$1" 2>/dev/null)" = installed ]; }
+
+as_root() {
+  if [ "$(id -u)" = 0 ]; then "$@"
+  elif has sudo; then sudo "$@"
+  else die "$1 needs root or sudo"
+  fi
+}
+
+# In a terminal, sudo can ask for a password.
+can_install() {
+  [ -z "${SIDESTEP_NO_INSTALL:-}" ] && has apt-get || return 1
+  [ "$(id -u)" = 0 ] || { has sudo && { [ -t 0 ] || sudo -n true 2>/dev/null; }; }
+}
+
+install_packages() {
+  local answer
+  if [ -t 0 ]; then
+    read -r -p "This command uses these Debian packages: $*"$'\n'"Install them? [y/N] " answer || true
+    [[ $answer == [yY]* ]] || return 1
+  fi
+  say "installing $*"
+  as_root apt-get -qq -o Acquire::Retries=3 update \
+    && as_root env DEBIAN_FRONTEND=noninteractive apt-get -qq -y -o Acquire::Retries=3 -o Dpkg::Use-Pty=0 install --no-install-recommends "$@" >/dev/null
+}
+
+# need GROUP…: installs the missing packages of these groups. If that is not possible, their programs must be in the PATH.
+need() {
+  local wanted package program missing=() not_found=""
+  wanted=$(for group; do packages "$group"; done | tr ' ' '\n' | sort -u)
+  for package in $wanted; do is_installed "$package" || missing+=("$package"); done
+  [ "${#missing[@]}" != 0 ] || return 0
+  if can_install && install_packages "${missing[@]}"; then return; fi
+  say "using your own tools instead of these Debian packages: ${missing[*]}"
+  for package in "${missing[@]}"; do
+    program=$(program_of "$package")
+    [ -z "$program" ] || has "$program" || not_found+=" $program"
+  done
+  [ -z "$not_found" ] || die "these programs are missing:$not_found. See \"Tools\" in CONTRIBUTING.md"
+}
+
+# need_programs PROGRAM…: for compilers and interpreters, which may come from anywhere. Each has a group of its name.
+need_programs() { local program; for program; do has "$program" || need "$program"; done; }
+
+# The major version of a program of Clang, or 0 if it is none.
+clang_version() {
+  local pattern='clang(-format)? version ([0-9]+)'
+  if [[ $("$1" --version 2>/dev/null) =~ $pattern ]]; then echo "${BASH_REMATCH[2]}"; else echo 0; fi
+}
+
+# Exports SIDESTEP_CLANG, the Clang of all commands: the user's choice, or the first one that is new enough.
+find_clang() {
+  local name
+  for name in ${SIDESTEP_CLANG:-clang++ $(compgen -c clang++- | sort -u)}; do
+    if [ "$(clang_version "$name")" -ge $OLDEST_CLANG ]; then
+      SIDESTEP_CLANG=$(command -v "$name")
+      export SIDESTEP_CLANG
+      return
+    fi
+  done
+  die "${SIDESTEP_CLANG:-clang++} is missing, or is not Clang $OLDEST_CLANG or newer. Install it, or set SIDESTEP_CLANG to its path"
+}
+
+# llvm_tool NAME: the path of a program that belongs to this Clang, such as llvm-cov.
+llvm_tool() {
+  local path
+  path=$(dirname "$(realpath "$SIDESTEP_CLANG")")/$1
+  [ -x "$path" ] || die "$path is missing"
+  echo "$path"
+}
+
+# Sets CLANG_FORMAT and BLACK. Each Debian release has another Black, so it may come from PyPI.
+find_formatters() {
+  need format venv
+  CLANG_FORMAT=$(command -v clang-format-$CLANG_FORMAT_VERSION || echo clang-format)
+  [ "$(clang_version "$CLANG_FORMAT")" = $CLANG_FORMAT_VERSION ] || die "clang-format $CLANG_FORMAT_VERSION is missing"
+  for BLACK in black build/black/bin/black; do
+    [[ $($BLACK --version 2>/dev/null) != *" $BLACK_VERSION "* ]] || return 0
+  done
+  say "installing Black $BLACK_VERSION into build/black"
+  python3 -m venv --clear build/black
+  build/black/bin/pip install --quiet --disable-pip-version-check black==$BLACK_VERSION
+}
