@@ -24,7 +24,7 @@ CONFORM=(conform --rule modern --clock --part vectors)
 record_answers() {
   rm -f "$TRIALS/answers"
   "$1" "${CONFORM[@]}" -- sh -c "python3 -B examples/port/adapter.py | tee -a $TRIALS/answers" >/dev/null
-  sed 's/ 1$/ 99/' "$TRIALS/answers" >"$TRIALS/wrong_answers"
+  sed 's,/1$,/99,' "$TRIALS/answers" >"$TRIALS/wrong_answers"
   cat >"$TRIALS/adapter" <<'SH'
 while read -r verb rest; do
   if [ "$verb" = select ]; then read -r answer <&3 && printf '%s\n' "$answer"; fi
