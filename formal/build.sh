@@ -56,6 +56,9 @@ tested() {
 [[ "${1:-} ${2:-} $#" =~ ^(strict|classic|modern)\ (prove\ 3|compare\ 5)$|^strict\ wording\ 4$ ]] \
   || die "usage: build.sh RULE prove FOLDER, or build.sh RULE compare FOLDER CALLS SEQUENCES, or build.sh strict wording FOLDER WRONG_RULES"
 command -v coqc >/dev/null || die "coqc is not installed; the Debian package is coq"
+# shellcheck source=/dev/null
+. "$root/scripts/tools.sh"
+find_clang
 rule=$1
 [ "$2" = prove ] || calls=$(readlink -f "$4")
 mkdir -p "$3"

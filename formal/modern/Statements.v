@@ -51,6 +51,9 @@ Definition taken k := fst (first_attempt k (loop 0 k (fun i t => S.tp_info (snd 
 Definition is_row attempts := is_new start /\ is_topic start topic /\ has_room (counter topic) attempts /\
   forall k, 0 <= k < attempts -> Forall (is_valid start) (history k) /\ is_time (time k).
 Definition stays_free attempts pos := forall k, 0 <= k < attempts -> ~ isolated start (history k) (broker_at topic pos) (time k).
+Definition health_is_unchanged attempts := forall k pos, let b := broker_at topic pos in 0 <= k < attempts -> 0 <= pos < T.size topic ->
+  (isolated start (history k) b (time k) <-> isolated start (history 0) b (time 0)) /\
+  unreachable start (history k) b = unreachable start (history 0) b.
 End InARow.
 
 (* [GU-6] In a list of n queues, each queue of a broker that is not isolated gets one of n first attempts in a row. *)
@@ -62,6 +65,15 @@ Definition returns := forall start history time topic pos, let n := T.size topic
 Definition shares := forall start history time topic r, let n := T.size topic in 0 <= r ->
   is_row start history time topic (r * n) -> (forall pos, 0 <= pos < n -> stays_free start history time topic (r * n) pos) ->
   forall pos, 0 <= pos < n -> count (r * n) (fun k => taken start history time topic k =? pos) = r.
+
+(* [GU-7] While the same brokers are isolated and the same are unreachable, the shares of two queues differ by at most 1
+   if neither is on an isolated broker, or if both are on the same broker. An attempt makes at most 3 * n probes. *)
+Definition shares_during_an_isolation := forall start history time topic attempts p q, let n := T.size topic in
+  let share pos := count attempts (fun k => taken start history time topic k =? pos) in
+  let is_free pos := ~ isolated start (history 0) (broker_at topic pos) (time 0) in
+  0 < attempts -> is_row start history time topic attempts -> has_room (counter topic) (3 * n * attempts) ->
+  health_is_unchanged start history time topic attempts -> 0 <= p < n -> 0 <= q < n ->
+  is_free p /\ is_free q \/ broker_at topic p = broker_at topic q -> share p <= share q + 1.
 
 (* ---- The two methods that no selection and no update calls ---- *)
 

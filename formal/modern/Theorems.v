@@ -1,6 +1,6 @@
 (* What is proved about the C++ source of the modern algorithm. Invariant.v and Statements.v have the wording. *)
 From Sidestep Require Import WholeSend.
-From Sidestep Require Proofs SendProofs.  (* not imported, so the proofs can't change the meaning of a word *)
+From Sidestep Require Proofs SendProofs Shares.  (* not imported, so the proofs can't change the meaning of a word *)
 
 (* Far from the counter's overflow, the chosen broker is neither isolated nor the last one, if the list has such a broker. *)
 Theorem isolated_broker_is_never_chosen : Invariant.isolated_broker_is_never_chosen.
@@ -33,6 +33,10 @@ Proof. exact Proofs.free_queues_return. Qed.
 (* [GU-7] Far from the overflow, the queues get equal shares of first attempts while no broker of the list is isolated. *)
 Theorem shares : Statements.shares.
 Proof. exact Proofs.shares_are_equal. Qed.
+
+(* [GU-7] During an isolation, the shares differ by at most 1 among the brokers that are not isolated, and within each broker. *)
+Theorem shares_during_an_isolation : Statements.shares_during_an_isolation.
+Proof. exact Shares.shares_differ_by_one. Qed.
 
 (* `remove` and `pick_one_at_least` have no undefined behaviour, either. *)
 Theorem no_undefined_behaviour : Statements.no_undefined_behaviour.

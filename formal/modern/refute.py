@@ -83,6 +83,16 @@ FAULTS = [
             " as H; [conditions..|now vm_compute in H]."
         ),
     ),
+    # The last resort does not step the counter, so the two whole passes always end at one queue.
+    Fault(
+        "shares_during_an_isolation",
+        "return tp_info.select_one_message_queue();",
+        "return without_sign_bit(tp_info.send_which_queue.value) % tp_info.size;",
+        """unshelve epose proof (Holds sample (fun _ => [fails 0 false; fails 1 false]) (fun _ => 0)
+             (topic 0) 2 0 1 _ _ _ _ _ _ _) as H;
+             [easy|conditions|easy|now intros k pos|easy|easy|now right|].
+           apply H. vm_compute. reflexivity.""",
+    ),
     Fault(
         "no_undefined_behaviour",
         "picked == kNoBroker || lots[b] < lots[picked]",
