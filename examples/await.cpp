@@ -12,7 +12,8 @@ using boost::asio::use_awaitable;
 boost::asio::awaitable<void> greet(sidestep::producer::Producer& producer, std::string topic) {
   const auto result =
       co_await producer.async_send({.topic = topic, .body = "hello"}, {}, use_awaitable);
-  std::cout << (result.error ? result.error->text : "stored on " + result.queue.broker) << "\n";
+  std::cout << (result.error ? result.error->text : "stored on " + result.queue.broker_name)
+            << "\n";
   co_await producer.async_shutdown(use_awaitable);
 }
 

@@ -6,6 +6,7 @@ int main() {
   sidestep::producer::Producer producer({.name_servers = "127.0.0.1:9876"});
   producer.start();
   const auto result = producer.send({.topic = "Greetings", .body = "hello"});
-  std::cout << (result.error ? result.error->text : "stored on " + result.queue.broker) << "\n";
+  std::cout << (result.error ? result.error->text : "stored on " + result.queue.broker_name)
+            << "\n";
   return result.ok() ? 0 : 1;
 }

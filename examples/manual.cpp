@@ -9,6 +9,7 @@
 #include <thread>
 #include <vector>
 
+using namespace std::chrono_literals;
 using sidestep::producer::Message;
 using sidestep::producer::Producer;
 using sidestep::producer::SendErrorKind;
@@ -17,7 +18,8 @@ using sidestep::producer::Settings;
 
 void report(const SendResult& result) {
   if (result.ok())
-    std::cout << "stored on " << result.queue.broker << ", queue " << result.queue.id << "\n";
+    std::cout << "stored on " << result.queue.broker_name << ", queue " << result.queue.queue_id
+              << "\n";
   else
     std::cout << sidestep::producer::text(result.error->kind) << ": " << result.error->text << "\n";
 }
@@ -25,12 +27,12 @@ void report(const SendResult& result) {
 /// Returns the number of messages that failed.
 int send_in_bulk(Settings settings, const std::string& topic) {
   settings.wait_for_room = true;  // async_send() waits while the queue is full
-  settings.linger = 5;            // messages within 5 ms share a request
+  settings.linger = 5ms;          // messages within 5 ms share a request
   std::atomic<int> failed = 0;    // before the producer, so that it outlives all callbacks
   Producer producer(settings);
   producer.start();
   for (int i = 0; i < 10000; ++i)
-    producer.async_send({.topic = topic, .body = "hello"}, {},
+    producer.async_send({.topic = topic, .body = "hello"},
                         [&failed](const SendResult& result) { failed += result.ok() ? 0 : 1; });
   producer.shutdown();
   return failed;
@@ -43,9 +45,8 @@ void send_and_wait(Producer& producer, const std::string& topic) {
 }
 
 void send_without_waiting(Producer& producer, const std::string& topic) {
-  producer.async_send({.topic = topic, .body = "hello"}, {},
-                      [](SendResult result) { report(result); });
-  producer.flush(10000);  // only if you need to know that all have ended
+  producer.async_send({.topic = topic, .body = "hello"}, [](SendResult result) { report(result); });
+  producer.flush(10s);  // only if you need to know that all have ended
 }
 
 void send_in_order(Producer& producer, const std::string& topic) {
@@ -57,10 +58,10 @@ void send_in_order(Producer& producer, const std::string& topic) {
 
 void send_to_a_queue(Producer& producer, const std::string& topic, const std::string& broker) {
   report(producer.send({.topic = topic, .body = "hello"}, {.queue = {{broker, 0}}}));
-  const auto last = [](std::span<const sidestep::core::QueueName> queues) {
+  const auto last = [](std::span<const sidestep::MessageQueue> queues) {
     return queues.size() - 1;
   };
-  report(producer.send({.topic = topic, .body = "hello"}, {.timeout = 5000, .selector = last}));
+  report(producer.send({.topic = topic, .body = "hello"}, {.timeout = 5s, .selector = last}));
 }
 
 void send_several(Producer& producer, const std::string& topic) {
@@ -70,7 +71,7 @@ void send_several(Producer& producer, const std::string& topic) {
 }
 
 void send_later(Producer& producer, const std::string& topic) {
-  report(producer.send({.topic = topic, .body = "remember", .delay = 60000}));  // in a minute
+  report(producer.send({.topic = topic, .body = "remember", .delay = 60s}));  // in a minute
 }
 
 void send_without_an_answer(Producer& producer, const std::string& topic) {
@@ -85,10 +86,11 @@ void secure(Settings& settings) {
 }
 
 void use_java_rule(Settings& settings) {
-  settings.rule = "4.9.8";
-  settings.latency_switch = true;  // sendLatencyFaultEnable
-  // latencyMax, notAvailableDuration
-  settings.latency_table = {.latency = {550, 3000}, .isolation = {30000, 180000}};
+  settings.rule = sidestep::producer::ModernRule{
+      .send_latency_fault_enable = true,
+      .latency_max = {{550ms, 3s}},
+      .not_available_duration = {{30s, 3min}},
+  };
 }
 
 /// Returns whether the message is stored. Throws if only a person can help.

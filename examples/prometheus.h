@@ -32,7 +32,7 @@ inline std::string prometheus(const sidestep::producer::Counters& counters) {
     out << "rocketmq_sent_ms_bucket{le=\"" << counters.kBounds[i] << "\"} " << counters.took[i]
         << "\n";
   out << "rocketmq_sent_ms_bucket{le=\"+Inf\"} " << counters.sent << "\n";
-  out << "rocketmq_sent_ms_sum " << counters.total_time << "\nrocketmq_sent_ms_count "
+  out << "rocketmq_sent_ms_sum " << counters.total_time.count() << "\nrocketmq_sent_ms_count "
       << counters.sent << "\n";
   return out.str();
 }

@@ -26,7 +26,7 @@ int main(int argc, char** argv) {
                 << "\n";
       return 1;
     }
-    std::cout << result.queue.broker << "/" << result.queue.id << " after "
+    std::cout << result.queue.broker_name << "/" << result.queue.queue_id << " after "
               << result.attempts.size() << " attempt(s)\n";
   }
 }

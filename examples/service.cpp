@@ -16,6 +16,7 @@
 #include "prometheus.h"
 
 namespace asio = boost::asio;
+using namespace std::chrono_literals;
 using asio::awaitable;
 using asio::use_awaitable;
 using asio::ip::tcp;
@@ -31,7 +32,7 @@ std::string variable(const char* name) {
 
 sidestep::producer::Settings settings_for(const char* name_servers) {
   sidestep::producer::Settings settings{
-      .name_servers = name_servers, .group = "orders", .async_timeout = 10000};
+      .name_servers = name_servers, .group = "orders", .async_timeout = 10s};
   settings.log = [](const std::string& line) { std::cerr << line << "\n"; };
   if (!variable("SECRET_KEY").empty())
     settings.credentials = {.access_key = variable("ACCESS_KEY"),
@@ -109,7 +110,7 @@ int main(int argc, char** argv) {
   asio::signal_set signals(context, SIGINT, SIGTERM);
   signals.async_wait([&](boost::system::error_code, int) {
     input.close();
-    producer.async_shutdown(20000, asio::detached);  // a pending send has this time to end
+    producer.async_shutdown(20s, asio::detached);  // a pending send has this time to end
   });
   asio::co_spawn(context, show_metrics(producer, acceptor), asio::detached);
   asio::co_spawn(context, send_lines(producer, argv[2], input),

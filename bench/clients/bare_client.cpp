@@ -81,7 +81,7 @@ class BareClient {
       request.batch = true;
     }
     frame_ = *protocol::encode(protocol::to_command(request));
-    for (const core::BrokerData& broker : route->broker_datas.value())
+    for (const BrokerData& broker : route->broker_datas.value())
       brokers_.push_back({{context_, broker.broker_addrs->at(0).value()}});
     share_ = std::max<std::size_t>(
         static_cast<std::size_t>(section.window) / per_frame_ / brokers_.size(), 1);

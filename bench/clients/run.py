@@ -25,7 +25,6 @@ import side_by_side
 
 SERVERS = "5.4.0"
 TOPIC = "bench_clients"
-TRACED = 100000  # messages in the trace that is replayed
 WINDOW = {"async": 256, "batches": 2048, "sync": 1}  # sends in flight
 LIMIT = 240  # s for one section of one client
 EMBEDDED = [
@@ -149,40 +148,6 @@ def decoder_rates(path):
     }
 
 
-def replay_rate(sidestep, address, folder):
-    """Events per second of `sidestep explain`, including its start, for a trace of TRACED async
-    sends."""
-    path = os.path.join(folder, "trace")
-    sent = [
-        "send",
-        "--name-server",
-        address,
-        "--topic",
-        TOPIC,
-        "--count",
-        str(TRACED),
-        "--async",
-        "--trace",
-        path,
-    ]
-    for command in (sent, ["explain", path]):
-        begin = time.monotonic()
-        done = subprocess.run(
-            [os.path.abspath(sidestep), *command],
-            capture_output=True,
-            text=True,
-            timeout=300,
-            check=False,
-        )
-        if done.returncode:
-            raise processes.Failed(f"sidestep {command[0]}: {done.stderr or done.stdout}")
-    seconds = time.monotonic() - begin
-    with open(path, encoding="utf-8") as trace:
-        events = sum(1 for _ in trace) - 2  # without the first and the last line
-    os.remove(path)
-    return events / seconds
-
-
 def machine():
     with open("/proc/cpuinfo", encoding="utf-8") as stream:
         models = [line.split(":")[1].strip() for line in stream if line.startswith("model name")]
@@ -206,9 +171,8 @@ def report(clients, args, folder):
     ]
     with embedded(args.sidestep, folder) as address:
         figures = measure_all(clients, address, EMBEDDED, args.rounds, folder)
-        replayed = replay_rate(args.sidestep, address, folder)
     parts += ["### Test servers", table.of_servers(EMBEDDED, figures, versions)]
-    parts += [TARGETS, table.targets(EMBEDDED, figures, decoder_rates(args.wire), replayed)]
+    parts += [TARGETS, table.targets(EMBEDDED, figures, decoder_rates(args.wire))]
     with real(folder) as address:
         figures = measure_all(clients, address, REAL, args.rounds, folder)
     parts += [f"### Published servers {SERVERS}", table.of_servers(REAL, figures, versions)]

@@ -20,7 +20,7 @@ class BenchClient {
         producer_({.name_servers = section.name_servers,
                    .group = "bench",
                    .compress_above = kNeverCompressed,
-                   .linger = section.kind == "batches" ? kLinger : 0}) {
+                   .linger = std::chrono::milliseconds(section.kind == "batches" ? kLinger : 0)}) {
     producer_.start();
   }
 

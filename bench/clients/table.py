@@ -135,9 +135,9 @@ def of_servers(sections, figures, versions):
     return "\n".join(lines + [""] * bool(flagged) + flagged)
 
 
-def targets(sections, figures, decoder, replayed):
+def targets(sections, figures, decoder):
     """The table of targets, with the result of this run. `decoder`: {form of the header: bytes per
-    second}; `replayed`: events per second."""
+    second}."""
     lines = [("target", "this run"), ("---", "---:")]
     for section in sections:
         of = {client: figures.get((str(section), client), Figures([])) for client in CLIENTS}
@@ -168,5 +168,4 @@ def targets(sections, figures, decoder, replayed):
         lines.append(
             (f"decoding requests with 4 KiB, {form} header, GB/s: at least 1", f"{rate / 1e9:.2f}")
         )
-    lines.append(("replaying a trace, events per second: at least 100,000", f"{replayed:,.0f}"))
     return "\n".join(map(row, lines))

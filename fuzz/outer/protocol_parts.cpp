@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "core/executor.h"
-#include "model/model.h"
 #include "protocol/answers.h"
 #include "protocol/batch.h"
 #include "protocol/compression.h"
@@ -12,6 +10,8 @@
 #include "protocol/properties.h"
 #include "protocol/requests.h"
 #include "protocol/signature.h"
+#include "publish_info.h"
+#include "validation.h"
 
 namespace sidestep::fuzz {
 
@@ -54,20 +54,47 @@ void check_send_head(const protocol::Command& command) {
           "the quick way to encode a message gives other bytes");
 }
 
-/// The core and the model must build the same queue list from a route, also from one with a bad
-/// order configuration.
-void check_route(const protocol::Command& command, const core::RouteData& route) {
+/// The number of queues that a route without an order configuration or a mapping offers.
+std::int64_t writable_queues(const RouteData& route) {
+  std::int64_t count = 0;
+  for (const QueueData& data : route.queue_datas.value()) {
+    if ((data.perm & 2) == 0) continue;
+    const auto broker =
+        std::ranges::find(route.broker_datas.value(), data.broker_name, &BrokerData::broker_name);
+    if (broker != route.broker_datas->end() && broker->broker_addrs.value().contains(0))
+      count += std::max(data.write_queue_nums, 0);
+  }
+  return count;
+}
+
+/// Any route gives an error that names a part, or a list that the rules accept.
+void check_publish_info(const RouteData& route) {
+  const auto converted = to_publish_info(route);
+  if (const auto* error = std::get_if<RouteError>(&converted))
+    return require(!error->part.empty(), "a route's error names no part");
+  const QueueList& list = std::get<PublishInfo>(converted).list;
+  detail::check_queues(list);
+  if (route.order_topic_conf || route.topic_queue_mapping) return;
+  require(std::ssize(list.queues) == writable_queues(route), "a list has a wrong number of queues");
+}
+
+void check_validation(std::string_view topic, std::int64_t body_size) {
+  if (const auto error = validate_message(topic, body_size))
+    return require(!error->problem.empty(), "a message is refused without a reason");
+  const bool is_printable = std::ranges::all_of(topic, [](char c) { return c > ' ' && c < 127; });
+  require(
+      is_printable && !topic.empty() && topic.size() < 128 && body_size > 0 && body_size <= 4 << 20,
+      "an invalid message is accepted");
+}
+
+void check_route(const protocol::Command& command, const RouteData& route) {
   for (const auto keys : {protocol::IntegerKeys::quoted, protocol::IntegerKeys::bare}) {
     const auto again = protocol::read_route_answer(protocol::answer_to(command, route, keys));
     require(again ? *again == route : again.error().kind == protocol::ErrorKind::missing,
             "a route changes when it is written and read");
   }
-  core::SetRoute event;
-  event.topic = "T";
-  event.route = route;
-  for (const core::Rule* rule : {&core::rules().front(), &core::rules().back()})
-    require(core::Executor(*rule, {}).step(event) == model::Model(*rule, {}).step(event),
-            "core and model read a route differently");
+  check_publish_info(route);
+  check_publish_info(from_template(route, 4));
 }
 
 void check_answer(const protocol::Command& command) {
@@ -145,6 +172,7 @@ void check_parts(const protocol::Command& command) {
   check_properties(command.body);
   check_compression(command.body, command.opaque);
   check_origin(command);
+  check_validation(command.body, command.opaque);
   if (const auto route = protocol::read_route(command.body)) check_route(command, *route);
   if (const auto messages = protocol::read_batch(command.body)) {
     const auto again = protocol::write_batch(*messages);

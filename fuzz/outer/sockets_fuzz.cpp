@@ -43,7 +43,8 @@ void change_reaction(test_cluster::Cluster& cluster, const InputRecord& record) 
 void send(test_cluster::Cluster& cluster, producer::Producer& producer, const InputRecord& record,
           const std::string& body) {
   const producer::Message message{.topic = record.x == 0 ? "unknown" : "T", .body = body};
-  producer::SendResult result = producer.send(message, {.timeout = timeout_of(record)});
+  producer::SendResult result =
+      producer.send(message, {.timeout = std::chrono::milliseconds(timeout_of(record))});
   if (planted == 1 && result.error && result.error->code == core::kNoPermission)
     result.error.reset();
   if (planted == 2) result.may_be_stored = false;
@@ -85,10 +86,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const InputRecord record = events.next();
     switch (record.kind % 8) {
       case 0: change_reaction(cluster, record); break;
-      case 1: producer.flush(record.y % 8); break;
+      case 1: producer.flush(std::chrono::milliseconds(record.y % 8)); break;
       case 2: producer.set_name_servers(cluster.name_servers()); break;
       case 3:
-        producer.async_send({.topic = "T", .body = "async"}, {.timeout = timeout_of(record)},
+        producer.async_send({.topic = "T", .body = "async"},
+                            {.timeout = std::chrono::milliseconds(timeout_of(record))},
                             [&n = results.emplace_back()](const auto&) { ++n; });
         break;
       default: send(cluster, producer, record, std::to_string(++sends));

@@ -43,7 +43,8 @@ MODEL_MAY_READ = re.compile(
 
 # Folder -> (folders of ours, libraries) that it may include, the C++ standard library aside. No
 # entry: anything.
-HEADERS = "fault_strategy publish_info route_data send_types strategy_types strict validation"
+HEADERS = "fault_strategy publish_info route_data send_types strategy_types strict"
+HEADERS += " thread_key validation"
 RULES = ("src/core", "src/detail", *(f"src/{header}" for header in HEADERS.split()))
 SUPPORT = (*RULES, "src/support")
 LIBRARY = (*SUPPORT, "src/protocol", "src/producer")

@@ -181,7 +181,7 @@ def start_java(stack, release, cap, scenario, clusters):
     return java
 
 
-def start_ours(stack, sidestep, scenario, cluster, trace):
+def start_ours(stack, sidestep, scenario, cluster, path):
     rate = rate_of(scenario)
     return start(
         stack,
@@ -197,8 +197,8 @@ def start_ours(stack, sidestep, scenario, cluster, trace):
             str(rate),
             "--count",
             str(int(rate * END / 1000)),
-            "--trace",
-            trace,
+            "--results",
+            path,
         ],
         stderr=subprocess.DEVNULL,
     )
@@ -217,19 +217,11 @@ def cause_trouble(trouble, clusters, began):
                 cluster.tell(event | {"brokers": trouble["brokers"]})
 
 
-def sends_of_trace(trace, began):
-    """The clock of a trace is time.monotonic(), in ms."""
-    now, begun = 0, {}
-    with open(trace, encoding="utf-8") as stream:
-        for line in map(json.loads, stream):
-            event, outcome = line.get("event", {}), line.get("outcome", {})
-            if event.get("do") == "clock":
-                now = event["now"] - 1000 * began
-            if event.get("do") == "begin":
-                begun[event.get("slot", 0)] = now
-            if "finish" in outcome:
-                at = begun.pop(event.get("slot", 0))
-                yield Send(at, now - at, outcome["finish"]["ending"] == "answered")
+def sends_of_results(path, began):
+    """The clock of the file is time.monotonic(), in ms."""
+    with open(path, encoding="utf-8") as stream:
+        for at, took, outcome, _ in map(str.split, stream):
+            yield Send(int(at) - 1000 * began, int(took), outcome == "ok")
 
 
 def figures_of(sends, scenario, client):
@@ -249,7 +241,7 @@ def figures_of(sends, scenario, client):
 def play(sidestep, folder, scenario, clients):
     """Plays a scenario with these clients at the same time, each in a cluster of its own."""
     sends = collections.defaultdict(list)  # by name server
-    traces = [
+    result_files = [
         os.path.join(folder, f"{number}.jsonl")
         for number in range(scenario["producers"])
         if OURS in clients
@@ -262,14 +254,16 @@ def play(sidestep, folder, scenario, clients):
         began = time.monotonic()
         for java in jvms:
             print(file=java.stdin, flush=True)
-        ours = [start_ours(stack, sidestep, scenario, clusters[OURS], trace) for trace in traces]
+        ours = [
+            start_ours(stack, sidestep, scenario, clusters[OURS], path) for path in result_files
+        ]
         cause_trouble(scenario["troubles"][0], clusters.values(), began)
         for java in jvms:
             for address, at, took, stored in map(str.split, java.stdout):
                 sends[address].append(Send(int(at), int(took), stored == "true"))
-        for producer, trace in zip(ours, traces):
+        for producer, path in zip(ours, result_files):
             producer.communicate()
-            sends[clusters[OURS].address] += sends_of_trace(trace, began)
+            sends[clusters[OURS].address] += sends_of_results(path, began)
     return {
         client: figures_of(sends[cluster.address], scenario, client)
         for client, cluster in clusters.items()

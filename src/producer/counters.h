@@ -27,8 +27,8 @@ struct Counters {
   std::size_t in_flight = 0;
   /// The sends without an error that took at most kBounds[i] ms.
   std::array<std::uint64_t, kBounds.size()> took{};
-  /// The time of all sends without an error, in ms.
-  Millis total_time = 0;
+  /// The time of all sends without an error.
+  milliseconds total_time{};
   /// The brokers that get no messages for now. The set is updated once a second.
   std::set<std::string> isolated{};
 };

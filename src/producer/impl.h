@@ -77,9 +77,10 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
                    .messages = std::move(send->messages)});
     send->done = std::move(done);
     send->began = environment_.now();
-    send->timeout = std::clamp(send->options.timeout.value_or(timeout_of(settings_, blocks)),
-                               -kLongest, kLongest);
+    send->timeout = in_ms(std::clamp(send->options.timeout.value_or(timeout_of(settings_, blocks)),
+                                     -kLongest, kLongest));
     send->blocks = blocks;
+    if (blocks) send->caller = ThreadKey::current();
     send->is_from_producer = environment_.running_in_this_thread();
     send->may_wait = settings_.wait_for_room && !send->is_from_producer;
     // The user's context may have stopped.
@@ -90,15 +91,15 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     queue_->push(send);
   }
 
-  /// [PR-23] The pending sends have `limit` ms to end. The pending shutdown owns this object.
-  void begin_shutdown(Millis limit, std::function<void()> done) {
+  /// [PR-23] The pending sends must end within `limit`. The pending shutdown owns this object.
+  void begin_shutdown(Duration limit, std::function<void()> done) {
     if (is_in_child()) return done();
     was_shut_down_ = true;
     queue_->close();
     environment_.post([self = shared_from_this(), limit, done = std::move(done)] {
       self->take_sends(SendQueue::kAll);
       self->client_->sends().hurry(SendQueue::kAll);
-      self->drain(std::min(limit, kLongest), done);
+      self->drain(in_ms(std::min(limit, kLongest)), done);
     });
   }
 
@@ -106,7 +107,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   /// once, or later if `deferred` is true.
   void flush(bool deferred, std::function<void()> done) {
     if (is_in_child()) return done();
-    if (settings_.linger > 0 && counters().in_flight > 0)
+    if (settings_.linger > Duration::zero() && counters().in_flight > 0)
       post([last = queue_->last_number()](Impl& self) { self.client_->sends().hurry(last); });
     if (!deferred) return queue_->on_all_ended(std::move(done));
     queue_->on_all_ended(

@@ -9,10 +9,12 @@
 #include <string_view>
 #include <vector>
 
-#include "../core/declarations.h"
 #include "../protocol/properties.h"
+#include "durations.h"
 
 namespace sidestep::producer {
+
+using sidestep::MessageQueue;
 
 struct Message {
   std::string topic;
@@ -22,8 +24,8 @@ struct Message {
 
   // Set at most one of these three. Brokers before 5.0 know only the first.
   std::int32_t delay_level = 0;  ///< 0: no delay; from 1 on: one of the broker's delay levels
-  std::int64_t delay = 0;        ///< ms until consumers get the message
-  std::int64_t deliver_at = 0;   ///< the same as a time of day, in ms since 1970
+  Duration delay{};              ///< until consumers get the message
+  std::chrono::system_clock::time_point deliver_at{};  ///< the same as a time of day
 
   bool wait_stored = true;  ///< the broker answers after flushing and replicating as configured
   std::int32_t flag = 0;    ///< free for the user
@@ -33,7 +35,7 @@ struct Message {
 /// Chooses a message queue: returns an index into `queues`, which is never empty. After any other
 /// index or an exception, the send ends with `invalid_message`. A blocking send runs its selector
 /// on the caller's thread. An async send runs it on the producer's thread, so it must be quick.
-using Selector = std::function<std::size_t(std::span<const core::QueueName> queues)>;
+using Selector = std::function<std::size_t(std::span<const MessageQueue> queues)>;
 
 /// Chooses the same queue for equal keys, as long as the topic keeps its number of queues. Also
 /// sets the message's sharding key.
@@ -43,14 +45,14 @@ Selector by_key(std::string_view key);
 struct KeySelector {
   std::string key;
   std::int32_t hash;
-  std::size_t operator()(std::span<const core::QueueName> queues) const;
+  std::size_t operator()(std::span<const MessageQueue> queues) const;
 };
 
 struct OptionsRef;
 
 struct SendOptions {
-  std::optional<std::int64_t> timeout{};   ///< ms for the whole send; absent: as in Settings
-  std::optional<core::QueueName> queue{};  ///< send only to this queue
+  std::optional<Duration> timeout{};    ///< for the whole send; absent: as in Settings
+  std::optional<MessageQueue> queue{};  ///< send only to this queue
   Selector selector{};  ///< chooses the queue for all attempts; set either `queue` or `selector`
 
   operator OptionsRef() const;  ///< for async_send(); refers to this object

@@ -30,8 +30,8 @@ struct MessageRef {
   const std::string& tags = kEmpty<std::string>;
   const std::vector<std::string>& keys = kEmpty<std::vector<std::string>>;
   std::int32_t delay_level = 0;
-  std::int64_t delay = 0;
-  std::int64_t deliver_at = 0;
+  Duration delay{};
+  std::chrono::system_clock::time_point deliver_at{};
   bool wait_stored = true;
   std::int32_t flag = 0;
   const protocol::Properties& properties = kEmpty<protocol::Properties>;
@@ -44,11 +44,11 @@ class QueueRef {
  public:
   QueueRef() = default;
   QueueRef(std::string_view broker, std::int32_t id) : broker_(broker), id_(id), is_set_(true) {}
-  QueueRef(const core::QueueName& queue) : QueueRef(queue.broker, queue.id) {}
+  QueueRef(const MessageQueue& queue) : QueueRef(queue.broker_name, queue.queue_id) {}
   /// GCC 12 would destroy the broker's name twice; write `{"broker-a", 0}`
-  QueueRef(core::QueueName&&) = delete;
+  QueueRef(MessageQueue&&) = delete;
 
-  std::optional<core::QueueName> copy() const;
+  std::optional<MessageQueue> copy() const;
 
  private:
   std::string_view broker_;
@@ -58,7 +58,7 @@ class QueueRef {
 
 /// The members are those of SendOptions, which convert to this type.
 struct OptionsRef {
-  std::optional<std::int64_t> timeout{};
+  std::optional<Duration> timeout{};
   QueueRef queue{};
   const Selector& selector = kEmpty<Selector>;
 

@@ -51,7 +51,7 @@ Producer::~Producer() {
 
 void Producer::start() { impl_->start(); }
 
-void Producer::shutdown(Millis limit) {
+void Producer::shutdown(Duration limit) {
   if (impl_->running_in_this_thread())
     throw std::logic_error(
         "shutdown() would block forever on the producer's own thread; use async_shutdown()");
@@ -63,14 +63,13 @@ void Producer::shutdown(Millis limit) {
   end.wait();
 }
 
-bool Producer::flush(Millis limit) {
+bool Producer::flush(Duration limit) {
   if (impl_->running_in_this_thread())
     throw std::logic_error("flush() would block the producer's own thread; use async_flush()");
   auto ended = std::make_shared<std::promise<void>>();
   std::future<void> end = ended->get_future();
   impl_->flush(false, [held = std::move(ended)] { held->set_value(); });
-  return end.wait_for(std::chrono::milliseconds(std::clamp<Millis>(limit, 0, kLongest))) ==
-         std::future_status::ready;
+  return end.wait_for(std::clamp(limit, Duration::zero(), kLongest)) == std::future_status::ready;
 }
 
 void Producer::set_name_servers(const std::string& list) { impl_->set_name_servers(list); }
@@ -106,7 +105,7 @@ void Producer::begin(SharedSend send, SendCallback done) {
   impl_->begin(std::move(send), false, std::move(done));
 }
 void Producer::begin_flush(std::function<void()> done) { impl_->flush(true, std::move(done)); }
-void Producer::begin_shutdown(Millis limit, std::function<void()> done) {
+void Producer::begin_shutdown(Duration limit, std::function<void()> done) {
   impl_->begin_shutdown(limit, std::move(done));
 }
 

@@ -1,5 +1,5 @@
-// A RocketMQ producer: a small networked client that follows the rule `strict`, or on request that
-// of a Java release.
+// A RocketMQ producer: a small networked client that follows the rule `strict`, or on request
+// `classic` or `modern`.
 //
 //   sidestep::producer::Producer producer({.name_servers = "127.0.0.1:9876"});
 //   producer.start();
@@ -51,12 +51,12 @@ class Producer {
   /// start() has no effect; after a shutdown start() throws std::logic_error.
   void start();
   /// Waits until every pending send has ended, unregisters from the brokers, and closes the
-  /// connections. Later sends end with `shut_down`. Sends that have not ended after `limit` ms end
+  /// connections. Later sends end with `shut_down`. Sends that have not ended after `limit` end
   /// with `cancelled`; SendResult::may_be_stored tells what became of the message.
-  void shutdown(Millis limit = kLongest);
-  /// Waits until every send that has begun by now has ended, but at most `limit` ms. Returns
+  void shutdown(Duration limit = kLongest);
+  /// Waits until every send that has begun by now has ended, but at most `limit`. Returns
   /// whether they all have.
-  bool flush(Millis limit);
+  bool flush(Duration limit);
   /// Replaces the list of name servers, before or after start(). Throws SettingsError.
   void set_name_servers(const std::string& list);
 
@@ -92,6 +92,15 @@ class Producer {
     return initiate(make_call(std::forward<M>(message), core::Mode::async, options.copy()),
                     std::forward<Token>(token));
   }
+  /// The same without options.
+  template <class Token>
+  auto async_send(MessageRef message, Token&& token) {
+    return async_send(message, {}, std::forward<Token>(token));
+  }
+  template <IsMessage M, class Token>
+  auto async_send(M&& message, Token&& token) {
+    return async_send(std::forward<M>(message), {}, std::forward<Token>(token));
+  }
   template <class Token>
   auto async_send_batch(std::vector<Message> messages, OptionsRef options, Token&& token) {
     return initiate({std::move(messages), true, core::Mode::async, options.copy()},
@@ -111,7 +120,7 @@ class Producer {
   /// These do the same as shutdown() and flush(), without blocking. `token` is a completion token
   /// for void().
   template <class Token>
-  auto async_shutdown(Millis limit, Token&& token) {
+  auto async_shutdown(Duration limit, Token&& token) {
     return boost::asio::async_initiate<Token, void()>(
         [this, limit](auto handler) {
           begin_shutdown(limit, completion::once<void()>(std::move(handler)));
@@ -157,7 +166,7 @@ class Producer {
   std::function<void()> make_canceller(const std::shared_ptr<Send>& send);
   void begin(std::shared_ptr<Send> send, SendCallback done);
   void begin_flush(std::function<void()> done);
-  void begin_shutdown(Millis limit, std::function<void()> done);
+  void begin_shutdown(Duration limit, std::function<void()> done);
   SendResult wait_for(Call call);
 
   std::shared_ptr<Impl> impl_;

@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
+#include "../core/common/terms.h"
 #include "message.h"
 
 namespace sidestep::producer {
 
-using core::Millis;
 using core::ObservationKind;
 
 /// How safely the message is stored; the numbers are the broker's codes.
@@ -53,25 +53,25 @@ struct SendError {
   std::string text{};     ///< describes the error for people; one line, safe to print [PR-54]
 };
 
-/// What happened in one attempt. All times are in ms since the call.
+/// What happened in one attempt. All times count from the call.
 struct AttemptRecord {
-  core::QueueName queue;
-  Millis started = 0;
-  std::optional<Millis> connected{};  ///< absent if there was no connection
-  std::optional<Millis> sent{};       ///< when the socket took the request; absent if it never did
-  Millis ended = 0;
+  MessageQueue queue;
+  milliseconds started{};
+  std::optional<milliseconds> connected{};  ///< absent if there was no connection
+  std::optional<milliseconds> sent{};  ///< when the socket took the request; absent if it never did
+  milliseconds ended{};
   /// How the attempt ended. If the send ended first: `silent`, or `cancelled` before the limit.
   ObservationKind observation = ObservationKind::silent;
   std::int32_t code = 0;  ///< the broker's response code
 };
 
-/// Where the time of a send went, in ms. Attempts may overlap, and the time of each one counts.
+/// Where the time of a send went. Attempts may overlap, and the time of each one counts.
 /// Pauses between attempts have no member.
 struct TimeSpent {
-  Millis total = 0;
-  Millis route_query = 0;  ///< waiting for the topic's route, before or between attempts
-  Millis connecting = 0;
-  Millis in_flight = 0;  ///< from handing the request to the socket until the attempt ended
+  milliseconds total{};
+  milliseconds route_query{};  ///< waiting for the topic's route, before or between attempts
+  milliseconds connecting{};
+  milliseconds in_flight{};  ///< from handing the request to the socket until the attempt ended
 };
 
 /// Without an `error`, the broker has stored the message. For a oneway send, the request was only
@@ -86,7 +86,7 @@ struct SendResult {
   SendStatus status = SendStatus::ok;
   std::string message_id{};         ///< the unique id that the producer generated
   std::string offset_message_id{};  ///< the id that the broker generated; empty for a oneway send
-  core::QueueName queue{};          ///< where the message is stored
+  MessageQueue queue{};             ///< where the message is stored
   std::int64_t queue_offset = 0;
   std::string transaction_id{};
   std::string region{};

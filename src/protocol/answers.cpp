@@ -41,7 +41,7 @@ SendAnswer send_answer(const Command& answer, AnswerFields& fields) {
           .trace_on = fields.trace_on != std::string_view("false")};
 }
 
-bool is_empty(const core::RouteData& route) {
+bool is_empty(const RouteData& route) {
   const auto none = [](const auto& datas) { return !datas || datas->empty(); };
   return none(route.queue_datas) && none(route.broker_datas) && !route.order_topic_conf;
 }
@@ -75,9 +75,9 @@ Result<SendAnswer> read_send_answer(const Command& answer, AnswerFields&& fields
   return attempt([&] { return send_answer(answer, fields); });
 }
 
-Result<core::RouteData> read_route_answer(const Command& answer) {
+Result<RouteData> read_route_answer(const Command& answer) {
   if (std::optional<Error> error = error_of(answer)) return std::move(*error);
-  Result<core::RouteData> route = read_route(answer.body);
+  Result<RouteData> route = read_route(answer.body);
   if (route && is_empty(*route))
     return Error{.kind = ErrorKind::missing,
                  .part = "brokerDatas",
@@ -111,7 +111,7 @@ Command answer_to(const Command& request, const SendAnswer& answer) {
   return command;
 }
 
-Command answer_to(const Command& request, const core::RouteData& route, IntegerKeys keys) {
+Command answer_to(const Command& request, const RouteData& route, IntegerKeys keys) {
   Command command = answer_to(request, ResponseCode::success);
   command.body = write_route(route, keys);
   return command;

@@ -10,7 +10,7 @@
 #include <optional>
 #include <string>
 
-#include "../core/event.h"
+#include "../route_data.h"
 #include "codes.h"
 #include "command.h"
 #include "error.h"
@@ -40,7 +40,7 @@ Result<SendAnswer> read_send_answer(const Command& answer, AnswerFields&& fields
 /// Reads a topic's route. Errors: `refused` with code 17 if the name server does not know the
 /// topic; `not_json` if the answer has no body; `missing` if the route has neither queues nor
 /// brokers. (No existing topic has such a route.)
-Result<core::RouteData> read_route_answer(const Command& answer);
+Result<RouteData> read_route_answer(const Command& answer);
 
 /// The error of an answer that carries no data: the answers to a heartbeat, to unregistering and to
 /// a topic update. Nullopt on success.
@@ -49,6 +49,6 @@ std::optional<Error> error_of(const Command& answer);
 /// Answers `request`: with the same header form and request id, without body and fields.
 Command answer_to(const Command& request, ResponseCode code, std::string remark = {});
 Command answer_to(const Command& request, const SendAnswer& answer);
-Command answer_to(const Command& request, const core::RouteData& route, IntegerKeys keys);
+Command answer_to(const Command& request, const RouteData& route, IntegerKeys keys);
 
 }  // namespace sidestep::protocol

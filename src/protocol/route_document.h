@@ -1,4 +1,4 @@
-// Converts the body of a route answer to the core's route data, and back. docs/wire-format.md
+// Converts the body of a route answer to route data, and back. docs/wire-format.md
 // describes the format.
 #pragma once
 
@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "../core/event.h"
+#include "../route_data.h"
 #include "error.h"
 
 namespace sidestep::protocol {
@@ -24,12 +24,12 @@ inline constexpr std::size_t kRouteLimit = 4194304;
 /// of its broker.
 inline constexpr std::size_t kNameLimit = 255;
 
-/// Accepts quoted and bare broker ids, ignores unknown members, and treats null as absent. The core
-/// decides later whether the route data gives publish info. Errors: `not_json` (also for an empty
+/// Accepts quoted and bare broker ids, ignores unknown members, and treats null as absent. Whether
+/// the data give a queue list is left to to_publish_info(). Errors: `not_json` (also for an empty
 /// or incomplete document), `missing`, `wrong_type`, `illegal`, `out_of_range` (also for a document
 /// or a name above its limit). Each error names the place: `queueDatas[0].perm`.
-Result<core::RouteData> read_route(std::string_view document);
+Result<RouteData> read_route(std::string_view document);
 
-std::string write_route(const core::RouteData& route, IntegerKeys keys = IntegerKeys::quoted);
+std::string write_route(const RouteData& route, IntegerKeys keys = IntegerKeys::quoted);
 
 }  // namespace sidestep::protocol

@@ -21,11 +21,11 @@ void check_order_conf(std::string_view rest) {
 
 }  // namespace
 
-Result<core::RouteData> read_route(std::string_view document) {
+Result<RouteData> read_route(std::string_view document) {
   try {
     return catch_json_errors([&] {
       check_size(document, kRouteLimit, "document");
-      auto route = read_json_body<core::RouteData>(quote_integer_keys(document), kNameLimit);
+      auto route = read_json_body<RouteData>(quote_integer_keys(document), kNameLimit);
       if (route.order_topic_conf) check_order_conf(*route.order_topic_conf);
       return route;
     });

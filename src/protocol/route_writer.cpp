@@ -30,7 +30,7 @@ void add(MemberTexts& members, const char* name, const std::optional<std::string
   if (text) members.emplace_back(name, in_quotes(*text));
 }
 
-std::string write(const core::QueueData& data) {
+std::string write(const QueueData& data) {
   MemberTexts members;
   add(members, "brokerName", data.broker_name);
   members.emplace_back("perm", std::to_string(data.perm));
@@ -40,7 +40,7 @@ std::string write(const core::QueueData& data) {
   return object(members);
 }
 
-std::string write(const core::BrokerData& data, IntegerKeys keys) {
+std::string write(const BrokerData& data, IntegerKeys keys) {
   MemberTexts members;
   if (data.broker_addrs) {
     MemberTexts addresses;
@@ -55,7 +55,7 @@ std::string write(const core::BrokerData& data, IntegerKeys keys) {
   return object(members);
 }
 
-std::string write(const core::QueueMapping& mapping, IntegerKeys keys) {
+std::string write(const QueueMapping& mapping, IntegerKeys keys) {
   MemberTexts members;
   add(members, "bname", mapping.bname);
   add(members, "scope", mapping.scope);
@@ -82,18 +82,17 @@ std::string array(const std::vector<Element>& elements, Write write_one) {
 
 }  // namespace
 
-std::string write_route(const core::RouteData& route, IntegerKeys keys) {
+std::string write_route(const RouteData& route, IntegerKeys keys) {
   MemberTexts members;
   if (route.broker_datas)
-    members.emplace_back("brokerDatas",
-                         array(*route.broker_datas,
-                               [keys](const core::BrokerData& data) { return write(data, keys); }));
+    members.emplace_back("brokerDatas", array(*route.broker_datas, [keys](const BrokerData& data) {
+                           return write(data, keys);
+                         }));
   members.emplace_back("filterServerTable", "{}");
   add(members, "orderTopicConf", route.order_topic_conf);
   if (route.queue_datas)
-    members.emplace_back("queueDatas", array(*route.queue_datas, [](const core::QueueData& data) {
-                           return write(data);
-                         }));
+    members.emplace_back(
+        "queueDatas", array(*route.queue_datas, [](const QueueData& data) { return write(data); }));
   if (route.topic_queue_mapping) {
     MemberTexts mappings;
     for (const auto& [broker, mapping] : *route.topic_queue_mapping)

@@ -2,6 +2,8 @@
 // reads and writes.
 #pragma once
 
+#include "core/event.h"
+#include "strategy_types.h"
 #include "support/json/form.h"
 #include "support/words.h"
 
@@ -18,6 +20,20 @@ struct Form<core::QueueName> {
   }
   static json::value write(const core::QueueName& value) {
     return json::array{json::value(value.broker), value.id};
+  }
+};
+
+/// `["a",0]`
+template <>
+struct Form<MessageQueue> {
+  static MessageQueue read(const json::value& value, const std::string& path) {
+    const json::array* pair = value.if_array();
+    if (pair == nullptr || pair->size() != 2) reject(path, "must be a queue: [broker, id]");
+    return {Form<std::string>::read((*pair)[0], path + "[0]"),
+            Form<std::int32_t>::read((*pair)[1], path + "[1]")};
+  }
+  static json::value write(const MessageQueue& value) {
+    return json::array{json::value(value.broker_name), value.queue_id};
   }
 };
 

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <utility>
 
-#include "core/event.h"
+#include "core/common/terms.h"
 
 namespace sidestep {
 

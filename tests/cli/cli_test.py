@@ -102,7 +102,7 @@ class CommandLine(Scratch):
                 ([*send, "--rate", "1e-300"], "1e-300 is neither"),
                 ([*send, "--count", "0"], "0 is not a number of messages"),
                 ([*send, "--size", "99999999999999"], "--size"),
-                (["serve", "--topic", ""], "'' is not a valid topic: topic_blank"),
+                (["serve", "--topic", ""], "'' is not a valid topic: it must not be blank"),
                 (["serve", "--topic", "a b"], "'a b' is not a valid topic"),
                 (["serve", "--topic", "T", "--port", "99999"], "not in range 0 to 65535"),
                 (

@@ -1,7 +1,9 @@
-"""Tests sidestep serve, send and explain together on 127.0.0.1.
+"""Tests sidestep serve and send together on 127.0.0.1.
 
     send_test.py SIDESTEP
 """
+import collections
+import itertools
 import json
 import os
 import re
@@ -19,6 +21,7 @@ from unittest import mock
 from running import SIDESTEP, Scratch, content, run
 
 ADDRESS = re.compile(r"127\.0\.0\.1:\d+")
+SWITCH = "--send-latency-fault-enable"
 
 
 class Server:
@@ -82,7 +85,7 @@ class Answering(socketserver.ThreadingTCPServer):
 class Sends(Scratch):
     def setUp(self):
         super().setUp()
-        self.trace = os.path.join(self.folder, "a.trace")
+        self.results = os.path.join(self.folder, "results.txt")
         self.server = Server("--brokers", "3", "--queues", "2")
         self.addCleanup(self.server.end)
 
@@ -105,110 +108,56 @@ class Sends(Scratch):
             sent += 30
         self.assertTrue(self.wait_for(sent), self.stored()[1])
 
+    def queues(self):
+        return [line.split()[3] for line in content(self.results).splitlines()]
+
     def wait_for(self, sent):
         """Gives oneway messages time to arrive."""
         time.sleep(0.3)
         return self.stored()[0] == sent
 
-    def test_an_existing_trace_becomes_private(self):
-        with open(self.trace, "w", encoding="utf-8"):
-            os.chmod(self.trace, 0o644)
-        self.assertEqual(self.send("--trace", self.trace)[0], 0)
-        self.assertEqual(os.stat(self.trace).st_mode & 0o777, 0o600)
-
     def test_linger_sends_batches(self):
         code, out, _ = self.send(
-            "--count", "500", "--async", "--linger", "500", "--trace", self.trace
+            "--count", "500", "--async", "--linger", "500", "--results", self.results
         )
         self.assertEqual(code, 0)
         self.assertIn("500 stored", out)
-        self.assertLess(content(self.trace).count('"outcome":{"send"'), 50)
+        # Each request goes to the next queue.
+        self.assertLess(len(list(itertools.groupby(self.queues()))), 50)
 
-    def test_traffic_is_spread_evenly_and_the_trace_replays(self):
+    def test_traffic_is_spread_evenly(self):
         # A busy machine must not make a broker look slow.
-        code, out, _ = self.send("--count", "60", "--tolerance", "3000", "--trace", self.trace)
+        code, out, _ = self.send("--count", "60", "--tolerance", "3000", "--results", self.results)
         self.assertEqual(code, 0)
-        self.assertEqual(os.stat(self.trace).st_mode & 0o777, 0o600)
-        lines = content(self.trace).splitlines()
-        self.assertEqual(json.loads(lines[0])["settings"], {"tolerance": 3000})
-        queues = [
-            json.loads(line)["outcome"]["send"]["queue"]
-            for line in lines[1:-1]
-            if '"outcome":{"send"' in line
-        ]
-        self.assertEqual(len(queues), 60)
-        for queue in ([b, i] for b in "abc" for i in range(2)):
-            self.assertEqual(queues.count(queue), 10, queue)
-        self.assertEqual(json.loads(lines[-1]), {"end": len(lines) - 2})
-        code, out, _ = run("explain", self.trace)
-        self.assertEqual((code, out), (0, f"{len(lines) - 2} events, 0 differences\n"))
+        shares = {f"{broker}/{i}": 10 for broker in "abc" for i in range(2)}
+        self.assertEqual(collections.Counter(self.queues()), shares)
 
-    def test_the_trace_of_a_java_release_replays_with_that_release(self):
-        tables = "--latency-max", "50,550", "--not-available-duration", "0,9000"
-        latency_table = {"latency": [50, 550], "isolation": [0, 9000]}
-        for options, release, settings in (
-            (("--rule", "4.2.0-off"), "4.2.0", {"latency_switch": False}),
-            (
-                ("--rule", "5.5.0", "--async", "--detector", *tables),
-                "5.5.0",
-                {"detector": True, "latency_table": latency_table},
-            ),
-        ):
-            code, out, err = self.send("--count", "30", "--trace", self.trace, *options)
-            self.assertEqual(code, 0, out + err)
-            lines = content(self.trace).splitlines()
-            self.assertEqual(
-                json.loads(lines[0]), {"trace": 1, "rule": release, "settings": settings}
-            )
-            code, out, _ = run("explain", self.trace)
-            # a slow answer may break a property
-            self.assertEqual(
-                (code, out.splitlines()[-1]), (0, f"{len(lines) - 2} events, 0 differences")
-            )
-            self.assertEqual(run("explain", self.trace, "--rule", "strict")[0], 1)
+    def test_the_switch_and_the_tables_reach_the_rule(self):
+        # Each response isolates its broker, so the first three messages go to three brokers.
+        on = SWITCH, "--latency-max", "0", "--not-available-duration", "600000"
+        for rule in "classic", "modern":
+            for options, brokers in ((), 2), (on, 3):
+                code, out, err = self.send(
+                    "--count", "3", "--results", self.results, "--rule", rule, *options
+                )
+                self.assertEqual(code, 0, out + err)
+                self.assertEqual(len({queue[0] for queue in self.queues()}), brokers, rule)
 
     def test_a_wrong_rule_is_reported_with_the_remedy(self):
         for options, words in (
-            (("--rule", "4.5"), "4.5: no such rule"),
-            (("--rule", "strict-off"), "such as 5.5.0-off"),
-            (("--rule", "4.9.8", "--tolerance", "50"), "set rule to strict"),
-            (("--tolerance", "0"), "tolerance: must be from 1 to 1000000"),
-            (("--rule", "4.9.8", "--detector"), "from 5.1.4 on"),
-            (("--latency-max", "50", "--not-available-duration", "0"), "--rule 5.5.0"),
-            (("--rule", "4.9.8", "--latency-max", "50"), "requires --not-available-duration"),
-            (
-                ("--rule", "4.9.8", "--latency-max", "50,100", "--not-available-duration", "0"),
-                "as many isolations",
-            ),
+            (("--rule", "4.9.8"), "strict,classic,modern"),
+            ((SWITCH,), "add --rule classic"),
+            (("--rule", "modern", "--tolerance", "50"), "only --rule strict"),
+            (("--tolerance", "0"), "tolerance: is out of range"),
+            (("--rule", "modern", "--latency-max", "50"), f"requires {SWITCH}"),
+            (("--rule", "modern", SWITCH, "--latency-max", "50"), "the same length"),
         ):
             code, _, err = self.send(*options)
             self.assertEqual(code, 2, options)
             self.assertIn(words, err)
         self.assertIn("4.5: no such rule", run("demo", "--rule", "4.5")[2])
 
-    def test_an_incomplete_or_changed_trace_is_reported(self):
-        self.assertEqual(self.send("--count", "5", "--trace", self.trace)[0], 0)
-        text = content(self.trace)
-        with open(self.trace, "w", encoding="utf-8") as stream:
-            stream.write("".join(text.splitlines(keepends=True)[:-3]))
-        code, out, _ = run("explain", self.trace)
-        self.assertEqual(code, 0)
-        self.assertIn("the end mark is missing", out)
-        with open(self.trace, "w", encoding="utf-8") as stream:
-            stream.write(text.splitlines(keepends=True)[0])
-        code, _, err = run("explain", self.trace)
-        self.assertEqual(code, 2)
-        self.assertIn("the trace has no events", err)
-        at = text.rindex('"queue":["')
-        with open(self.trace, "w", encoding="utf-8") as stream:
-            stream.write(text[:at] + '"queue":["z' + text[at + len('"queue":["') + 1 :])
-        code, out, _ = run("explain", self.trace)
-        self.assertEqual(code, 1)
-        self.assertIn(
-            "breaks property 9 (chosen queue exists): the topic's list has no queue z/", out
-        )
-
-    def test_after_an_interruption_send_prints_the_summary_and_ends_the_trace(self):
+    def test_after_an_interruption_send_prints_the_summary(self):
         process = subprocess.Popen(
             [
                 SIDESTEP,
@@ -221,8 +170,8 @@ class Sends(Scratch):
                 "100000",
                 "--rate",
                 "200",
-                "--trace",
-                self.trace,
+                "--results",
+                self.results,
             ],
             stdout=subprocess.PIPE,
             stderr=subprocess.PIPE,
@@ -238,7 +187,7 @@ class Sends(Scratch):
         self.assertEqual(sent + left, 100000)
         self.assertGreater(sent, 0)
         self.assertLess(sent, 1000, "200 per second")
-        self.assertEqual(run("explain", self.trace)[0], 0)
+        self.assertEqual(len(self.queues()), sent)
         self.assertEqual(self.stored()[0], sent)
 
     def test_an_interruption_ends_sends_without_an_answer(self):
@@ -312,7 +261,7 @@ class Sends(Scratch):
             "SIDESTEP_SECURITY_TOKEN": "hidden-2",
         }
         with mock.patch.dict(os.environ, keys):
-            code, out, err = self.send("--trace", self.trace)
+            code, out, err = self.send("--results", self.results)
             if "has no OpenSSL" in err:
                 self.skipTest("sidestep was built without OpenSSL")
             self.assertEqual(code, 0, err)
@@ -327,7 +276,7 @@ class Sends(Scratch):
             out,
             err,
             failed,
-            content(self.trace),
+            content(self.results),
             json.dumps({**signed, "SecurityToken": ""}),
         ):
             self.assertNotIn("hidden", text)
@@ -356,7 +305,7 @@ class Sends(Scratch):
         self.assertEqual(server.asked[0]["extFields"]["topic"], "shop%T")
 
     def test_keys_are_read_from_a_file(self):
-        path = self.trace + ".yml"
+        path = self.results + ".yml"
         for text, code, error in (
             ("accessKey: me\n# a comment\nsecretKey: 'hidden'\n", 0, ""),
             ("accessKey: me\n", 2, "credentials.secret_key: must not be empty"),
@@ -371,8 +320,8 @@ class Sends(Scratch):
             self.assertIn(error, done[2])
             self.assertNotIn("hidden", "".join(done[1:]))
 
-    def test_a_closed_trace_pipe_is_an_error(self):
-        os.mkfifo(self.trace)
+    def test_a_closed_results_pipe_is_an_error(self):
+        os.mkfifo(self.results)
         process = subprocess.Popen(
             [
                 SIDESTEP,
@@ -385,15 +334,14 @@ class Sends(Scratch):
                 "300",
                 "--rate",
                 "200",
-                "--trace",
-                self.trace,
+                "--results",
+                self.results,
             ],
             stdout=subprocess.PIPE,
             stderr=subprocess.PIPE,
             text=True,
         )
-        with open(self.trace, encoding="utf-8") as reader:
-            reader.readline()
+        os.close(os.open(self.results, os.O_RDONLY))
         out, err = process.communicate(timeout=20)
         self.assertEqual(process.returncode, 2, err)
         self.assertIn("300 sent: 300 stored", out)
@@ -481,7 +429,7 @@ class Sends(Scratch):
         )
         self.assertEqual(code, 1)
         self.assertIn("5 sent: 0 stored, 5 failed", out)
-        self.assertIn("busy", out)
+        self.assertIn("broker_error 2 ", out)
 
     def test_without_servers_every_send_fails(self):
         self.server.end()
@@ -540,12 +488,12 @@ class Control(unittest.TestCase):
 
     def test_brokers_fail_as_told_and_recover(self):
         self.assertEqual(self.sends()[0], 0)
-        for how in ("refused", "busy", "silent"):
+        for how, seen in ("refused", "refused"), ("busy", "busy"), ("silent", "no answer in time"):
             self.assertEqual(self.tell({"do": "down", "brokers": ["a", "b"], "how": how}), {})
             code, out = self.sends()
             self.assertEqual(code, 1, out)
             self.assertIn("2 sent: 0 stored, 2 failed", out)
-            self.assertIn(how, out)
+            self.assertIn(seen, out)
             self.assertEqual(self.tell({"do": "up", "brokers": ["a", "b"]}), {})
             self.assertEqual(self.sends()[0], 0)
         self.tell({"do": "down", "brokers": ["a"], "how": "refused"})
@@ -555,7 +503,7 @@ class Control(unittest.TestCase):
         self.assertEqual(self.tell({"do": "down", "brokers": ["a", "b"], "how": "paused"}), {})
         code, out = self.sends()
         self.assertEqual(code, 1, out)
-        self.assertIn("silent", out)
+        self.assertIn("no answer in time", out)
         header = json.dumps(
             {"code": 310, "opaque": 77, "flag": 0, "extFields": {"b": "T", "e": "0"}}
         ).encode()

@@ -51,7 +51,7 @@ TEST(Backlog, EachMessageOfABurstIsStoredOnce) {
 }
 
 TEST(Backlog, AnOverloadCostsOnlyTheMessagesThatAreTooMany) {
-  SlowBrokers fixture({.timeout = 300, .window = 100});
+  SlowBrokers fixture({.timeout = 300ms, .window = 100});
   for (int ms = 0; ms < 1000; ++ms) {
     fixture.send(4);
     fixture.sim.environment.run_for(1);
@@ -64,12 +64,12 @@ TEST(Backlog, AnOverloadCostsOnlyTheMessagesThatAreTooMany) {
     if (result.ok()) continue;
     ASSERT_EQ(result.error->kind, SendErrorKind::timed_out);
     ASSERT_FALSE(result.may_be_stored);
-    ASSERT_EQ(result.time.total, 200);
+    ASSERT_EQ(result.time.total, 200ms);
   }
 }
 
 TEST(Backlog, ASendWaitsForTwoThirdsOfItsTimeoutAtMost) {
-  SlowBrokers fixture({.timeout = 90, .window = 10});
+  SlowBrokers fixture({.timeout = 90ms, .window = 10});
   fixture.send(200);
   fixture.sim.environment.run_for(10000);
   ASSERT_EQ(fixture.results.size(), 200U);
@@ -80,7 +80,7 @@ TEST(Backlog, ASendWaitsForTwoThirdsOfItsTimeoutAtMost) {
     if (result.ok()) continue;
     ASSERT_EQ(result.error->kind, SendErrorKind::timed_out);
     ASSERT_FALSE(result.may_be_stored);
-    ASSERT_EQ(result.time.total, 60);
+    ASSERT_EQ(result.time.total, 60ms);
   }
 }
 
@@ -97,11 +97,11 @@ TEST(Backlog, OtherTopicsBlockingSendsAndInvalidMessagesDoNotWait) {
   SlowBrokers fixture({.window = 10});
   fixture.send(250);
   fixture.sim.environment.run_for(1);
-  EXPECT_LT(fixture.sim.send({.topic = "U", .body = "x"}).time.total, 20);
+  EXPECT_LT(fixture.sim.send({.topic = "U", .body = "x"}).time.total, 20ms);
   const SendResult invalid = fixture.sim.send({.topic = "T", .body = ""});
   EXPECT_EQ(invalid.error.value().kind, SendErrorKind::invalid_message);
-  EXPECT_EQ(invalid.time.total, 0);
-  EXPECT_LT(fixture.sim.send_sync().time.total, 20);
+  EXPECT_EQ(invalid.time.total, 0ms);
+  EXPECT_LT(fixture.sim.send_sync().time.total, 20ms);
 }
 
 TEST(Backlog, AOnewaySendMakesNoRoom) {
@@ -124,8 +124,8 @@ TEST(Backlog, KeepsTheOrderOfAKey) {
   fixture.sim.environment.run_for(10);
   const SendResult last =
       fixture.sim.send_sync({.topic = "T", .body = "50"}, {.selector = producer::by_key("k")});
-  EXPECT_EQ(last.time.total, 41) << "the wait counts";
-  const auto& stored = fixture.sim.broker(last.queue.broker == "a" ? 0 : 1).stored();
+  EXPECT_EQ(last.time.total, 41ms) << "the wait counts";
+  const auto& stored = fixture.sim.broker(last.queue.broker_name == "a" ? 0 : 1).stored();
   ASSERT_EQ(stored.size(), 51U);
   for (std::size_t i = 0; i < stored.size(); ++i) EXPECT_EQ(stored[i].body, std::to_string(i));
 }
@@ -141,7 +141,7 @@ TEST(Backlog, ACancelledSendIsNotSent) {
   signal.emit(boost::asio::cancellation_type::terminal);
   fixture.sim.environment.run_for(0);
   ASSERT_EQ(fixture.results.size(), 1U);
-  fixture.sim.producer->async_shutdown(0, [] {});
+  fixture.sim.producer->async_shutdown(0ms, [] {});
   fixture.sim.environment.run_for(1000);
   ASSERT_EQ(fixture.results.size(), 4U);
   for (const SendResult& result : fixture.results)

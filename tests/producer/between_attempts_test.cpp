@@ -38,12 +38,12 @@ TEST(BetweenAttempts, TheTimesOfASendAddUp) {
   const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok());
   ASSERT_EQ(result.attempts.size(), 2U);
-  EXPECT_EQ(result.attempts[0].ended, 10);
-  EXPECT_EQ(result.attempts[1].started, 10 + 10 + core::kFirstBackOff)
+  EXPECT_EQ(result.attempts[0].ended, 10ms);
+  EXPECT_EQ(result.attempts[1].started, 10ms + 10ms + milliseconds(core::kFirstBackOff))
       << "an attempt, a route query and a pause";
-  EXPECT_EQ(result.time.route_query, 10);
-  EXPECT_EQ(result.time.in_flight, 20);
-  EXPECT_EQ(result.time.total, 30 + core::kFirstBackOff);
+  EXPECT_EQ(result.time.route_query, 10ms);
+  EXPECT_EQ(result.time.in_flight, 20ms);
+  EXPECT_EQ(result.time.total, 30ms + milliseconds(core::kFirstBackOff));
 }
 
 // [ST-34] [PR-23]
@@ -57,12 +57,12 @@ TEST(BetweenAttempts, AShutdownEndsASendThatPausesOrWaitsForARoute) {
                                      [&results](SendResult r) { results.push_back(std::move(r)); });
     fixture.sim.environment.run_for(50);
     ASSERT_TRUE(results.empty());
-    fixture.sim.producer->async_shutdown(0, [] {});
+    fixture.sim.producer->async_shutdown(0ms, [] {});
     fixture.sim.environment.run_for(10);
     ASSERT_EQ(results.size(), 1U);
     EXPECT_EQ(results[0].error->kind, SendErrorKind::cancelled);
-    EXPECT_EQ(results[0].time.total, 50);
-    EXPECT_EQ(results[0].time.route_query, pauses ? 0 : 50);
+    EXPECT_EQ(results[0].time.total, 50ms);
+    EXPECT_EQ(results[0].time.route_query, pauses ? 0ms : 50ms);
     ASSERT_EQ(results[0].attempts.size(), 1U);
     EXPECT_EQ(results[0].attempts[0].observation, ObservationKind::broker_error);
     fixture.sim.environment.run_for(10000);
@@ -86,8 +86,8 @@ TEST(BetweenAttempts, AnOpenAttemptEndsASendThatPausesOrWaitsForARoute) {
     sim.name_server.freeze(true);
     const SendResult result = sim.send();
     ASSERT_TRUE(result.ok()) << result.error->text;
-    EXPECT_EQ(result.time.total, 1050);
-    EXPECT_EQ(result.time.route_query, pauses ? 0 : 50);
+    EXPECT_EQ(result.time.total, 1050ms);
+    EXPECT_EQ(result.time.route_query, pauses ? 0ms : 50ms);
     EXPECT_EQ(brokers_tried(result), "a b");
     EXPECT_EQ(result.offset_message_id, "a-1");
   }
@@ -106,7 +106,7 @@ TEST(BetweenAttempts, TheTextOfAnErrorIsThatOfItsAttempt) {
     return Reaction{Reaction::Kind::refuse, 500, kSystemBusy, "later"};
   });
   const SendResult result = sim.send();
-  EXPECT_EQ(result.time.total, 1500);
+  EXPECT_EQ(result.time.total, 1500ms);
   EXPECT_EQ(result.error.value().code, kMessageIllegal);
   EXPECT_EQ(result.error.value().text, "final");
 }
@@ -156,8 +156,8 @@ TEST(BetweenAttempts, ASlowNameServerLeavesTimeForFurtherAttempts) {
   fixture.sim.name_server.react([](const protocol::Command&) { return Reaction{.delay = 1550}; });
   const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok());
-  EXPECT_EQ(result.time.route_query, 1500) << "half of the timeout";
-  EXPECT_EQ(result.time.total, 1500 + core::kFirstBackOff);
+  EXPECT_EQ(result.time.route_query, 1500ms) << "half of the timeout";
+  EXPECT_EQ(result.time.total, 1500ms + milliseconds(core::kFirstBackOff));
 }
 
 // [ST-30]
@@ -169,7 +169,7 @@ TEST(BetweenAttempts, ARefusedConnectAsksForTheNewAddressDuringTheSend) {
   const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok());
   EXPECT_EQ(master.stored().size(), 1U);
-  EXPECT_LE(result.time.total, 1000);
+  EXPECT_LE(result.time.total, 1s);
 }
 
 }  // namespace

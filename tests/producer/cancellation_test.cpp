@@ -61,10 +61,11 @@ TEST(Cancellation, NoSelectorBeginsAfterItsSendHasEnded) {
   sim.start();
   sim.name_server.react(
       [](const protocol::Command&) { return test_cluster::Reaction{.delay = 500}; });
-  const producer::Selector selector = [&calls](std::span<const core::QueueName>) {
+  const producer::Selector selector = [&calls](std::span<const MessageQueue>) {
     return ++calls, std::size_t{0};
   };
-  const auto result = sim.send({.topic = "T", .body = "x"}, {.timeout = 100, .selector = selector});
+  const auto result =
+      sim.send({.topic = "T", .body = "x"}, {.timeout = 100ms, .selector = selector});
   EXPECT_EQ(result.error.value().kind, SendErrorKind::timed_out);
   sim.environment.run_for(5000);
   EXPECT_EQ(calls, 0);

@@ -34,11 +34,11 @@ TEST(ConnectionFailures, Report_3929_RetriesAtOnceIfTheConnectionCloses) {
   for (int i = 0; i < 2; ++i) {
     const SendResult result = fixture.send();
     ASSERT_TRUE(result.ok());
-    EXPECT_LE(result.time.total, 20);
+    EXPECT_LE(result.time.total, 20ms);
     retried += result.attempts.size() == 2 ? 1 : 0;
   }
   EXPECT_EQ(retried, 1);
-  EXPECT_EQ(fixture.shadow.avoided(), std::set<std::string>{"a"})
+  EXPECT_EQ(fixture.fault_table.avoided(), std::set<std::string>{"a"})
       << "a fresh connection was closed, so the broker is at fault";
 }
 
@@ -69,7 +69,7 @@ TEST(ConnectionFailures, Report_10289_DoesNotBlameABrokerThatClosesAnIdleConnect
       lost += attempt.observation == ObservationKind::closed_reused ? 1 : 0;
   }
   EXPECT_EQ(lost, 1);
-  EXPECT_TRUE(fixture.shadow.avoided().empty());
+  EXPECT_TRUE(fixture.fault_table.avoided().empty());
 }
 
 TEST(ConnectionFailures, ReconnectsToABrokerThatAskedItToGoAway) {
@@ -92,8 +92,7 @@ TEST(ConnectionFailures, ReconnectsToABrokerThatAskedItToGoAway) {
   ASSERT_TRUE(outcomes[1]);
   EXPECT_TRUE(outcomes[1]->ok());
   EXPECT_EQ(outcomes[1]->attempts.size(), 2U);
-  EXPECT_TRUE(
-      fixture.sim.send({.topic = "T", .body = "x"}, {.queue = core::QueueName{"a", 0}}).ok());
+  EXPECT_TRUE(fixture.sim.send({.topic = "T", .body = "x"}, {.queue = MessageQueue{"a", 0}}).ok());
   EXPECT_EQ(fixture.connects.size(), before + 1);
   fixture.sim.environment.run_for(100);
   ASSERT_TRUE(outcomes[0]);
@@ -114,8 +113,8 @@ TEST(ConnectionFailures, Report_85_ALateAnswerCountsForItsOwnAttempt) {
   const SendResult result = fixture.send();
   ASSERT_TRUE(result.ok());
   ASSERT_EQ(result.attempts.size(), 2U);
-  EXPECT_EQ(result.time.total, 1500);
-  EXPECT_EQ(result.queue.broker, result.attempts[0].queue.broker);
+  EXPECT_EQ(result.time.total, 1500ms);
+  EXPECT_EQ(result.queue.broker_name, result.attempts[0].queue.broker_name);
   EXPECT_EQ(std::set<std::int32_t>(ids.begin(), ids.end()).size(), 2U);
 }
 
@@ -154,7 +153,7 @@ TEST(ConnectionFailures, Report_2240_ErrorNamesTheBrokerAndItsAddress) {
   const SendResult refused = fixture.send();
   ASSERT_FALSE(refused.ok());
   EXPECT_EQ(refused.error->kind, SendErrorKind::connect_failed);
-  const std::string last = refused.attempts.back().queue.broker;
+  const std::string last = refused.attempts.back().queue.broker_name;
   EXPECT_EQ(refused.error->text,
             "connection refused: broker " + last + " at host-" + last + ":10911");
   for (std::size_t i = 0; i < 2; ++i) {
@@ -164,9 +163,9 @@ TEST(ConnectionFailures, Report_2240_ErrorNamesTheBrokerAndItsAddress) {
   const SendResult silent = fixture.send();
   EXPECT_EQ(silent.error->kind, SendErrorKind::no_answer);
   const producer::AttemptRecord& newest = silent.attempts.back();
-  EXPECT_EQ(silent.error->text, "no answer within " + std::to_string(3000 - newest.started) +
-                                    " ms: broker " + newest.queue.broker + " at host-" +
-                                    newest.queue.broker + ":10911");
+  EXPECT_EQ(silent.error->text,
+            "no answer within " + std::to_string(3000 - newest.started.count()) + " ms: broker " +
+                newest.queue.broker_name + " at host-" + newest.queue.broker_name + ":10911");
 }
 
 // [PR-24]

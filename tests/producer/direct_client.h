@@ -22,7 +22,7 @@ class DirectClient {
     const auto send = std::make_shared<producer::Send>(std::move(call));
     send->done = std::move(done);
     send->began = environment_->now();
-    send->timeout = send->options.timeout.value_or(timeout_);
+    send->timeout = producer::in_ms(send->options.timeout.value_or(timeout_));
     queue_.push(send);
     for (const producer::SharedSend& taken : queue_.take(producer::SendQueue::kAll))
       instance_.sends().start(*taken);
@@ -42,7 +42,7 @@ class DirectClient {
 
  private:
   producer::Environment* environment_;
-  producer::Millis timeout_;
+  Duration timeout_;
   producer::SendQueue queue_;
   producer::ClientInstance instance_;
 };

@@ -8,7 +8,7 @@ std::optional<sidestep::producer::Producer> producer;
 
 int main(int, char** argv) {
   producer.emplace(sidestep::producer::Settings{.name_servers = argv[1],
-                                                .timeout = 20000,
+                                                .timeout = std::chrono::seconds(20),
                                                 .credentials = {{"me", "key"}},
                                                 .tls = {{.ca_file = argv[2]}}});
   producer->start();

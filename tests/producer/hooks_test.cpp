@@ -50,12 +50,12 @@ struct SlowHookFixture {
   }
 };
 
-constexpr producer::Millis kLongTimeout = 60000;
+constexpr Duration kLongTimeout = 60s;
 
 // [PR-43]
 TEST(Hooks, ASlowSelectorOfABlockingSendDelaysOnlyItsOwnMessage) {
   SlowHookFixture fixture;
-  const producer::Selector selector = [&fixture](std::span<const core::QueueName>) {
+  const producer::Selector selector = [&fixture](std::span<const MessageQueue>) {
     fixture.slow.block();
     return std::size_t{0};
   };
@@ -96,7 +96,7 @@ TEST(Hooks, AnAsyncSendIsCheckedInsideTheCallAndSelectsOnTheProducersThread) {
          return std::nullopt;
        }});
   producer.start();
-  const producer::Selector selector = [&](std::span<const core::QueueName>) {
+  const producer::Selector selector = [&](std::span<const MessageQueue>) {
     selects = std::this_thread::get_id();
     return std::size_t{0};
   };
@@ -116,7 +116,7 @@ TEST(Hooks, ABlockingSendRunsThemOnTheCallersThread) {
       {.name_servers = fixture.servers.name_servers(),
        .validate = [&](const producer::Message&) { return record_thread(), std::nullopt; }});
   producer.start();
-  const producer::Selector selector = [&](std::span<const core::QueueName>) {
+  const producer::Selector selector = [&](std::span<const MessageQueue>) {
     return record_thread(), std::size_t{0};
   };
   EXPECT_TRUE(producer.send({.topic = "T", .body = "x"}, {.selector = selector}).ok());
@@ -130,7 +130,7 @@ TEST(Hooks, ABlockingSendThatTimesOutReturnsAfterItsSelector) {
   SlowHookFixture fixture;
   ASSERT_TRUE(fixture.producer->send({.topic = "T", .body = "x"}).ok());
   std::atomic<bool> runs = false;
-  const producer::Selector too_slow = [&](std::span<const core::QueueName>) {
+  const producer::Selector too_slow = [&](std::span<const MessageQueue>) {
     runs = true;
     fixture.producer->flush(kLongTimeout);
     std::this_thread::sleep_for(50ms);
@@ -138,7 +138,7 @@ TEST(Hooks, ABlockingSendThatTimesOutReturnsAfterItsSelector) {
     return std::size_t{0};
   };
   const SendResult result =
-      fixture.producer->send({.topic = "T", .body = "x"}, {.timeout = 200, .selector = too_slow});
+      fixture.producer->send({.topic = "T", .body = "x"}, {.timeout = 200ms, .selector = too_slow});
   EXPECT_FALSE(runs);
   EXPECT_EQ(result.error.value().kind, producer::SendErrorKind::timed_out);
   EXPECT_FALSE(result.may_be_stored);

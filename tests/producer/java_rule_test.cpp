@@ -1,8 +1,7 @@
-// The producer with the rule of a Java release. The expected choices and isolations follow from the
-// specification of that release.
+// The producer with `classic` and `modern`. The expected choices and isolations follow from their
+// specifications.
 #include <gtest/gtest.h>
 
-#include <limits>
 #include <map>
 
 #include "tests/producer/watched_cluster.h"
@@ -10,119 +9,108 @@
 namespace sidestep::test {
 namespace {
 
+using producer::ClassicRule;
+using producer::ModernRule;
+using producer::RuleChoice;
 using producer::SendErrorKind;
 using producer::SendResult;
 using test_cluster::Reaction;
 
-constexpr const char* kOldAndNewRelease[] = {"4.2.0", "5.5.0"};
+const RuleChoice kClassicAndModern[] = {ClassicRule{}, ModernRule{}};
+const RuleChoice kClassicOn = ClassicRule{.send_latency_fault_enable = true};
+const RuleChoice kModernOn = ModernRule{.send_latency_fault_enable = true};
 
-/// A new counter starts at `random_number`, so that the first send goes to position 1 by default.
+/// A new counter starts at 0, so that the first send goes to position 1.
 struct JavaCluster : WatchedCluster {
   explicit JavaCluster(const producer::Settings& settings, std::int32_t queues = 1,
-                       std::size_t brokers = 3, std::int32_t random_number = 0)
+                       std::size_t brokers = 3)
       : WatchedCluster(settings, queues, brokers) {
     sim.environment.run_for(1);  // start() has drawn its random numbers by now
-    sim.environment.set_random_numbers({random_number});
+    sim.environment.set_random_numbers({0});
   }
-  ~JavaCluster() { EXPECT_TRUE(shadow.same()) << "the trace does not replay"; }
 
   void react(std::size_t i, const Reaction& reaction) {
     broker(i).react([reaction](const protocol::Command& request) {
       return test_cluster::is_send(request) ? reaction : Reaction{};
     });
   }
-  /// Makes blocking sends, and returns the brokers of their attempts: "b c, a".
+  /// Makes async sends, and returns the brokers of their attempts: "b c, a".
   std::string sends(int count) {
     std::string all;
-    for (int i = 0; i < count; ++i) all += (i == 0 ? "" : ", ") + brokers_tried(sim.send_sync());
+    for (int i = 0; i < count; ++i) all += (i == 0 ? "" : ", ") + brokers_tried(send());
     return all;
   }
-  SendResult oneway() {
-    std::optional<SendResult> outcome;
-    sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {},
-                                    [&outcome](SendResult result) { outcome = std::move(result); });
-    sim.environment.run_for(60000);
-    return outcome.value();
-  }
-  /// The rest of a broker's isolation, in ms.
-  Millis isolation(const std::string& name) {
-    return shadow.state().items.at(name).until.value() - sim.environment.now();
+  /// The isolated brokers after so many ms. The producer looks once a second.
+  std::string isolated_after(Millis wait) {
+    sim.environment.run_for(wait);
+    std::string all;
+    for (const std::string& name : sim.producer->counters().isolated) all += name;
+    return all;
   }
 };
 
 // [PR-56]
 TEST(JavaRule, WithTheSwitchOffOnlyARetryAvoidsABroker) {
-  for (const char* release : kOldAndNewRelease) {
-    JavaCluster java({.rule = release});
+  for (const RuleChoice& rule : kClassicAndModern) {
+    JavaCluster java({.rule = rule});
     java.broker(1).stop();
-    EXPECT_EQ(java.sends(4), "b c, a, b c, a") << release;
-    EXPECT_TRUE(java.shadow.state().items.empty());
+    EXPECT_EQ(java.sends(4), "b c, c, a, b c") << rule.index();
+    EXPECT_EQ(java.isolated_after(1000), "");
   }
 }
 
-TEST(JavaRule, WithTheSwitchOnASlowBrokerIsIsolatedAsTheReleaseSays) {
-  for (const auto& [release, isolation, meanwhile] :
-       {std::tuple("4.2.0", 30000, "c, a, c, c, a"), std::tuple("5.5.0", 2000, "c, a, c, a, c")}) {
-    JavaCluster java({.rule = release, .latency_switch = true});
+TEST(JavaRule, WithTheSwitchOnASlowBrokerIsIsolatedAsTheTableSays) {
+  for (const auto& [rule, isolation, meanwhile] : {std::tuple(kClassicOn, 30000, "c, a, c, c, a"),
+                                                   std::tuple(kModernOn, 2000, "c, a, c, a, c")}) {
+    JavaCluster java({.rule = rule});
     java.react(1, {.delay = 600});
     EXPECT_EQ(java.sends(1), "b");
-    EXPECT_EQ(java.isolation("b"), isolation) << release;
     java.sim.environment.run_for(isolation - 1);
     EXPECT_EQ(java.sends(5), meanwhile)
-        << "up to 5.1.3, the next broker also gets the turns of the isolated one";
+        << "in classic, the next broker also gets the turns of the isolated one";
     java.sim.environment.run_for(1);
-    EXPECT_NE(java.sends(3).find('b'), std::string::npos) << release;
+    EXPECT_NE(java.sends(3).find('b'), std::string::npos) << rule.index();
   }
 }
 
-TEST(JavaRule, WithTheSwitchOnAnOldReleaseRetriesTheDeadBroker) {  // [SE-8] [SE-11]
-  for (const auto& [release, brokers, isolation] :
-       {std::tuple("4.2.0", "b b b", 600000), std::tuple("5.5.0", "b c", 10000)}) {
-    JavaCluster java({.rule = release, .latency_switch = true});
+TEST(JavaRule, WithTheSwitchOnClassicRetriesTheDeadBroker) {  // [SE-8] [SE-11]
+  for (const auto& [rule, brokers, isolation] :
+       {std::tuple(kClassicOn, "b b b", 600000), std::tuple(kModernOn, "b c", 10000)}) {
+    JavaCluster java({.rule = rule});
     java.broker(1).stop();
     EXPECT_EQ(java.sends(1), brokers);
-    EXPECT_EQ(java.isolation("b"), isolation) << release;
-    java.sim.environment.run_for(1000);
-    EXPECT_EQ(java.sim.producer->counters().isolated, std::set<std::string>{"b"});
+    EXPECT_EQ(java.isolated_after(isolation - 1000), "b");
+    EXPECT_EQ(java.isolated_after(2000), "");
   }
 }
 
 TEST(JavaRule, UsesTheTablesOfTheUser) {  // [FT-4]
-  for (const auto& [release, after_error] : {std::pair("4.2.0", 900), std::pair("5.5.0", 700)}) {
-    JavaCluster java({.rule = release,
-                      .latency_switch = true,
-                      .latency_table = core::LatencyTable{{20, 20000}, {700, 900}}});
+  const std::vector latencies{20ms, 20000ms}, isolations{1500ms, 2500ms};
+  for (const auto& [rule, later] :
+       {std::pair(RuleChoice(ClassicRule{true, latencies, isolations}), "c"),
+        std::pair(RuleChoice(ModernRule{true, latencies, isolations}), "")}) {
+    JavaCluster java({.rule = rule});
     java.react(1, {.delay = 20});
     java.react(2, {.kind = Reaction::Kind::refuse, .code = kMessageIllegal});
     EXPECT_EQ(java.sends(2), "b, c");
-    EXPECT_EQ(java.isolation("b"), 700);
-    EXPECT_EQ(java.isolation("c"), after_error) << release;
     EXPECT_EQ(java.sends(2), "a, a");
+    EXPECT_EQ(java.isolated_after(2000), later) << "an error counts as 30 s or as 10 s";
   }
 }
 
 TEST(JavaRule, KeepsTheFaultItemOfABrokerWithoutARoute) {
-  JavaCluster java({.rule = "4.2.0", .latency_switch = true});
+  JavaCluster java({.rule = kClassicOn});
   java.broker(1).stop();
   java.sends(1);
   java.sim.name_server.set_route("T", java.sim.route_on({0, 2}));
-  java.sim.environment.run_for(40000);
-  EXPECT_EQ(java.isolation("b"), 560000);
-  EXPECT_TRUE(java.sim.producer->counters().isolated.empty());
+  EXPECT_EQ(java.isolated_after(40000), "");
+  java.sim.publish("T", 1);
+  EXPECT_EQ(java.isolated_after(40000), "b");
 }
 
-TEST(JavaRule, SendsANegativeQueueIdAsJavaDoes) {  // [SE-13]
-  JavaCluster java({.rule = "4.8.0", .latency_switch = true}, 3, 1,
-                   std::numeric_limits<std::int32_t>::max() - 1);
-  java.react(0, {.delay = 600});
-  ASSERT_TRUE(java.send().ok());
-  ASSERT_TRUE(java.send().ok());
-  EXPECT_EQ(java.broker(0).stored().back().queue_id, -2);
-}
-
-TEST(JavaRule, AStaticTopicsMessageGoesToTheOwnerButTheMockBrokerIsRecorded) {
-  JavaCluster java({.rule = "5.5.0", .latency_switch = true});
-  core::RouteData route = java.sim.route_on({0, 1});
+TEST(JavaRule, AStaticTopicsMessageGoesToTheOwner) {
+  JavaCluster java({.rule = kModernOn});
+  RouteData route = java.sim.route_on({0, 1});
   route.topic_queue_mapping = {{"a", {"a", "__global__", 1, 2, {{{0, 0}}}}},
                                {"b", {"b", "__global__", 1, 2, {{{1, 0}}}}}};
   java.sim.name_server.set_route("T", route);
@@ -131,145 +119,95 @@ TEST(JavaRule, AStaticTopicsMessageGoesToTheOwnerButTheMockBrokerIsRecorded) {
       java.sim.send({.topic = "T", .body = "x"}, {.queue = {{"__syslo__global__", 0}}}).ok());
   EXPECT_EQ(java.broker(1).stored().at(0).queue_id, 1);
   EXPECT_EQ(java.broker(0).stored().at(0).queue_id, 0);
-  EXPECT_EQ(java.shadow.state().items.begin()->first, "__syslo__global__");
+}
+
+// [PR-57]
+TEST(JavaRule, EachThreadHasItsOwnCounter) {
+  JavaCluster java({.rule = ModernRule{}});
+  EXPECT_EQ(java.sends(1), "b");
+  for (int thread = 0; thread < 2; ++thread) EXPECT_EQ(brokers_tried(java.sim.send_sync()), "b");
+  EXPECT_EQ(java.sends(1), "c");
 }
 
 // [PR-57]
 TEST(JavaRule, ABurstTakesTurnsLikeTheSendsOfOneThread) {
-  for (const char* release : kOldAndNewRelease) {
-    JavaCluster java({.rule = release}, 4);
-    std::map<core::QueueName, int> shares;
+  for (const RuleChoice& rule : kClassicAndModern) {
+    JavaCluster java({.rule = rule}, 4);
+    std::map<MessageQueue, int> shares;
     for (int i = 0; i < 120; ++i)
       java.sim.producer->async_send(
           {.topic = "T", .body = "x"}, {},
           [&shares](const SendResult& result) { ++shares[result.queue]; });
     java.sim.environment.run_for(10000);
-    EXPECT_EQ(shares.size(), 12U) << release;
-    for (const auto& [queue, count] : shares) EXPECT_EQ(count, 10) << release;
+    EXPECT_EQ(shares.size(), 12U) << rule.index();
+    for (const auto& [queue, count] : shares) EXPECT_EQ(count, 10) << rule.index();
   }
 }
 
 // [PR-58]
-TEST(JavaRule, AnAttemptHasTheTimeThatTheReleaseGivesIt) {  // [SL-21] [SL-23] [SL-27]
+TEST(JavaRule, AnAttemptHasTheTimeThatTheRuleGivesIt) {  // [SL-21] [SL-23]
   const auto silence = [](const producer::Settings& settings, bool blocking) {
     JavaCluster java(settings);
     java.react(1, {.kind = Reaction::Kind::silence});
     const SendResult result = blocking ? java.sim.send_sync() : java.send();
     EXPECT_LT(java.sim.environment.steps(), 100U)
         << "the producer does not poll for the end of the attempt";
-    return brokers_tried(result) + " in " + std::to_string(result.time.total);
+    return brokers_tried(result) + " in " + std::to_string(result.time.total.count());
   };
-  EXPECT_EQ(silence({.rule = "4.2.0"}, true), "b c in 3000");
-  EXPECT_EQ(silence({.rule = "5.5.0"}, true), "b in 3000");
-  EXPECT_EQ(silence({.attempt_cap = 500, .rule = "5.5.0"}, true), "b c in 500");
-  EXPECT_EQ(silence({.rule = "5.5.0"}, false), "b in 4000");
+  EXPECT_EQ(silence({.rule = ClassicRule{}}, true), "b c in 3000");
+  EXPECT_EQ(silence({.rule = ModernRule{}}, true), "b in 3000");
+  EXPECT_EQ(silence({.attempt_timeout = 500ms, .rule = ModernRule{}}, true), "b c in 500");
+  EXPECT_EQ(silence({.rule = ModernRule{}}, false), "b in 3000");
+}
+
+// [PR-58]
+TEST(JavaRule, NoAttemptIsMadeWithoutTime) {
+  JavaCluster java({.rule = kModernOn});
+  java.react(1, {.kind = Reaction::Kind::silence});
+  const SendResult result = java.sim.send_sync();
+  EXPECT_EQ(brokers_tried(result), "b");
+  EXPECT_EQ(result.error.value().kind, SendErrorKind::no_answer);
+  EXPECT_EQ(java.sim.send({.topic = "T", .body = "x"}, {.timeout = 0s}).error.value().kind,
+            SendErrorKind::timed_out);
+  EXPECT_EQ(java.isolated_after(1000), "b");
 }
 
 TEST(JavaRule, ALateAnswerIsDropped) {
-  JavaCluster java({.attempt_cap = 500, .rule = "5.5.0"});
+  JavaCluster java({.attempt_timeout = 500ms, .rule = ModernRule{}});
   java.react(1, {.delay = 600});
   java.react(2, {.delay = 300});
   const SendResult result = java.sim.send_sync();
-  EXPECT_EQ(result.queue.broker, "c");
-  EXPECT_EQ(result.time.total, 800);
-}
-
-TEST(JavaRule, AnOldReleaseWaitsOnAClosedConnection) {  // [SL-26]
-  JavaCluster java({.retries = 0, .rule = "4.2.0"});
-  java.react(1, {.kind = Reaction::Kind::close, .delay = 100});
-  const SendResult result = java.sim.send_sync();
-  EXPECT_EQ(result.error.value().kind, SendErrorKind::no_answer);
-  EXPECT_EQ(result.time.in_flight, 3000);
-}
-
-TEST(JavaRule, ARouteQueryEndsAtTheTimeoutAndLeavesTheSlotFree) {
-  for (const char* release : kOldAndNewRelease) {
-    JavaCluster java({.rule = release, .name_server_timeout = 20000});
-    java.sim.name_server.freeze(true);
-    const SendResult result = java.send();
-    EXPECT_EQ(result.error.value().kind, SendErrorKind::timed_out) << release;
-    EXPECT_LE(result.time.total, 3000);
-    java.sim.name_server.freeze(false);
-    EXPECT_TRUE(java.send().ok()) << release;
-  }
-}
-
-TEST(JavaRule, AShutdownCancelsASendThatWaitsForARoute) {
-  JavaCluster java({.rule = "5.5.0"});
-  java.sim.name_server.freeze(true);
-  std::optional<SendResult> outcome;
-  java.sim.producer->async_send({.topic = "T", .body = "x"}, {},
-                                [&outcome](SendResult result) { outcome = std::move(result); });
-  java.sim.producer->async_shutdown(10, [] {});
-  java.sim.environment.run_for(10000);
-  EXPECT_EQ(outcome.value().error.value().kind, SendErrorKind::cancelled);
+  EXPECT_EQ(result.queue.broker_name, "c");
+  EXPECT_EQ(result.time.total, 800ms);
 }
 
 TEST(JavaRule, AOnewaySendEndsAtTheTimeout) {
   for (const IoStep stuck : {IoStep::connect, IoStep::write}) {
-    JavaCluster java({.rule = "5.5.0", .connect_timeout = 20000});
+    JavaCluster java({.rule = ModernRule{}, .connect_timeout = 20s});
     java.faults = [stuck](IoStep step, std::size_t, const Address& peer) {
       return step == stuck && peer.host == "host-b" ? IoFault{IoFault::Kind::silence} : IoFault{};
     };
-    const SendResult result = java.oneway();
+    const SendResult result = java.sim.send_oneway();
     EXPECT_EQ(result.error.value().kind, SendErrorKind::no_answer);
-    EXPECT_EQ(result.time.total, 3000);
-  }
-}
-
-// [PR-59]
-TEST(JavaRule, TheErrorNamesTheRealCause) {
-  for (const char* release : kOldAndNewRelease) {
-    JavaCluster java({.rule = release}, 1, 1);
-    const auto error = [&java](const char* topic = "T") {
-      return java.sim.send_sync({.topic = topic, .body = "x"}).error.value();
-    };
-    java.react(0, {.kind = Reaction::Kind::refuse, .code = kServiceNotAvailable});
-    EXPECT_EQ(error().code, kServiceNotAvailable) << release;
-    java.react(0, {.kind = Reaction::Kind::garbage});
-    EXPECT_EQ(error().kind, SendErrorKind::connection_lost) << release;
-    java.broker(0).stop();
-    EXPECT_EQ(error().kind, SendErrorKind::connect_failed) << release;
-    // [SL-43]
-    EXPECT_EQ(java.oneway().error.value().kind, SendErrorKind::connect_failed) << release;
-    EXPECT_EQ(error("unknown").kind, SendErrorKind::no_route) << release;
-    EXPECT_EQ(error("a b").kind, SendErrorKind::invalid_message) << release;
-    java.sim.name_server.stop();
-    java.sim.environment.run_for(250);  // the producer remembers the unknown template for so long
-    EXPECT_EQ(error("other").kind, SendErrorKind::no_name_server) << release;
+    EXPECT_EQ(result.time.total, 3s);
   }
 }
 
 TEST(JavaRule, AnUncheckedErrorDoesNotHideAStoredMessage) {  // [SL-29] [SL-36]
-  JavaCluster java({.retry_not_ok = true, .rule = "5.5.0"});
+  JavaCluster java({.retry_not_ok = true, .rule = ModernRule{}});
   java.react(1, {.status = protocol::ResponseCode::flush_disk_timeout});
   java.react(2, {.kind = Reaction::Kind::garbage});
   const SendResult result = java.sim.send_sync();
   EXPECT_EQ(brokers_tried(result), "b c");
   EXPECT_TRUE(result.ok());
   EXPECT_EQ(result.status, producer::SendStatus::flush_disk_timeout);
-  EXPECT_EQ(result.queue.broker, "b");
+  EXPECT_EQ(result.queue.broker_name, "b");
 }
 
-// [PR-60]
-TEST(JavaRule, TheDetectorFindsABrokerThatAnswersAgain) {
-  for (const bool detector : {false, true}) {
-    JavaCluster java({.rule = "5.5.0", .latency_switch = true, .detector = detector});
-    java.react(1, {.kind = Reaction::Kind::refuse, .code = kServiceNotAvailable});
-    EXPECT_EQ(java.sends(1), "b c");
-    java.broker(1).freeze(true);
-    java.sim.environment.run_for(5000);
-    EXPECT_FALSE(java.shadow.state().items.at("b").reachable);
-    java.broker(1).freeze(false);
-    java.sim.environment.run_for(4000);
-    EXPECT_EQ(java.shadow.state().items.at("b").reachable, detector);
-    EXPECT_EQ(java.isolation("b"), 1000) << "a probe ends no isolation";
-  }
-}
-
-TEST(JavaRule, AnUnknownReleaseIsRefusedByStart) {
+TEST(JavaRule, BadSettingsAreRefusedByStart) {
   SimCluster sim;
-  EXPECT_THROW(sim.start({.rule = "4.5"}), producer::SettingsError);
+  EXPECT_THROW(sim.start({.rule = ModernRule{.latency_max = std::vector{1ms}}}),
+               producer::SettingsError);
   EXPECT_EQ(sim.send().error.value().kind, SendErrorKind::not_started);
 }
 

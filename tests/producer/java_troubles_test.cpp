@@ -1,4 +1,4 @@
-// Every Java release as the producer's rule, while servers and network fail at random. [PR-56]
+// `classic` and `modern` as the producer's rule, while servers and network fail at random. [PR-56]
 // [PR-58] [PR-59]
 #include <gtest/gtest.h>
 
@@ -6,7 +6,6 @@
 #include <random>
 
 #include "tests/producer/direct_client.h"
-#include "tests/producer/shadow.h"
 #include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
@@ -16,10 +15,8 @@ using test_cluster::Reaction;
 
 class TroubledRun {
  public:
-  TroubledRun(producer::Settings settings, unsigned seed) : random_(seed), shadow_(settings) {
-    settings.watch = [this](const core::Event& event, const core::Outcome& outcome) {
-      shadow_.step(event, outcome);
-    };
+  TroubledRun(const producer::Settings& settings, unsigned seed)
+      : random_(seed), is_classic_(std::holds_alternative<producer::ClassicRule>(settings.rule)) {
     sim_.publish("TBW102", 2);
     sim_.environment.set_latency(1);
     sim_.environment.inject(
@@ -41,7 +38,6 @@ class TroubledRun {
     client_->shut_down();
     sim_.environment.run_for(10000);
     EXPECT_EQ(client_->pending(), 0U);
-    EXPECT_TRUE(shadow_.same()) << "the trace does not replay";
     int succeeded = 0;
     for (const auto& [body, send] : sends_) {
       EXPECT_EQ(send.results.size(), 1U) << "send " << body;
@@ -54,7 +50,7 @@ class TroubledRun {
  private:
   struct Send {
     core::Mode mode = core::Mode::sync;
-    Millis timeout = 0;
+    milliseconds timeout{};
     std::vector<producer::SendResult> results;
   };
 
@@ -83,11 +79,11 @@ class TroubledRun {
   std::weak_ptr<producer::Send> begin(const std::string& body) {
     Send& send = sends_[body];
     send.mode = one_of({core::Mode::sync, core::Mode::async, core::Mode::oneway});
-    send.timeout = one_of<Millis>({0, 300, 3000, 3000, 3000});
+    send.timeout = one_of({0ms, 300ms, 3000ms, 3000ms, 3000ms});
     producer::Call call{.messages = {{.topic = one_of({"T", "T", "T", "new"}), .body = body}},
                         .mode = send.mode};
     call.options.timeout = send.timeout;
-    if (random_() % 5 == 0) call.options.queue = core::QueueName{one_of({"a", "nobody"}), 0};
+    if (random_() % 5 == 0) call.options.queue = MessageQueue{one_of({"a", "nobody"}), 0};
     return client_->send(std::move(call), [&send](producer::SendResult result) {
       send.results.push_back(std::move(result));
     });
@@ -98,8 +94,7 @@ class TroubledRun {
     const bool stored = std::ranges::any_of(sim_.brokers, [&body](const auto& broker) {
       return std::ranges::count(broker->stored(), body, &protocol::SendRequest::body) > 0;
     });
-    const Millis connect = std::max(send.timeout, sim_.environment.latency());
-    EXPECT_LE(result.time.total, send.timeout + 3 * (connect + send.timeout + 1000));
+    EXPECT_LE(result.time.total, (is_classic_ ? 4 : 1) * send.timeout);
     if (result.ok()) {
       EXPECT_TRUE(send.mode == core::Mode::oneway ? result.attempts.back().sent.has_value()
                                                   : stored);
@@ -107,32 +102,24 @@ class TroubledRun {
     }
     EXPECT_TRUE(result.may_be_stored || !stored);
     EXPECT_NE(result.error->text, "");
-    EXPECT_NE(result.error->kind, producer::SendErrorKind::invalid_message)
-        << "the rule has refused an event";
+    EXPECT_NE(result.error->kind, producer::SendErrorKind::invalid_message);
   }
 
   std::mt19937 random_;
-  ShadowExecutor shadow_;
+  bool is_classic_;
   std::map<std::string, Send> sends_;  ///< by the body of the message
   SimCluster sim_{3};
   std::optional<DirectClient> client_;
 };
 
-TEST(JavaTroubles, EachSendOfEachReleaseEndsOnceInTimeAndHonestly) {
-  unsigned seed = 0;
-  for (const core::Rule& rule : core::rules()) {
-    if (rule.strict()) continue;
-    int succeeded = 0;
-    for (const bool on : {false, true}) {
-      SCOPED_TRACE(std::string(rule.name) + (on ? ", switch on" : ", switch off"));
-      const bool detector = on && rule.selection->choices.detector;
-      succeeded +=
-          TroubledRun({.rule = std::string(rule.name), .latency_switch = on, .detector = detector},
-                      ++seed)
-              .check_sends(80);
-    }
-    EXPECT_GT(succeeded, 16) << rule.name;
-    EXPECT_LT(succeeded, 144) << rule.name;
+TEST(JavaTroubles, EachSendEndsOnceInTimeAndHonestly) {
+  for (unsigned seed = 0; seed < 32; ++seed) {
+    SCOPED_TRACE(seed);
+    const bool on = seed % 2 == 0;
+    const int succeeded = TroubledRun({.rule = producer::ClassicRule{on}}, seed).check_sends(80) +
+                          TroubledRun({.rule = producer::ModernRule{on}}, seed).check_sends(80);
+    EXPECT_GT(succeeded, 16);
+    EXPECT_LT(succeeded, 144);
   }
 }
 

@@ -27,9 +27,9 @@ TEST(LargeBodies, ABurstDelaysSmallSendsOnlyByAWindow) {
   sim.start({.compress_above = 1 << 22});
   send_at_once(sim, 60, 1 << 20, {}, stored);
   for (const char* topic : {"U", "T"}) {
-    const producer::SendResult small = sim.send({.topic = topic, .body = "x"}, {.timeout = 3000});
+    const producer::SendResult small = sim.send({.topic = topic, .body = "x"}, {.timeout = 3s});
     EXPECT_TRUE(small.ok()) << topic;
-    EXPECT_LT(small.time.total, 1000) << topic;
+    EXPECT_LT(small.time.total, 1s) << topic;
   }
   sim.environment.run_for(5000);
   EXPECT_EQ(stored, 60) << "the burst still has the whole link";
@@ -41,7 +41,7 @@ TEST(LargeBodies, MessagesWithAKeyJoinBatchesInsteadOfBeingCompressed) {
   int stored = 0;
   SimCluster sim(1, 1);
   sim.environment.set_latency(10);
-  sim.start({.linger = 5});
+  sim.start({.linger = 5ms});
   send_at_once(sim, 300, 5000, {.selector = producer::by_key("k")}, stored);
   sim.environment.run_for(3000);
   EXPECT_EQ(stored, 300);

@@ -21,7 +21,7 @@ struct Lingering {
   std::map<std::string, SendResult> results;  ///< by body
   SimCluster sim{1, 1};
 
-  explicit Lingering(producer::Settings settings = {.linger = 20}) {
+  explicit Lingering(producer::Settings settings = {.linger = 20ms}) {
     sim.start(std::move(settings));
     EXPECT_TRUE(sim.send_sync().ok());
   }
@@ -81,17 +81,17 @@ TEST(Linger, EachMessageOfABatchKeepsItsContentAndGetsItsOwnResult) {
                                   {"WAIT", "true"}}));
   EXPECT_EQ(protocol::read_properties(parts[1].properties)->at("UNIQ_KEY"), second.message_id);
   EXPECT_NE(first.message_id, second.message_id);
-  EXPECT_EQ(std::tuple(first.offset_message_id, first.queue_offset, first.time.total,
-                       first.attempts.at(0).started),
+  EXPECT_EQ(std::tuple(first.offset_message_id, first.queue_offset, first.time.total.count(),
+                       first.attempts.at(0).started.count()),
             std::tuple("a-1", 1, 20, 20));
-  EXPECT_EQ(std::tuple(second.offset_message_id, second.queue_offset, second.time.total,
-                       second.attempts.at(0).started),
+  EXPECT_EQ(std::tuple(second.offset_message_id, second.queue_offset, second.time.total.count(),
+                       second.attempts.at(0).started.count()),
             std::tuple("a-2", 2, 5, 5));
   EXPECT_EQ(fixture.sim.producer->counters().sent, 3U);
 }
 
 TEST(Linger, AFullBatchDoesNotWait) {
-  Lingering fixture({.linger = 20, .batch_size = 160});
+  Lingering fixture({.linger = 20ms, .batch_size = 160});
   for (const char* body : {"1", "2", "3", "4", "5"}) fixture.send(body);
   fixture.sim.environment.run_for(0);
   EXPECT_EQ(fixture.requests(), "[1 2] [3 4]");
@@ -100,13 +100,14 @@ TEST(Linger, AFullBatchDoesNotWait) {
 }
 
 TEST(Linger, WhatABatchCannotHoldGoesAloneAndAtOnce) {
-  Lingering fixture({.linger = 20, .batch_size = 200});
+  Lingering fixture({.linger = 20ms, .batch_size = 200});
   fixture.sim.publish("%RETRY%g", 1);
   const std::string large(200, 'l');
   fixture.send("1");
   fixture.send({.topic = "T", .body = "level", .delay_level = 1});
-  fixture.send({.topic = "T", .body = "delay", .delay = 1});
-  fixture.send({.topic = "T", .body = "at", .deliver_at = 1});
+  fixture.send({.topic = "T", .body = "delay", .delay = 1ms});
+  fixture.send(
+      {.topic = "T", .body = "at", .deliver_at = std::chrono::system_clock::time_point(1ms)});
   fixture.send(large.c_str());
   fixture.send(std::string(5000, 'z').c_str());
   fixture.send("");
@@ -124,14 +125,14 @@ TEST(Linger, WhatABatchCannotHoldGoesAloneAndAtOnce) {
 }
 
 TEST(Linger, AKeyKeepsItsOrderAcrossLoneMessagesAndRetries) {
-  Lingering fixture({.linger = 20, .batch_size = 200});
+  Lingering fixture({.linger = 20ms, .batch_size = 200});
   fixture.sim.environment.set_latency(1);
   fixture.sim.broker(0).react([count = 0](const protocol::Command&) mutable {
     return ++count == 1 ? test_cluster::busy() : test_cluster::Reaction{};
   });
   const producer::SendOptions keyed{.selector = producer::by_key("k")};
   for (const char* body : {"1", "2", "3"}) fixture.send(body, keyed);
-  fixture.send({.topic = "T", .body = "4", .delay = 1}, keyed);
+  fixture.send({.topic = "T", .body = "4", .delay = 1ms}, keyed);
   fixture.send("5", keyed);
   fixture.send("6", {.selector = producer::by_key("o")});
   EXPECT_TRUE(fixture.sim.send_sync({.topic = "T", .body = "7"}, keyed).ok());
@@ -140,7 +141,7 @@ TEST(Linger, AKeyKeepsItsOrderAcrossLoneMessagesAndRetries) {
 }
 
 TEST(Linger, ALostRequestHoldsUpOnlyItsOwnKeys) {
-  Lingering fixture({.async_timeout = 30000, .linger = 20});
+  Lingering fixture({.async_timeout = 30s, .linger = 20ms});
   fixture.sim.broker(0).react([count = 0](const protocol::Command&) mutable {
     using Kind = test_cluster::Reaction::Kind;
     return ++count == 1 ? test_cluster::Reaction{.kind = Kind::silence} : test_cluster::Reaction{};
@@ -163,7 +164,7 @@ TEST(Linger, EachKeyKeepsItsOrderWhileTheBrokerRefusesAtRandom) {
   std::mt19937 random(1);  // the broker still reacts while the producer shuts down
   SimCluster sim{1, 1};
   sim.has_async_defaults = true;
-  sim.start({.linger = 5, .batch_size = 500});
+  sim.start({.linger = 5ms, .batch_size = 500});
   sim.environment.set_latency(1);
   sim.broker(0).react([&random](const protocol::Command&) {
     return random() % 2 == 0 ? test_cluster::busy() : test_cluster::Reaction{};
@@ -172,8 +173,8 @@ TEST(Linger, EachKeyKeepsItsOrderWhileTheBrokerRefusesAtRandom) {
   int stored = 0;
   for (int i = 0; i < 600; ++i) {
     const std::size_t key = random() % 100;
-    sim.producer->async_send({.topic = "T", .body = "x", .delay = random() % 4 == 0 ? 1 : 0},
-                             {.timeout = 600000, .selector = producer::by_key(std::to_string(key))},
+    sim.producer->async_send({.topic = "T", .body = "x", .delay = random() % 4 == 0 ? 1ms : 0ms},
+                             {.timeout = 600s, .selector = producer::by_key(std::to_string(key))},
                              [&, key, i](const SendResult& result) {
                                stored += result.ok() ? 1 : 0;
                                offsets[key][i] = result.queue_offset;
@@ -207,7 +208,7 @@ TEST(Linger, ARequestNamesAKeyOnlyIfAllItsMessagesHaveIt) {
 }
 
 TEST(Linger, FlushAndShutdownSendWhatIsWaiting) {
-  Lingering fixture({.linger = 500});
+  Lingering fixture({.linger = 500ms});
   std::string ends;
   for (const char* body : {"1", "2"}) fixture.send(body);
   fixture.sim.environment.run_for(1);
@@ -223,29 +224,29 @@ TEST(Linger, FlushAndShutdownSendWhatIsWaiting) {
 }
 
 TEST(Linger, EachMessageKeepsItsOwnTimeout) {
-  Lingering fixture({.linger = 200});
+  Lingering fixture({.linger = 200ms});
   fixture.sim.broker(0).slow_down(1000);
-  fixture.send("long", {.timeout = 5000});
-  fixture.send("short", {.timeout = 300});
+  fixture.send("long", {.timeout = 5s});
+  fixture.send("short", {.timeout = 300ms});
   fixture.sim.environment.run_for(2000);
   EXPECT_EQ(fixture.requests(), "[long short]");
   const SendResult& early = fixture.results.at("short");
   EXPECT_EQ(early.error.value().kind, SendErrorKind::no_answer);
   EXPECT_TRUE(early.may_be_stored);
-  EXPECT_EQ(early.time.total, 300);
-  EXPECT_EQ(early.attempts.at(0).started, 100)
+  EXPECT_EQ(early.time.total, 300ms);
+  EXPECT_EQ(early.attempts.at(0).started, 100ms)
       << "a message lingers for at most a third of its timeout";
   EXPECT_TRUE(fixture.results.at("long").ok());
-  EXPECT_EQ(fixture.results.at("long").time.total, 1100);
+  EXPECT_EQ(fixture.results.at("long").time.total, 1100ms);
 }
 
 TEST(Linger, OneShortTimeoutMakesNoCopyOfTheBatch) {
   SimCluster sim{2, 1};
-  sim.start({.linger = 20});
+  sim.start({.linger = 20ms});
   for (int i = 0; i < 2; ++i) ASSERT_TRUE(sim.send_sync().ok());
   for (std::size_t i = 0; i < 2; ++i) sim.broker(i).slow_down(100);
   for (const producer::Millis timeout : {3000, 60})
-    sim.producer->async_send({.topic = "T", .body = "x"}, {.timeout = timeout},
+    sim.producer->async_send({.topic = "T", .body = "x"}, {.timeout = milliseconds(timeout)},
                              [](const SendResult&) {});
   sim.environment.run_for(3000);
   EXPECT_EQ(sim.broker(0).stored().size() + sim.broker(1).stored().size(), 2U + 1U);
@@ -271,7 +272,7 @@ TEST(Linger, ABatchThatIsTooLargeIsSplitUntilOnlyOversizedMessagesFail) {
       {1, "no"},
       {kMessageIllegal, ""}};
   for (const auto& refusal : refusals) {
-    Lingering fixture({.async_timeout = 30000, .async_retries = 30, .linger = 5});
+    Lingering fixture({.async_timeout = 30s, .async_retries = 30, .linger = 5ms});
     fixture.sim.broker(0).react([&refusal](const protocol::Command& request) {
       if (request.body.size() <= 2000) return test_cluster::Reaction{};
       const bool is_batch = protocol::read_send_request(request)->batch;
@@ -317,10 +318,20 @@ TEST(Linger, ACancelledMessageLeavesTheOthersAlone) {
   EXPECT_TRUE(fixture.results.at("2").may_be_stored);
   EXPECT_EQ(fixture.results.at("3").offset_message_id, "a-2");
   for (const char* body : {"4", "5"}) fixture.send(body);
-  fixture.sim.producer->async_shutdown(10, [] {});
+  fixture.sim.producer->async_shutdown(10ms, [] {});
   fixture.sim.environment.run_for(10);
   for (const char* body : {"1", "2", "4", "5"})
     EXPECT_EQ(fixture.results.at(body).error.value().kind, SendErrorKind::cancelled) << body;
+}
+
+TEST(Linger, AnInvalidMessageLeavesItsWindowIntact) {
+  Lingering fixture;
+  for (const char* body : {"1", "2"}) {
+    fixture.send({.topic = "a b", .body = body});
+    fixture.sim.environment.run_for(100);
+    EXPECT_EQ(fixture.results.at(body).error.value().part, "topic");
+    EXPECT_EQ(fixture.results.at(body).time.total, 20ms);
+  }
 }
 
 }  // namespace

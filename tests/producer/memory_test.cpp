@@ -31,7 +31,7 @@ namespace {
 using producer::SendResult;
 
 constexpr std::int32_t kQueues = 20000;
-constexpr std::size_t kListBytes = kQueues * sizeof(core::QueueName);  ///< bytes
+constexpr std::size_t kListBytes = kQueues * sizeof(MessageQueue);  ///< bytes
 
 /// Begins 200 sends at once, and expects that all succeed. Returns the bytes that were allocated
 /// meanwhile.
@@ -56,7 +56,7 @@ TEST(Memory, SelectorsShareOneQueueList) {
   SimCluster sim{1, kQueues};
   sim.start();
   EXPECT_LT(cost_of_burst(
-                sim, {.selector = [](std::span<const core::QueueName>) { return std::size_t{0}; }}),
+                sim, {.selector = [](std::span<const MessageQueue>) { return std::size_t{0}; }}),
             100 * kListBytes);
 }
 
@@ -73,7 +73,7 @@ TEST(Memory, SendsThatWaitForAFreshRouteShareOneQueueList) {
 // [PR-49]
 TEST(Memory, SendsThatWaitForAFreshRouteDoNotCopyIt) {
   SimCluster sim{1, 1};
-  core::RouteData route = sim.route_on({0});
+  RouteData route = sim.route_on({0});
   for (int i = 0; i < 2000; ++i)
     route.broker_datas->push_back(
         {.broker_name = std::to_string(i), .broker_addrs = {{{1, "slave:1"}}}});
@@ -119,7 +119,7 @@ TEST(Memory, TheNamesOfBrokersThatNeverExistedAreFreed) {
 struct RunningProducer {
   std::atomic<int> outcomes = 0;
   test_cluster::Cluster servers{1};
-  producer::Producer producer{{.name_servers = servers.name_servers(), .timeout = 10000}};
+  producer::Producer producer{{.name_servers = servers.name_servers(), .timeout = 10s}};
 
   /// `failing`: the number of the allocation that will fail on the producer's thread.
   explicit RunningProducer(int failing = 0) {
@@ -129,7 +129,7 @@ struct RunningProducer {
                         [failing](const SendResult&) { fails_in = failing; });
     while (producer.pending() > 0) std::this_thread::yield();
   }
-  ~RunningProducer() { producer.shutdown(0); }
+  ~RunningProducer() { producer.shutdown(0ms); }
   void send() {
     producer.async_send({.topic = "T", .body = "x"}, {}, [this](const SendResult&) {
       fails_in = 0;
@@ -149,7 +149,7 @@ TEST(Memory, ACallerWithoutMemoryLeavesNoSendPending) {
     } catch (const std::bad_alloc&) {
     }
     fails_in = 0;
-    ASSERT_TRUE(running.producer.flush(20000)) << "allocation " << failing;
+    ASSERT_TRUE(running.producer.flush(20s)) << "allocation " << failing;
   }
   EXPECT_GT(failing, 2);
 }
@@ -159,7 +159,7 @@ TEST(MemoryDeathTest, ALackOfMemoryOnTheProducersThreadEndsTheProcess) {
   const auto send_without_memory = [] {
     RunningProducer running(1);
     running.send();
-    running.producer.flush(20000);
+    running.producer.flush(20s);
   };
   EXPECT_DEATH(send_without_memory(), "bad_alloc");
 }

@@ -17,7 +17,7 @@ TEST(MetricsAndLog, CountersAddUp) {
   SimCluster sim;
   sim.environment.set_latency(10);
   sim.start();
-  Millis total = 0;
+  milliseconds total{};
   for (int i = 0; i < 3; ++i) total += sim.send().time.total;
   for (std::size_t i = 0; i < 2; ++i)
     sim.broker(i).react([](const protocol::Command&) {
@@ -122,8 +122,7 @@ TEST(MetricsAndLog, ErrorsAboutOurLimitsNameTheLimit) {
   EXPECT_EQ(error("x").part, "queueDatas[0].writeQueueNums");
   EXPECT_EQ(error("x").text,
             "the topic has more message queues than this producer takes: the limit is 65536");
-  EXPECT_EQ(error(std::string(11, 'x')).text,
-            "body: is larger than Settings::max_message_size, 10 bytes");
+  EXPECT_EQ(error(std::string(11, 'x')).text, "body: is larger than max_message_size, 10 bytes");
   sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const producer::SendResult&) {});
   EXPECT_NE(error("x").text.find("max_in_flight (1)"), std::string::npos);
 }

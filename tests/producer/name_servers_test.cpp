@@ -34,7 +34,7 @@ struct ThreeNameServers {
     });
     sim.environment.set_random_numbers({random_number, random_number});
     settings.name_servers = "n0:9876;n1:9876;n2:9876";
-    settings.poll = 1000;
+    settings.poll = 1s;
     sim.start(settings);
   }
   std::vector<std::size_t> requests() const {
@@ -68,7 +68,7 @@ TEST(NameServers, Report_ClientGo173_LeavesADeadServer) {
   fixture.servers[1]->stop();
   const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok());
-  EXPECT_EQ(result.time.total, 0);
+  EXPECT_EQ(result.time.total, 0ms);
   fixture.sim.environment.run_for(3500);
   EXPECT_EQ(fixture.requests(), (RequestCounts{0, 0, 4}));
   EXPECT_EQ(fixture.connects["n1"], 1);
@@ -85,17 +85,17 @@ TEST(NameServers, ASilentServerLeavesTimeForTheNext) {
       });
     const SendResult result = fixture.sim.send();
     ASSERT_TRUE(result.ok());
-    EXPECT_EQ(result.time.route_query, 300) << "a tenth of 3000 ms";
+    EXPECT_EQ(result.time.route_query, 300ms) << "a tenth of 3000 ms";
   }
 }
 
 // [PR-12]
 TEST(NameServers, ASilentServerCostsLittleOfAShortSend) {
-  ThreeNameServers fixture(0, {.timeout = 200});
+  ThreeNameServers fixture(0, {.timeout = 200ms});
   fixture.servers[0]->freeze(true);
   const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok());
-  EXPECT_EQ(result.time.route_query, 20);
+  EXPECT_EQ(result.time.route_query, 20ms);
 }
 
 // [PR-12]
@@ -106,9 +106,9 @@ TEST(NameServers, ASilentServerCostsLittleOfTheTimeoutOfACall) {
     if (joins_a_route_query)
       fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const SendResult&) {});
     fixture.sim.environment.run_for(10);
-    const SendResult result = fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 200});
+    const SendResult result = fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 200ms});
     ASSERT_TRUE(result.ok());
-    EXPECT_EQ(result.time.route_query, 20);
+    EXPECT_EQ(result.time.route_query, 20ms);
     fixture.servers[1]->react([](const protocol::Command&) { return Reaction{.delay = 100}; });
     fixture.sim.environment.run_for(5000);
     EXPECT_EQ(fixture.requests()[2], 0U) << "later route queries wait as long as before";
@@ -120,7 +120,8 @@ TEST(NameServers, LaterSendsDoNotProlongTheWaitForASilentServer) {
   fixture.servers[0]->freeze(true);
   fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const SendResult&) {});
   fixture.sim.environment.run_for(290);
-  EXPECT_EQ(fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 2900}).time.route_query, 10);
+  EXPECT_EQ(fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 2900ms}).time.route_query,
+            10ms);
 }
 
 TEST(NameServers, AShortSendThatHasItsRouteShortensNoTimeout) {
@@ -128,7 +129,7 @@ TEST(NameServers, AShortSendThatHasItsRouteShortensNoTimeout) {
   fixture.servers[1]->set_route("U", fixture.sim.route_on({0}));
   fixture.servers[1]->react([](const protocol::Command&) { return Reaction{.delay = 50}; });
   ASSERT_TRUE(fixture.sim.send().ok());
-  ASSERT_TRUE(fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 100}).ok());
+  ASSERT_TRUE(fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 100ms}).ok());
   EXPECT_TRUE(fixture.sim.send({.topic = "U", .body = "x"}).ok());
   EXPECT_EQ(fixture.requests()[1], 1U);
 }
@@ -138,7 +139,7 @@ TEST(NameServers, AShortSendHidesNoTopicFromOtherSends) {
   ThreeNameServers fixture(0);
   fixture.servers[1]->set_route("U", fixture.sim.route_on({0}));
   fixture.servers[1]->react([](const protocol::Command&) { return Reaction{.delay = 50}; });
-  ASSERT_TRUE(fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 100}).ok());
+  ASSERT_TRUE(fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 100ms}).ok());
   EXPECT_TRUE(fixture.sim.send({.topic = "U", .body = "x"}).ok());
 }
 
@@ -148,7 +149,7 @@ TEST(NameServers, AfterShortenedTimeoutsASilentServerStillCostsLittle) {
   fixture.servers[0]->freeze(true);
   fixture.servers[1]->react([](const protocol::Command&) { return Reaction{.delay = 100}; });
   fixture.servers[2]->freeze(true);
-  EXPECT_TRUE(fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 800}).ok());
+  EXPECT_TRUE(fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 800ms}).ok());
 }
 
 TEST(NameServers, AsksTheNextServerAfterAnInvalidAnswer) {
@@ -180,7 +181,7 @@ TEST(NameServers, ASlowServerStillHasTimeToAnswerIfTheOthersAreSilent) {
   for (const std::size_t i : {1U, 2U}) fixture.servers[i]->freeze(true);
   const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok());
-  EXPECT_EQ(result.time.route_query, 3 * 300 + 500);
+  EXPECT_EQ(result.time.route_query, 3 * 300ms + 500ms);
 }
 
 // [PR-13]
@@ -267,7 +268,7 @@ TEST(NameServers, Report_278_ErrorsNameTheCauseForEachServer) {
     return step == IoStep::resolve && peer.host == "n1" ? IoFault{IoFault::Kind::not_resolved}
                                                         : IoFault{};
   });
-  const SendResult result = fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 5000});
+  const SendResult result = fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 5s});
   ASSERT_FALSE(result.ok());
   EXPECT_EQ(result.error->text,
             "no name server gave a usable answer; name servers: n0:9876, n1:9876, n2:9876 "
@@ -312,10 +313,10 @@ TEST(NameServers, ALateTimerStillAcceptsAnAnswerThatHasArrived) {
     return step == IoStep::read && peer.host == "names" ? IoFault{IoFault::Kind::late, 1600}
                                                         : IoFault{};
   });
-  sim.start({.name_server_timeout = 1500});
+  sim.start({.name_server_timeout = 1500ms});
   const SendResult result = sim.send();
   ASSERT_TRUE(result.ok());
-  EXPECT_EQ(result.time.route_query, 1600);
+  EXPECT_EQ(result.time.route_query, 1600ms);
 }
 
 TEST(NameServers, AShutdownEndsARouteQueryWithoutAskingFurtherServers) {
@@ -325,7 +326,7 @@ TEST(NameServers, AShutdownEndsARouteQueryWithoutAskingFurtherServers) {
   fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {},
                                    [&](const SendResult&) { ++outcomes; });
   fixture.sim.environment.run_for(10);
-  fixture.sim.producer->async_shutdown(0, [] {});
+  fixture.sim.producer->async_shutdown(0ms, [] {});
   fixture.sim.environment.run_for(10000);
   EXPECT_EQ(outcomes, 1);
   EXPECT_EQ(fixture.connects.size(), 1U);
@@ -335,13 +336,13 @@ TEST(NameServers, Report_7509_ASilentServerEndsTheSendWithATimeout) {
   SimCluster sim;
   sim.start();
   sim.name_server.freeze(true);
-  const SendResult result = sim.send({.topic = "T", .body = "x"}, {.timeout = 500});
+  const SendResult result = sim.send({.topic = "T", .body = "x"}, {.timeout = 500ms});
   ASSERT_FALSE(result.ok());
   EXPECT_EQ(result.error->kind, SendErrorKind::timed_out);
   EXPECT_EQ(result.error->text,
             "the send timed out before its first attempt; name servers: names:9876");
   EXPECT_EQ(result.attempts.size(), 0U);
-  EXPECT_LE(result.time.total, 500);
+  EXPECT_LE(result.time.total, 500ms);
 }
 
 TEST(NameServers, Report_1247_ProducersOfTwoClustersShareNothing) {

@@ -11,7 +11,7 @@ namespace {
 // [PR-34]
 TEST(SharedCluster, BrokersAreFoundAtTheMappedAddress) {
   SimCluster sim(2, 1);
-  const core::RouteData route =
+  const RouteData route =
       test_cluster::make_route({{"a", {"10.0.0.1", 1}}, {"b", {"10.0.0.2", 10911}}}, 1);
   sim.name_server.set_route("T", route);
   sim.start({.broker_addresses = {{"10.0.0.1:1", "host-a:10911"}, {"10.0.0.2", "host-b"}}});

@@ -23,11 +23,11 @@ TEST(Producer, StoresAMessageAndReportsItsQueue) {
   ASSERT_TRUE(result.ok());
   EXPECT_EQ(result.status, producer::SendStatus::ok);
   EXPECT_EQ(result.attempts.size(), 1U);
-  const auto& broker = sim.broker(result.queue.broker == "a" ? 0 : 1);
+  const auto& broker = sim.broker(result.queue.broker_name == "a" ? 0 : 1);
   ASSERT_EQ(broker.stored().size(), 1U);
   const protocol::SendRequest& stored = broker.stored()[0];
   EXPECT_EQ(stored.body, "hello");
-  EXPECT_EQ(stored.queue_id, result.queue.id);
+  EXPECT_EQ(stored.queue_id, result.queue.queue_id);
   const auto properties = protocol::read_properties(stored.properties);
   ASSERT_TRUE(properties);
   EXPECT_EQ(properties->at("TAGS"), "red");
@@ -46,7 +46,7 @@ TEST(Producer, GivesEachMessageOfABatchItsOwnId) {
   sim.environment.run_for(1000);
   ASSERT_TRUE(result && result->ok());
   const protocol::SendRequest& stored =
-      sim.broker(result->queue.broker == "a" ? 0 : 1).stored().at(0);
+      sim.broker(result->queue.broker_name == "a" ? 0 : 1).stored().at(0);
   const auto messages = protocol::read_batch(stored.body);
   ASSERT_TRUE(messages && messages->size() == 2);
   std::string ids;
@@ -66,7 +66,7 @@ TEST(Producer, UsesTheQueuesInTurn) {
   for (int i = 0; i < 40; ++i) {
     const SendResult result = sim.send();
     ASSERT_TRUE(result.ok());
-    ++shares[{result.queue.broker, result.queue.id}];
+    ++shares[{result.queue.broker_name, result.queue.queue_id}];
   }
   EXPECT_EQ(shares.size(), 4U);
   for (const auto& [queue, count] : shares) EXPECT_EQ(count, 10);
@@ -95,8 +95,8 @@ TEST(Producer, LosesOneAttemptToAFrozenBroker) {
   for (int i = 0; i < 4; ++i) {
     const SendResult result = sim.send();
     ASSERT_TRUE(result.ok());
-    EXPECT_EQ(result.queue.broker, "b");
-    EXPECT_LE(result.time.total, 1000);
+    EXPECT_EQ(result.queue.broker_name, "b");
+    EXPECT_LE(result.time.total, 1s);
   }
 }
 
@@ -168,7 +168,7 @@ TEST(Producer, SendsAndTheirHandOversShareOneTimer) {
   sim.broker(0).react([](const protocol::Command&) { return Reaction{.delay = 10}; });
   sim.environment.delay_timers(
       [&timers](Millis delay) { return timers += delay > 900 ? 1 : 0, Millis{0}; });
-  for (int i = 0; i < 20; ++i) EXPECT_EQ(sim.send().attempts.at(0).sent, 5);
+  for (int i = 0; i < 20; ++i) EXPECT_EQ(sim.send().attempts.at(0).sent, 5ms);
   EXPECT_EQ(timers, 1);
 }
 

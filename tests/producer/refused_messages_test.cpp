@@ -55,17 +55,31 @@ TEST(Refused, PropertiesThatRocketMqItselfUses) {
 
 // [PR-44]
 TEST(Refused, OnlyOneDelayCanBeSet) {
-  EXPECT_EQ(StartedProducer().error({.topic = "T", .body = "x", .delay_level = 1, .delay = 1}).part,
+  EXPECT_EQ(
+      StartedProducer().error({.topic = "T", .body = "x", .delay_level = 1, .delay = 1ms}).part,
+      "delay");
+  EXPECT_EQ(StartedProducer()
+                .error({.topic = "T",
+                        .body = "x",
+                        .delay = 1ms,
+                        .deliver_at = std::chrono::system_clock::time_point(1ms)})
+                .part,
             "delay");
-  EXPECT_EQ(StartedProducer().error({.topic = "T", .body = "x", .delay = 1, .deliver_at = 1}).part,
-            "delay");
-  EXPECT_EQ(StartedProducer().error({.topic = "T", .body = "x", .deliver_at = -1}).part,
+  EXPECT_EQ(StartedProducer()
+                .error({.topic = "T",
+                        .body = "x",
+                        .deliver_at = std::chrono::system_clock::time_point(-1ms)})
+                .part,
             "deliver_at");
   StartedProducer in_a_while, at_a_time;
-  const SendResult result = in_a_while.sim.send({.topic = "T", .body = "x", .delay = 5000});
+  const SendResult result = in_a_while.sim.send({.topic = "T", .body = "x", .delay = 5s});
   EXPECT_EQ(in_a_while.stored().at("TIMER_DELAY_MS"), "5000");
   EXPECT_EQ(result.recall_handle, "recall " + result.message_id);
-  EXPECT_TRUE(at_a_time.sim.send({.topic = "T", .body = "x", .deliver_at = 1700000000000}).ok());
+  EXPECT_TRUE(at_a_time.sim
+                  .send({.topic = "T",
+                         .body = "x",
+                         .deliver_at = std::chrono::system_clock::time_point(1700000000000ms)})
+                  .ok());
   EXPECT_EQ(at_a_time.stored().at("TIMER_DELIVER_MS"), "1700000000000");
 }
 
@@ -118,9 +132,13 @@ TEST(Refused, WhatNoSubscriptionMatchesAndNoBatchMayContain) {
     EXPECT_EQ(fixture.error({.topic = "T", .body = "x", .tags = tags}).part, "tags") << tags;
   EXPECT_TRUE(fixture.sim.send({.topic = "T", .body = "x", .tags = "a|b"}).ok());
   EXPECT_EQ(fixture.batch_error({{.topic = "%RETRY%g", .body = "x"}}).part, "messages[0].topic");
-  EXPECT_EQ(fixture.batch_error({{.topic = "T", .body = "x", .delay = 1}}).part,
+  EXPECT_EQ(fixture.batch_error({{.topic = "T", .body = "x", .delay = 1ms}}).part,
             "messages[0].delay");
-  EXPECT_EQ(fixture.batch_error({{.topic = "T", .body = "x", .deliver_at = 1}}).part,
+  EXPECT_EQ(fixture
+                .batch_error({{.topic = "T",
+                               .body = "x",
+                               .deliver_at = std::chrono::system_clock::time_point(1ms)}})
+                .part,
             "messages[0].deliver_at");
 }
 

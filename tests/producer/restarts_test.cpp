@@ -36,13 +36,13 @@ struct OneBroker : SimCluster {
     environment.at(environment.now() + time, std::move(work));
   }
 
-  core::RouteData route_with_only_a_slave() const {
-    core::RouteData route = route_on({0});
+  RouteData route_with_only_a_slave() const {
+    RouteData route = route_on({0});
     route.broker_datas->front().broker_addrs = {{{1, "slave:10911"}}};
     return route;
   }
 
-  void restart_with_route(const core::RouteData& meanwhile) {
+  void restart_with_route(const RouteData& meanwhile) {
     after(500, [this, meanwhile] {
       broker(0).stop();
       name_server.set_route("T", meanwhile);
@@ -58,7 +58,7 @@ struct OneBroker : SimCluster {
 TEST(Restarts, SendsWaitWhileTheRouteHasNoWritableQueue) {
   for (const bool is_read_only : {false, true}) {
     OneBroker sim;
-    core::RouteData route = is_read_only ? sim.route_on({0}) : sim.route_with_only_a_slave();
+    RouteData route = is_read_only ? sim.route_on({0}) : sim.route_with_only_a_slave();
     if (is_read_only) route.queue_datas->front().perm = 4;
     sim.restart_with_route(route);
     EXPECT_EQ(sim.stored_of_500(), 500U) << is_read_only;
@@ -68,7 +68,7 @@ TEST(Restarts, SendsWaitWhileTheRouteHasNoWritableQueue) {
 
 // [PR-72]
 TEST(Restarts, SendsWithAKeyWaitAndKeepTheirOrder) {
-  OneBroker sim({.linger = 5, .batch_size = 1});  // each message goes alone
+  OneBroker sim({.linger = 5ms, .batch_size = 1});  // each message goes alone
   sim.restart_with_route(sim.route_with_only_a_slave());
   sim.after(1000, [&] { sim.producer->async_send({.topic = "T", .body = "-1"}, {}, [](auto) {}); });
   EXPECT_EQ(sim.stored_of_500({.selector = producer::by_key("k")}), 500U);
@@ -85,12 +85,12 @@ TEST(Restarts, TheWaitEndsWithItsCauseAndAMistypedTopicDoesNotWait) {
     sim.name_server.set_route("U", sim.route_with_only_a_slave());
     const SendResult unwritable = sim.send({.topic = "U", .body = "x"}, {.selector = selector});
     EXPECT_EQ(unwritable.error.value().kind, SendErrorKind::no_route);
-    EXPECT_GT(unwritable.time.total, 27000);
+    EXPECT_GT(unwritable.time.total, 27s);
 
     sim.name_server.set_route(core::kTemplateTopic, sim.route_with_only_a_slave());
     const SendResult mistyped = sim.send({.topic = "Typo", .body = "x"}, {.selector = selector});
     EXPECT_EQ(mistyped.error.value().kind, SendErrorKind::no_route);
-    EXPECT_LT(mistyped.time.total, 500);
+    EXPECT_LT(mistyped.time.total, 500ms);
   }
 }
 

@@ -35,7 +35,7 @@ struct ChangingRoutes {
     int failed = 0;
     for (int i = 0; i < n; ++i) {
       const SendResult result = sim.send();
-      if (result.ok()) ++stored[result.queue.broker];
+      if (result.ok()) ++stored[result.queue.broker_name];
       failed += result.ok() ? 0 : 1;
       sim.environment.run_for(every);
     }
@@ -68,7 +68,7 @@ TEST(RouteUpdates, Report_ClientGo730_ARefusedConnectCausesAnEarlyRouteQuery) {
   const std::size_t early = sim.name_server.requests();
   const Millis began = sim.environment.now();
   for (int i = 0; i < 20; ++i)
-    EXPECT_FALSE(sim.send({.topic = "T", .body = "x"}, {.timeout = 100}).ok());
+    EXPECT_FALSE(sim.send({.topic = "T", .body = "x"}, {.timeout = 100ms}).ok());
   EXPECT_LE(sim.environment.now() - began, 2000);
   EXPECT_LE(sim.name_server.requests(), early + 2) << "not one route query for each send";
 }
@@ -145,7 +145,7 @@ TEST(RouteUpdates, Report_2423_UsesAsManyQueuesAsTemplateAndProducerAllow) {
     settings.default_queue_nums = of_producer;
     sim.start(settings);
     std::map<std::int32_t, int> queues;
-    for (int i = 0; i < 64; ++i) ++queues[sim.send().queue.id];
+    for (int i = 0; i < 64; ++i) ++queues[sim.send().queue.queue_id];
     EXPECT_EQ(queues.size(), static_cast<std::size_t>(expected));
   }
 }
@@ -260,7 +260,7 @@ TEST(RouteUpdates, ForgetsTheBrokersOfATemplateThatCameTooLate) {
   fixture.set_route("U", {2});
   fixture.sim.environment.run_for(31000);
   fixture.sim.name_server.react([](const protocol::Command&) { return Reaction{.delay = 300}; });
-  EXPECT_FALSE(fixture.sim.send({.topic = "new", .body = "x"}, {.timeout = 500}).ok())
+  EXPECT_FALSE(fixture.sim.send({.topic = "new", .body = "x"}, {.timeout = 500ms}).ok())
       << "the template's route comes too late";
   fixture.sim.environment.run_for(1000);
   const std::size_t heartbeats =
@@ -287,14 +287,14 @@ TEST(RouteUpdates, TheNextAttemptUsesARouteThatChangedDuringTheSend) {
   std::optional<SendResult> outcome;
   ChangingRoutes fixture;
   for (const std::size_t i : {0U, 1U}) fixture.sim.broker(i).freeze(true);
-  fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {.timeout = 60000},
+  fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {.timeout = 60s},
                                    [&outcome](SendResult r) { outcome = std::move(r); });
   fixture.sim.environment.run_for(10000);
   fixture.set_route("T", {2});
   fixture.sim.environment.run_for(40000);
   ASSERT_TRUE(outcome);
   ASSERT_TRUE(outcome->ok());
-  EXPECT_EQ(outcome->queue.broker, "c");
+  EXPECT_EQ(outcome->queue.broker_name, "c");
 }
 
 }  // namespace

@@ -12,7 +12,6 @@
 namespace sidestep::test {
 namespace {
 
-using core::QueueName;
 using producer::SendErrorKind;
 using producer::SendResult;
 using test_cluster::Reaction;
@@ -184,7 +183,7 @@ TEST(SendKinds, ErrorsNameTheInvalidPartOfAMessage) {
 TEST(SendKinds, AMessageTooLargeForAFrameEndsOnlyItsOwnSend) {
   producer::Settings settings;
   settings.max_message_size = 16777216;
-  settings.compress_above = producer::kLongest;
+  settings.compress_above = INT64_MAX;
   RecordingBrokers fixture(2, 2, settings);
   const SendResult large = fixture.sim.send({.topic = "T", .body = std::string(16777216, 'x')});
   EXPECT_EQ(large.error->kind, SendErrorKind::invalid_message);
@@ -203,24 +202,24 @@ TEST(SendKinds, GivesEachMessageItsOwnId) {
 
 TEST(SendKinds, SendsOnlyToTheNamedQueue) {
   RecordingBrokers fixture;
-  EXPECT_EQ(fixture.sim.send({.topic = "T", .body = "x"}, {.queue = QueueName{"b", 1}}).queue,
-            (QueueName{"b", 1}));
+  EXPECT_EQ(fixture.sim.send({.topic = "T", .body = "x"}, {.queue = MessageQueue{"b", 1}}).queue,
+            (MessageQueue{"b", 1}));
   const Reaction refusal{.kind = Reaction::Kind::refuse, .code = kServiceNotAvailable};
   fixture.reactions = {{}, refusal, refusal, refusal};
   const SendResult refused =
-      fixture.sim.send({.topic = "T", .body = "x"}, {.queue = QueueName{"b", 1}});
+      fixture.sim.send({.topic = "T", .body = "x"}, {.queue = MessageQueue{"b", 1}});
   ASSERT_TRUE(refused.error);
   EXPECT_EQ(refused.error->code, kServiceNotAvailable);
   EXPECT_EQ(brokers_tried(refused), "b b b");
   const SendResult lost =
-      fixture.sim.send({.topic = "T", .body = "x"}, {.queue = QueueName{"z", 0}});
+      fixture.sim.send({.topic = "T", .body = "x"}, {.queue = MessageQueue{"z", 0}});
   EXPECT_EQ(lost.error->kind, SendErrorKind::no_address);
   EXPECT_EQ(lost.error->text, "no route has an address for the master: broker z");
   EXPECT_EQ(fixture.requests.size(), 4U);
 }
 
 TEST(SendKinds, Report_1999_AKeySelectsTheSameQueueWhateverTheRoutesOrder) {
-  std::vector<std::set<QueueName>> chosen;
+  std::vector<std::set<MessageQueue>> chosen;
   for (const bool reversed : {false, true}) {
     RecordingBrokers fixture(3, 2);
     std::vector<std::pair<std::string, Address>> addresses;
@@ -228,7 +227,7 @@ TEST(SendKinds, Report_1999_AKeySelectsTheSameQueueWhateverTheRoutesOrder) {
       addresses.emplace_back(broker->name(), broker->address());
     if (reversed) std::reverse(addresses.begin(), addresses.end());
     fixture.sim.name_server.set_route("T", test_cluster::make_route(addresses, 2));
-    std::set<QueueName>& queues = chosen.emplace_back();
+    std::set<MessageQueue>& queues = chosen.emplace_back();
     for (int i = 0; i < 5; ++i)
       queues.insert(
           fixture.sim.send({.topic = "T", .body = "x"}, {.selector = producer::by_key("7")}).queue);
@@ -243,23 +242,23 @@ TEST(SendKinds, Report_3559_ReportsASelectorThatThrowsOrChoosesNoQueue) {
     return fixture.sim.send({.topic = topic, .body = "x"}, {.selector = std::move(selector)})
         .error.value_or(producer::SendError{});
   };
-  const auto none = error([](std::span<const QueueName> queues) { return queues.size(); });
+  const auto none = error([](std::span<const MessageQueue> queues) { return queues.size(); });
   EXPECT_EQ(none.kind, SendErrorKind::invalid_message);
   EXPECT_EQ(none.part, "selector");
-  const auto thrown =
-      error([](std::span<const QueueName>) -> std::size_t { throw std::runtime_error("no luck"); });
+  const auto thrown = error(
+      [](std::span<const MessageQueue>) -> std::size_t { throw std::runtime_error("no luck"); });
   EXPECT_EQ(thrown.kind, SendErrorKind::invalid_message);
   EXPECT_EQ(thrown.text, "selector: threw: no luck");
   const auto both = fixture.sim
                         .send({.topic = "T", .body = "x"},
-                              {.queue = QueueName{"a", 0}, .selector = producer::by_key("k")})
+                              {.queue = MessageQueue{"a", 0}, .selector = producer::by_key("k")})
                         .error;
   ASSERT_TRUE(both);
   EXPECT_EQ(both->part, "selector");
   int asked = 0;
   fixture.sim.publish("U", 0);
   const auto empty = error(
-      [&asked](std::span<const QueueName>) -> std::size_t {
+      [&asked](std::span<const MessageQueue>) -> std::size_t {
         return static_cast<std::size_t>(asked++);
       },
       "U");
@@ -273,13 +272,13 @@ TEST(SendKinds, ReportsTheSameErrorsWithAndWithoutASelector) {
   for (const bool selects : {false, true}) {
     RecordingBrokers fixture;
     producer::SendOptions options;
-    options.timeout = 700;
+    options.timeout = 700ms;
     if (selects) options.selector = producer::by_key("k");
     const auto error = [&](const std::string& topic) {
       return fixture.sim.send({.topic = topic, .body = "x"}, options)
           .error.value_or(producer::SendError{});
     };
-    core::RouteData bad = test_cluster::make_route({{"a", fixture.sim.broker(0).address()}}, 1);
+    RouteData bad = test_cluster::make_route({{"a", fixture.sim.broker(0).address()}}, 1);
     bad.queue_datas->front().broker_name.reset();
     fixture.sim.name_server.set_route("bad", bad);
     EXPECT_EQ(error("bad").kind, SendErrorKind::bad_route) << selects;
@@ -293,7 +292,7 @@ TEST(SendKinds, ReportsTheSameErrorsWithAndWithoutASelector) {
     fixture.sim.environment.set_latency(5);
     const SendResult good = fixture.sim.send({.topic = "T", .body = "x"}, options);
     EXPECT_TRUE(good.ok());
-    EXPECT_GE(good.time.route_query, 10) << selects;
+    EXPECT_GE(good.time.route_query, 10ms) << selects;
   }
 }
 
@@ -301,7 +300,7 @@ TEST(SendKinds, ANamedQueueNeedNotBeInTheRoute) {
   RecordingBrokers fixture;
   fixture.sim.publish("closed", 0);
   producer::SendOptions options;
-  options.queue = QueueName{"a", 0};
+  options.queue = MessageQueue{"a", 0};
   for (int i = 0; i < 2; ++i)
     EXPECT_TRUE(fixture.sim.send({.topic = "closed", .body = "x"}, options).ok()) << i;
 }
@@ -312,14 +311,14 @@ TEST(SendKinds, ASendThatEndsDuringTheRouteQueryReportsItsIdAndTimes) {
     fixture.sim.name_server.freeze(true);
     std::optional<SendResult> outcome;
     fixture.sim.producer->async_send(
-        {.topic = "U", .body = "x"}, {.timeout = 700, .selector = producer::by_key("k")},
+        {.topic = "U", .body = "x"}, {.timeout = 700ms, .selector = producer::by_key("k")},
         [&outcome](SendResult result) { outcome = std::move(result); });
     fixture.sim.environment.run_for(400);
-    if (shuts_down) fixture.sim.producer->async_shutdown(0, [] {});
+    if (shuts_down) fixture.sim.producer->async_shutdown(0ms, [] {});
     fixture.sim.environment.run_for(1000);
     ASSERT_TRUE(outcome.has_value());
     EXPECT_FALSE(outcome->message_id.empty());
-    EXPECT_EQ(outcome->time.total, shuts_down ? 400 : 700);
+    EXPECT_EQ(outcome->time.total, shuts_down ? 400ms : 700ms);
     EXPECT_EQ(outcome->time.route_query, outcome->time.total);
   }
 }
@@ -331,8 +330,8 @@ TEST(SendKinds, TimesOfAttemptsCountFromTheCall) {
   const SendResult result =
       fixture.sim.send({.topic = "T", .body = "x"}, {.selector = producer::by_key("k")});
   ASSERT_TRUE(result.ok());
-  EXPECT_EQ(result.time.route_query, 300);
-  EXPECT_EQ(result.attempts.at(0).started, 300);
+  EXPECT_EQ(result.time.route_query, 300ms);
+  EXPECT_EQ(result.attempts.at(0).started, 300ms);
   EXPECT_EQ(result.attempts.at(0).ended, result.time.total);
 }
 
@@ -340,10 +339,10 @@ TEST(SendKinds, TimesOfAttemptsCountFromTheCall) {
 TEST(SendKinds, AnInvalidMessageCausesNoRouteQuery) {
   RecordingBrokers fixture;
   producer::SendOptions chosen, named;
-  chosen.selector = [](std::span<const QueueName>) -> std::size_t {
+  chosen.selector = [](std::span<const MessageQueue>) -> std::size_t {
     throw std::logic_error("asked");
   };
-  named.queue = QueueName{"not-known-yet", 0};
+  named.queue = MessageQueue{"not-known-yet", 0};
   for (const producer::SendOptions& options : {chosen, named}) {
     const SendResult result = fixture.sim.send({.topic = "no topic", .body = "x"}, options);
     EXPECT_EQ(result.error->kind, SendErrorKind::invalid_message);
@@ -354,7 +353,7 @@ TEST(SendKinds, AnInvalidMessageCausesNoRouteQuery) {
 
 TEST(SendKinds, RejectsAnInvalidNamedQueue) {
   RecordingBrokers fixture;
-  for (const QueueName& queue : {QueueName{"a", -1}, QueueName{"", 0}}) {
+  for (const MessageQueue& queue : {MessageQueue{"a", -1}, MessageQueue{"", 0}}) {
     producer::SendOptions options;
     options.queue = queue;
     const SendResult result = fixture.sim.send({.topic = "T", .body = "x"}, options);
@@ -396,8 +395,8 @@ TEST(Oneway, CountsNoTimeTwice) {
                                   [&](SendResult r) { result = std::move(r); });
   sim.environment.run_for(1000);
   ASSERT_TRUE(result.ok());
-  EXPECT_GT(result.time.route_query, 0);
-  EXPECT_EQ(result.time.in_flight, 0);
+  EXPECT_GT(result.time.route_query, 0ms);
+  EXPECT_EQ(result.time.in_flight, 0ms);
   EXPECT_EQ(result.time.route_query + result.time.connecting, result.time.total);
 }
 

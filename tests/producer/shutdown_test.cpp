@@ -54,7 +54,7 @@ TEST(Shutdown, SaysWhetherTheMessagesOfCancelledSendsMayBeStored) {
   fixture.sim.environment.run_for(100);
   fixture.sim.name_server.freeze(true);
   fixture.send("U");
-  fixture.sim.producer->async_shutdown(200, [] {});
+  fixture.sim.producer->async_shutdown(200ms, [] {});
   fixture.sim.environment.run_for(199);
   EXPECT_EQ(fixture.results.size(), 1U);
   fixture.sim.environment.run_for(1);
@@ -80,7 +80,7 @@ TEST(Shutdown, WaitsForTheSendsThatCallbacksBeginMeanwhile) {
   };
   fixture.sim.name_server.freeze(true);
   fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, again);
-  fixture.sim.producer->async_shutdown(10, [&] { results_at_end = results; });
+  fixture.sim.producer->async_shutdown(10ms, [&] { results_at_end = results; });
   fixture.sim.environment.run_for(1000);
   EXPECT_EQ(results_at_end, 100);
 }

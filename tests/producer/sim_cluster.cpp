@@ -27,7 +27,7 @@ void SimCluster::publish(const std::string& topic, std::int32_t queues) {
   name_server.set_route(topic, test_cluster::make_route(addresses, queues));
 }
 
-core::RouteData SimCluster::route_on(const std::vector<std::size_t>& chosen) const {
+RouteData SimCluster::route_on(const std::vector<std::size_t>& chosen) const {
   std::vector<std::pair<std::string, Address>> addresses;
   for (const std::size_t i : chosen)
     addresses.emplace_back(brokers.at(i)->name(), brokers.at(i)->address());
@@ -77,6 +77,15 @@ producer::SendResult SimCluster::send_sync(producer::Message message,
   return result;
 }
 
+producer::SendResult SimCluster::send_oneway() {
+  std::optional<producer::SendResult> outcome;
+  producer->async_send_oneway(
+      {.topic = "T", .body = "x"}, {},
+      [&outcome](producer::SendResult result) { outcome = std::move(result); });
+  environment.run_until(environment.now() + 60000, [&] { return outcome.has_value(); });
+  return outcome.value();
+}
+
 void SimCluster::warm_up() {
   for (std::size_t i = 0; i < brokers.size(); ++i) ASSERT_TRUE(send().ok());
 }
@@ -84,7 +93,7 @@ void SimCluster::warm_up() {
 std::string brokers_tried(const producer::SendResult& result) {
   std::string text;
   for (const producer::AttemptRecord& attempt : result.attempts)
-    text += (text.empty() ? "" : " ") + attempt.queue.broker;
+    text += (text.empty() ? "" : " ") + attempt.queue.broker_name;
   return text;
 }
 

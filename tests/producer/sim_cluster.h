@@ -14,6 +14,9 @@
 
 namespace sidestep::test {
 
+using namespace std::chrono_literals;
+using std::chrono::milliseconds;
+
 /// The brokers are named `a`, `b`, … and all have the topic `T`.
 struct SimCluster {
   explicit SimCluster(std::size_t brokers = 2, std::int32_t queues = 2);
@@ -34,12 +37,13 @@ struct SimCluster {
   /// Sends a message with the blocking send(), on a separate thread.
   producer::SendResult send_sync(producer::Message message = {.topic = "T", .body = "hello"},
                                  producer::SendOptions options = {});
+  producer::SendResult send_oneway();
   /// Sends one message to each broker, so that each has a connection and a result [ST-23].
   void warm_up();
   /// Sets the route of a topic: `queues` message queues on every broker.
   void publish(const std::string& topic, std::int32_t queues);
   /// Builds a route with one message queue on each of these brokers.
-  core::RouteData route_on(const std::vector<std::size_t>& chosen) const;
+  RouteData route_on(const std::vector<std::size_t>& chosen) const;
   test_cluster::Broker& broker(std::size_t i) { return *brokers.at(i); }
 
   bool has_async_defaults = false;

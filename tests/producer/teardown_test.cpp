@@ -19,6 +19,8 @@
 namespace sidestep::test {
 namespace {
 
+using namespace std::chrono_literals;
+
 using producer::SendErrorKind;
 using producer::SendResult;
 
@@ -75,15 +77,15 @@ TEST(Teardown, AFlushWaitsAtMostAsLongAsItsLimit) {
   OneBroker servers;
   producer::Producer producer(servers.settings());
   producer.start();
-  EXPECT_TRUE(producer.flush(0)) << "there is nothing to wait for";
+  EXPECT_TRUE(producer.flush(0ms)) << "there is nothing to wait for";
   const auto end = [&ended](const SendResult&) { ended = true; };
   producer.async_send({.topic = "T", .body = "x"}, {}, end);
-  EXPECT_TRUE(producer.flush(60000));
+  EXPECT_TRUE(producer.flush(60s));
   EXPECT_TRUE(ended);
   servers.with([](test_cluster::Cluster& cluster) { cluster.broker(0).freeze(true); });
   producer.async_send({.topic = "T", .body = "x"}, {}, end);
-  EXPECT_FALSE(producer.flush(50));
-  producer.shutdown(0);
+  EXPECT_FALSE(producer.flush(50ms));
+  producer.shutdown(0ms);
 }
 
 /// Runs `test` in a child process. Returns its result, or false if the child takes longer than 10
@@ -162,17 +164,17 @@ TEST(Process, OnlyTheSignalOfACrashReachesTheProducersThread) {
 TEST(Teardown, TheLargestLimitMeansToWait) {
   std::atomic<int> stored = 0;
   const auto count = [&stored](const SendResult& result) { stored += result.ok() ? 1 : 0; };
-  const producer::Selector slowly = [](std::span<const core::QueueName>) {
+  const producer::Selector slowly = [](std::span<const MessageQueue>) {
     std::this_thread::sleep_for(std::chrono::milliseconds(50));
     return std::size_t{0};
   };
   OneBroker servers;
   producer::Producer producer(servers.settings());
   producer.start();
-  producer.async_send({.topic = "T", .body = "x"}, {.timeout = 60000, .selector = slowly}, count);
-  EXPECT_TRUE(producer.flush(INT64_MAX));
-  producer.async_send({.topic = "T", .body = "x"}, {.timeout = 60000, .selector = slowly}, count);
-  producer.shutdown(INT64_MAX);
+  producer.async_send({.topic = "T", .body = "x"}, {.timeout = 60s, .selector = slowly}, count);
+  EXPECT_TRUE(producer.flush(Duration::max()));
+  producer.async_send({.topic = "T", .body = "x"}, {.timeout = 60s, .selector = slowly}, count);
+  producer.shutdown(Duration::max());
   EXPECT_EQ(stored, 2);
 }
 

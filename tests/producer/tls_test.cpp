@@ -19,6 +19,8 @@
 namespace sidestep::test {
 namespace {
 
+using namespace std::chrono_literals;
+
 using producer::Tls;
 
 /// The files of tests/certificates.sh, as long as the tests run.
@@ -68,7 +70,7 @@ struct TlsCluster {
 std::string send_result(const producer::Address& name_server, std::optional<Tls> tls,
                         std::string body = "hello") {
   producer::Producer producer(
-      {.name_servers = producer::text(name_server), .timeout = 10000, .tls = std::move(tls)});
+      {.name_servers = producer::text(name_server), .timeout = 10s, .tls = std::move(tls)});
   producer.start();
   const producer::SendResult result = producer.send({.topic = "T", .body = std::move(body)});
   return result.ok() ? "stored" : result.error->text;
@@ -172,7 +174,7 @@ TEST(Tls, AServerThatDoesNotAnswerTheHandshakeTimesOut) {
   TlsProxy::tcp::acceptor silent(context, {boost::asio::ip::make_address("127.0.0.1"), 0});
   producer::Producer producer(
       {.name_servers = "127.0.0.1:" + std::to_string(silent.local_endpoint().port()),
-       .connect_timeout = 200,
+       .connect_timeout = 200ms,
        .tls = Tls{.verify = false}});
   producer.start();
   EXPECT_CONTAINS(producer.send({.topic = "T", .body = "x"}).error->text, "connecting timed out");

@@ -13,6 +13,8 @@
 namespace sidestep::test {
 namespace {
 
+using namespace std::chrono_literals;
+
 using producer::SendErrorKind;
 using producer::SendResult;
 
@@ -20,7 +22,7 @@ using producer::SendResult;
 struct FullProducer {
   test_cluster::Cluster servers{1};
   producer::Producer producer{{.name_servers = servers.name_servers(),
-                               .async_timeout = 600000,
+                               .async_timeout = 600s,
                                .max_in_flight = 1,
                                .wait_for_room = true}};
 
@@ -31,10 +33,11 @@ struct FullProducer {
     producer.start();
     producer.async_send({.topic = "T", .body = "first"}, {}, [](const SendResult&) {});
   }
-  ~FullProducer() { producer.shutdown(0); }
+  ~FullProducer() { producer.shutdown(0ms); }
   SendResult send(producer::Millis timeout = 600000) {
     return producer
-        .async_send({.topic = "T", .body = "second"}, {.timeout = timeout}, boost::asio::use_future)
+        .async_send({.topic = "T", .body = "second"}, {.timeout = milliseconds(timeout)},
+                    boost::asio::use_future)
         .get();
   }
 };
@@ -45,10 +48,10 @@ TEST(WaitingForRoom, EachSendOfSeveralThreadsIsStoredWithinTheLimit) {
     test_cluster::Cluster servers(2);
     servers.with([](test_cluster::Cluster& cluster) { cluster.publish("T", 2); });
     producer::Producer producer({.name_servers = servers.name_servers(),
-                                 .async_timeout = 600000,
+                                 .async_timeout = 600s,
                                  .max_in_flight = 50,
                                  .wait_for_room = true,
-                                 .linger = linger});
+                                 .linger = milliseconds(linger)});
     producer.start();
     const auto send_many = [&] {
       for (int i = 0; i < 2000; ++i) {
@@ -86,7 +89,7 @@ struct WaitingProducer {
     settings.wait_for_room = true;
     producer.emplace(std::move(settings)).start();
   }
-  ~WaitingProducer() { producer->shutdown(0); }
+  ~WaitingProducer() { producer->shutdown(0ms); }
   /// Sends in a plain loop, and returns how many messages were stored.
   std::size_t send(std::size_t count, const producer::SendOptions& options = {},
                    std::size_t size = 1) {
@@ -120,7 +123,7 @@ TEST(WaitingForRoom, ManyTopicsOnSlowBrokersLoseNoSend) {
 
 TEST(WaitingForRoom, DistantBrokersGetAFullWindow) {
   std::size_t most = 0;
-  WaitingProducer waiting({.async_timeout = 30000, .window = 512},
+  WaitingProducer waiting({.async_timeout = 30s, .window = 512},
                           [](test_cluster::Broker& broker) { broker.slow_down(100); });
   for (int i = 0; i < 2000; ++i) {
     waiting.producer->async_send({.topic = "T", .body = "x"}, {}, [](const SendResult&) {});
@@ -130,7 +133,7 @@ TEST(WaitingForRoom, DistantBrokersGetAFullWindow) {
 }
 
 TEST(WaitingForRoom, AKeyWhoseMessagesGoAloneLosesNoSend) {
-  WaitingProducer waiting({.linger = 5},
+  WaitingProducer waiting({.linger = 5ms},
                           [](test_cluster::Broker& broker) { broker.slow_down(50); });
   EXPECT_EQ(waiting.send(60, {.selector = producer::by_key("k")}, 5000), 60U);
 }
@@ -139,7 +142,7 @@ TEST(WaitingForRoom, CallbacksThatSendAgainLeaveRoomForTheCaller) {
   for (const std::size_t limit : {3000U, 1500U}) {
     std::function<void(const SendResult&)> again;
     std::promise<void> begun;
-    WaitingProducer waiting({.async_timeout = 15000, .max_in_flight = limit},
+    WaitingProducer waiting({.async_timeout = 15s, .max_in_flight = limit},
                             [](test_cluster::Broker& broker) { broker.slow_down(100); });
     again = [&](const SendResult& result) {
       if (result.ok()) waiting.producer->async_send({.topic = "T", .body = "x"}, {}, again);
@@ -154,17 +157,17 @@ TEST(WaitingForRoom, CallbacksThatSendAgainLeaveRoomForTheCaller) {
 }
 
 TEST(WaitingForRoom, ASilentBrokerOfANamedQueueDelaysNoOtherSend) {
-  WaitingProducer waiting({.async_timeout = 600000}, [](test_cluster::Broker&) {});
-  const core::QueueName silent = waiting.producer->send({.topic = "T", .body = "x"}).queue;
-  const core::QueueName healthy = waiting.producer->send({.topic = "T", .body = "x"}).queue;
+  WaitingProducer waiting({.async_timeout = 600s}, [](test_cluster::Broker&) {});
+  const MessageQueue silent = waiting.producer->send({.topic = "T", .body = "x"}).queue;
+  const MessageQueue healthy = waiting.producer->send({.topic = "T", .body = "x"}).queue;
   waiting.servers.with([&](test_cluster::Cluster& cluster) {
-    cluster.broker(cluster.broker(0).name() == silent.broker ? 0 : 1).freeze(true);
+    cluster.broker(cluster.broker(0).name() == silent.broker_name ? 0 : 1).freeze(true);
   });
   for (int i = 0; i < 5000; ++i)
     waiting.producer->async_send({.topic = "T", .body = "x"}, {.queue = silent},
                                  [](const SendResult&) {});
-  EXPECT_EQ(waiting.send(2, {.timeout = 6000, .queue = healthy}), 2U);
-  waiting.producer->shutdown(0);
+  EXPECT_EQ(waiting.send(2, {.timeout = 6s, .queue = healthy}), 2U);
+  waiting.producer->shutdown(0ms);
 }
 
 TEST(WaitingForRoom, EndsWithinTheTimeout) {
@@ -172,7 +175,7 @@ TEST(WaitingForRoom, EndsWithinTheTimeout) {
   const SendResult result = full.send(60);
   EXPECT_EQ(result.error.value().kind, SendErrorKind::too_much_in_flight);
   EXPECT_FALSE(result.may_be_stored);
-  EXPECT_GE(result.time.total, 39) << "the result counts the wait";
+  EXPECT_GE(result.time.total, 39ms) << "the result counts the wait";
 }
 
 TEST(WaitingForRoom, EndsAtAShutdown) {

@@ -126,7 +126,7 @@ TEST(Answers, ClientsReadBackWhatServersWrite) {
   EXPECT_EQ(answer.form, HeaderForm::binary);
   EXPECT_EQ(answer.opaque, -9);
   EXPECT_TRUE(answer.response);
-  core::RouteData route;
+  RouteData route;
   route.order_topic_conf = "a:1";
   for (const IntegerKeys keys : {IntegerKeys::quoted, IntegerKeys::bare})
     EXPECT_EQ(*read_route_answer(answer_to(request, route, keys)), route);

@@ -3,28 +3,28 @@
 
 #include <gtest/gtest.h>
 
-#include "core/routes/strict_routes.h"
 #include "protocol/integer_keys.h"
+#include "publish_info.h"
 #include "recorded.h"
 
 namespace sidestep::protocol {
 namespace {
 
-core::RouteData route(std::string_view document) {
-  const Result<core::RouteData> read = read_route(document);
+RouteData route(std::string_view document) {
+  const Result<RouteData> read = read_route(document);
   EXPECT_TRUE(read) << document << " " << (read ? "" : describe(read.error()));
-  return read ? *read : core::RouteData{};
+  return read ? *read : RouteData{};
 }
 
 /// Returns the error's kind and part: "missing queueDatas[0].perm".
 std::string bad(std::string_view document) {
-  const Result<core::RouteData> read = read_route(document);
+  const Result<RouteData> read = read_route(document);
   EXPECT_FALSE(read) << document;
   return read ? "" : std::string(word(read.error().kind)) + " " + read.error().part;
 }
 
-core::RouteData two_brokers(std::int32_t perm) {
-  core::RouteData data;
+RouteData two_brokers(std::int32_t perm) {
+  RouteData data;
   data.queue_datas.emplace();
   data.broker_datas.emplace();
   for (const auto& [name, address] :
@@ -52,7 +52,7 @@ TEST(RouteDocument, Report_Rust1416_ReadsRealServersRoutesInBothForms) {
 }
 
 TEST(RouteDocument, Report_1445_ReadsBareBrokerIds) {
-  const core::RouteData read =
+  const RouteData read =
       route(R"({"brokerDatas":[{"brokerAddrs":{0:"10.0.0.1:10911",1:"10.0.0.2:10911"},)"
             R"("brokerName":"a","cluster":"c"}],"filterServerTable":{},)"
             R"("queueDatas":[{"brokerName":"a","perm":6,"readQueueNums":4,)"
@@ -67,7 +67,7 @@ TEST(RouteDocument, Report_ClientGo1187_ReadsTheOrderConfiguration) {
 }
 
 TEST(RouteDocument, IgnoresUnknownMembersAndReadsNullAsAbsent) {
-  core::RouteData nothing;
+  RouteData nothing;
   EXPECT_EQ(route(R"({"x":[{"y":{1:2}}],"orderTopicConf":null,"queueDatas":null,)"
                   R"("brokerDatas":null,"topicQueueMappingByBroker":null})"),
             nothing);
@@ -79,12 +79,12 @@ TEST(RouteDocument, IgnoresUnknownMembersAndReadsNullAsAbsent) {
 }
 
 TEST(RouteDocument, ReadsTheQueueMappingOfAStaticTopic) {
-  const core::RouteData read =
+  const RouteData read =
       route(R"({"topicQueueMappingByBroker":{"a":{"bname":"a","scope":"__global__","epoch":7,)"
             R"("totalQueues":8,"currIdMap":{0:0,3:1},"dirty":false}}})");
   EXPECT_EQ(read.topic_queue_mapping->at("a"),
-            (core::QueueMapping{"a", "__global__", 7, 8,
-                                std::map<std::int32_t, std::int32_t>{{0, 0}, {3, 1}}}));
+            (QueueMapping{"a", "__global__", 7, 8,
+                          std::map<std::int32_t, std::int32_t>{{0, 0}, {3, 1}}}));
 }
 
 TEST(RouteDocument, ErrorsNameThePlaceOfAWrongType) {
@@ -143,7 +143,7 @@ TEST(RouteDocument, RejectsDeepNesting) {
 }
 
 TEST(RouteDocument, ReadsBackTheRoutesThatItWrites) {
-  core::RouteData data = two_brokers(6);
+  RouteData data = two_brokers(6);
   data.order_topic_conf = "a\"\\\n\u4e2d";
   data.broker_datas->push_back({.broker_name = {}, .broker_addrs = {{{-3, std::nullopt}}}});
   data.queue_datas->push_back({.broker_name = {}, .topic_sys_flag = 4});
@@ -151,7 +151,7 @@ TEST(RouteDocument, ReadsBackTheRoutesThatItWrites) {
       {"a", {"a", "s", -1, 8, std::map<std::int32_t, std::int32_t>{{0, 0}}}}, {"b", {}}};
   for (const IntegerKeys keys : {IntegerKeys::quoted, IntegerKeys::bare})
     EXPECT_EQ(route(write_route(data, keys)), data);
-  EXPECT_EQ(route(write_route({})), core::RouteData{});
+  EXPECT_EQ(route(write_route({})), RouteData{});
 }
 
 TEST(RouteDocument, ErrorsNameTheLimit) {
@@ -183,11 +183,11 @@ TEST(RouteDocument, WritesTheExactBytesOfRealServers) {
   }
 }
 
-TEST(RouteDocument, TheCoreBuildsPublishInfoFromARealRoute) {
-  const auto info = core::build_strict(
+TEST(RouteDocument, ARealRouteGivesPublishInfo) {
+  const auto info = to_publish_info(
       route(test::decoded(test::recorded("5.4.0", "java/json/route-T4", false).bytes).body));
-  ASSERT_TRUE(std::holds_alternative<core::PublishInfo>(info));
-  EXPECT_EQ(std::get<core::PublishInfo>(info).queues.size(), 8U);
+  ASSERT_TRUE(std::holds_alternative<PublishInfo>(info));
+  EXPECT_EQ(std::get<PublishInfo>(info).list.queues.size(), 8U);
 }
 
 TEST(IntegerKeys, QuotesMemberNamesThatAreIntegers) {

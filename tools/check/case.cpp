@@ -195,7 +195,7 @@ void validate(const SendMessages& send, const std::string& path) {
   require_range(send.pause, 1, 60000, path + ".pause");
   require_names(send.topics, path + ".topics");
   if (!send.keys.empty()) require_names(send.keys, path + ".keys");
-  if (send.until) require_broker(send.until->broker, path + ".until");
+  if (send.until) require_broker(send.until->broker_name, path + ".until");
   if (int{send.at_once} + int{send.seconds > 0} + int{send.until.has_value()} > 1)
     reject(path, "may have only one of at_once, seconds and until");
   if (send.grade < Grade::weak) reject(path + ".grade", "must be weak or broken");
@@ -255,8 +255,8 @@ std::string in_words(const SendMessages& send) {
                        (send.at_once ? " at once" : "");
   if (send.seconds > 0) amount = "for " + std::to_string(send.seconds) + " s";
   if (send.until)
-    amount = "until broker " + send.until->broker + " stores one" +
-             (send.until->id > 0 ? " in a new queue" : "");
+    amount = "until broker " + send.until->broker_name + " stores one" +
+             (send.until->queue_id > 0 ? " in a new queue" : "");
   return "The program sends " + amount + (send.keys.empty() ? "" : " with keys") +
          (send.size > 0 ? " of " + std::to_string(send.size) + " bytes" : "") +
          (send.topics == SendMessages{}.topics ? ""

@@ -9,13 +9,12 @@
 #include <variant>
 #include <vector>
 
-#include "core/event.h"
+#include "strategy_types.h"
 #include "support/files.h"
 
 namespace sidestep::check {
 
 using core::Millis;
-using core::QueueName;
 
 inline const std::vector<std::string> kNameServers{"name-server", "name-server-2"};
 inline const std::vector<std::string> kBrokers{"a", "b", "c"};
@@ -100,7 +99,7 @@ struct SendMessages {
   std::int32_t count = 24;
   std::int32_t seconds = 0;  ///< above 0: send for so long, whatever `count` is
   /// send until this broker stores a message in this queue or a higher one, whatever `count` is
-  std::optional<QueueName> until{};
+  std::optional<MessageQueue> until{};
   Millis pause = 20;                        ///< after each answer
   bool at_once = false;                     ///< write all lines without waiting for answers
   std::vector<std::string> topics{kTopic};  ///< in turn

@@ -120,8 +120,8 @@ std::string describe(const Record& record, const Sent& send) {
   constexpr std::size_t kShown = 6;
   std::vector<std::string> attempts;
   for (const Attempt& attempt : send.attempts)
-    attempts.push_back(attempt.queue.broker +
-                       (record.is_grpc ? "" : "/" + std::to_string(attempt.queue.id)) +
+    attempts.push_back(attempt.queue.broker_name +
+                       (record.is_grpc ? "" : "/" + std::to_string(attempt.queue.queue_id)) +
                        note_on(attempt) + (attempt.is_in_route ? "" : " (not in the route)") +
                        (attempt.topic == send.topic ? "" : " in " + attempt.topic) +
                        (attempt.is_intact ? "" : " with another body"));

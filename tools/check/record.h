@@ -17,7 +17,7 @@ namespace sidestep::check {
 /// does not arrive.
 struct Attempt {
   Millis at = 0;
-  QueueName queue;  ///< with gRPC the id is always 0
+  MessageQueue queue;  ///< with gRPC the id is always 0
   State met = State::healthy;
   std::string topic;
   std::string id{};       ///< the client's message id, if it gives one
@@ -52,9 +52,10 @@ struct Sent {
 };
 
 /// Whether the broker has stored the message, in this queue or a higher one.
-inline bool has_reached(const Sent& send, const QueueName& queue) {
+inline bool has_reached(const Sent& send, const MessageQueue& queue) {
   return std::ranges::any_of(send.attempts, [&](const Attempt& a) {
-    return a.is_stored && a.queue.broker == queue.broker && a.queue.id >= queue.id;
+    return a.is_stored && a.queue.broker_name == queue.broker_name &&
+           a.queue.queue_id >= queue.queue_id;
   });
 }
 
@@ -92,7 +93,7 @@ struct StateChange {
 
 /// What the servers have counted during one step that sends.
 struct StepCounts {
-  std::set<QueueName> usable;  ///< the writable queues of the healthy brokers
+  std::set<MessageQueue> usable;  ///< the writable queues of the healthy brokers
   std::ptrdiff_t route_queries = 0, new_connections = 0, refused_connects = 0;
   std::ptrdiff_t left_open = 0;  ///< how many more connections are open than before the step
 };
@@ -145,7 +146,7 @@ struct Record {
   std::vector<StateChange> changes;
   std::vector<Millis> route_queries;
   /// The different routes that the client has read: their writable queues, in the route's order.
-  std::vector<std::vector<QueueName>> routes;
+  std::vector<std::vector<MessageQueue>> routes;
   std::map<std::size_t, StepCounts> steps;  ///< by the index of the step
   std::vector<Span> held_up;                ///< the program or the servers waited for a processor
   std::optional<Fault> fault;

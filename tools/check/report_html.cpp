@@ -122,7 +122,7 @@ class TimeLine {
     mark(send_lane(), {send.began, send.ended}, style(decides, send.is_ok), words);
     for (const Attempt& attempt : send.attempts) {
       const auto server = std::ranges::find_if(servers_, [&](const std::string& name) {
-        return attempt.queue.broker == name || attempt.queue.broker == slave_of(name);
+        return attempt.queue.broker_name == name || attempt.queue.broker_name == slave_of(name);
       });
       const bool is_healthy = attempt.met == State::healthy && attempt.is_in_route;
       mark(static_cast<int>(server - servers_.begin()), {attempt.at, attempt.at},

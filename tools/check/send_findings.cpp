@@ -16,7 +16,7 @@ SendTest has_attempt(const std::function<bool(const Attempt&)>& test) {
 bool may_be_stale(const Record& record, const Sent& send, const Attempt& attempt) {
   bool was_silent = false;
   for (const StateChange& change : record.changes) {
-    if (change.server != attempt.queue.broker || change.at > attempt.at) continue;
+    if (change.server != attempt.queue.broker_name || change.at > attempt.at) continue;
     if (change.at < send.began) was_silent = false;  // the state before has ended in time
     was_silent |= change.state == State::frozen || change.state == State::gone;
   }
@@ -86,12 +86,13 @@ SendTest has_id_of_earlier_message(const Record& record) {
 /// [DL-9] Whether an attempt has another queue than the first one with its topic, key and route.
 /// With `in_any_order`, routes are the same if they offer the same queues.
 SendTest leaves_queue_of_key(const Record& record, bool in_any_order) {
-  std::map<std::tuple<std::string, std::string, std::vector<QueueName>>, QueueName> first_queues;
+  std::map<std::tuple<std::string, std::string, std::vector<MessageQueue>>, MessageQueue>
+      first_queues;
   std::set<const Sent*> moved;
   for (const Sent& send : record.sends) {
     for (const Attempt& attempt : send.attempts) {
       if (send.key.empty() || !attempt.route) continue;
-      std::vector<QueueName> route = record.routes[*attempt.route];
+      std::vector<MessageQueue> route = record.routes[*attempt.route];
       if (in_any_order) std::ranges::sort(route);
       const auto first =
           first_queues.try_emplace({send.topic, send.key, route}, attempt.queue).first;

@@ -58,8 +58,8 @@ Finding have_one_id(const Sends& sends) {
 }
 
 /// The sends that each queue has stored. Queues without a message are absent.
-std::map<QueueName, Sends> by_queue(const Sends& sends) {
-  std::map<QueueName, Sends> stored;
+std::map<MessageQueue, Sends> by_queue(const Sends& sends) {
+  std::map<MessageQueue, Sends> stored;
   for (const Sent* send : sends)
     for (const Attempt& attempt : send->attempts)
       if (attempt.is_stored) stored[attempt.queue].push_back(send);
@@ -67,7 +67,8 @@ std::map<QueueName, Sends> by_queue(const Sends& sends) {
 }
 
 /// [DL-12] For the sends to one topic. The witnesses are those in the fullest queue.
-Finding are_spread(const Sends& sends, const std::set<QueueName>& usable, const std::string& noun) {
+Finding are_spread(const Sends& sends, const std::set<MessageQueue>& usable,
+                   const std::string& noun) {
   std::size_t used = 0;
   Sends fullest;
   for (const auto& [queue, stored] : by_queue(sends)) {
@@ -96,7 +97,7 @@ Finding keys_are_spread(const Sends& sends, const std::string& noun) {
 /// [DL-10] Looks at the first send of each process.
 Finding start_elsewhere(const Record& record) {
   Sends first;
-  std::set<QueueName> queues;
+  std::set<MessageQueue> queues;
   for (const Sent& send : record.sends) {
     const bool is_new_process = first.empty() || first.back()->process != send.process;
     if (send.attempts.empty() || !is_new_process) continue;
@@ -170,8 +171,8 @@ class StepJudge {
   }
 
   /// [DL-5, DL-6, DL-7, DL-17] The witnesses are the sends that came too late, and went elsewhere.
-  void judge_arrival(const QueueName& goal) {
-    const std::string what = goal.id > 0 ? "a new queue" : "broker " + goal.broker;
+  void judge_arrival(const MessageQueue& goal) {
+    const std::string what = goal.queue_id > 0 ? "a new queue" : "broker " + goal.broker_name;
     const Millis due = sends_.front()->began + kSoon;
     const Sends late = those(sends_, [due](const Sent& send) { return send.ended > due; });
     const bool has_arrived = has_reached(*sends_.back(), goal);

@@ -6,7 +6,7 @@
 
 #include "common/process_groups.h"
 #include "support/files.h"
-#include "support/rule_name.h"
+#include "support/json/parse.h"
 
 namespace sidestep::cli {
 
@@ -39,17 +39,6 @@ CLI::Option* add_random(CLI::App& command, std::uint64_t& cases, std::uint64_t l
   return command.add_option("--random", cases, description)
       ->check(within(least, most, "a number"))
       ->type_name("N");
-}
-
-void add_rule(CLI::App& command, producer::Settings& settings) {
-  const auto set = [&settings](const std::string& name) {
-    const support::NamedRule named = support::parse_rule(name);
-    settings.rule = named.rule.name;
-    settings.latency_switch = named.latency_switch;
-  };
-  command.add_option_function<std::string>("--rule", set, "see: sidestep list rules")
-      ->default_str(settings.rule)
-      ->type_name("NAME");
 }
 
 void JudgeArguments::add_to(CLI::App& app) {

@@ -12,8 +12,6 @@
 #include <type_traits>
 #include <vector>
 
-#include "producer/settings.h"
-
 namespace sidestep::cli {
 
 /// Accepts `min` to `max`. `what` is for example "a number of seconds". Unlike CLI::Range it
@@ -51,9 +49,6 @@ CLI::Option* add_seed(CLI::App& command, std::uint64_t& seed);
 /// --random: a number of random cases, from `least` to `most`.
 CLI::Option* add_random(CLI::App& command, std::uint64_t& cases, std::uint64_t least,
                         std::uint64_t most, const std::string& description);
-
-/// --rule, for the commands that run a producer.
-void add_rule(CLI::App& command, producer::Settings& settings);
 
 /// What `check` and `conform` have in common: both start a user's program and judge it.
 struct JudgeArguments {

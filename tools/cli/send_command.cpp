@@ -3,9 +3,10 @@
 #include <algorithm>
 #include <chrono>
 #include <csignal>
-#include <filesystem>
+#include <fstream>
 #include <iostream>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <stdexcept>
 #include <stop_token>
@@ -17,23 +18,78 @@
 #include "cli/send_tally.h"
 #include "cli/terminal.h"
 #include "producer/producer.h"
+#include "support/json/printable.h"
 
 namespace sidestep::cli {
 namespace {
 
+using std::chrono::milliseconds;
 using std::chrono::steady_clock;
 
 constexpr std::size_t kMaxBodySize = 67108864;  ///< larger than any server takes
 
+/// The options that choose and configure the rule.
+struct RuleArguments {
+  std::string name = "strict";
+  std::optional<Duration> tolerance;
+  bool send_latency_fault_enable = false;
+  std::optional<std::vector<milliseconds>> latency_max, not_available_duration;
+
+  producer::RuleChoice choice() const {
+    if (name == "strict") {
+      if (send_latency_fault_enable)
+        throw std::runtime_error(
+            "--send-latency-fault-enable: strict always isolates brokers; add --rule classic or "
+            "--rule modern");
+      return tolerance ? producer::StrictRule{*tolerance} : producer::StrictRule{};
+    }
+    if (tolerance) throw std::runtime_error("--tolerance: only --rule strict has one");
+    if (name == "classic")
+      return producer::ClassicRule{send_latency_fault_enable, latency_max, not_available_duration};
+    return producer::ModernRule{send_latency_fault_enable, latency_max, not_available_duration};
+  }
+};
+
 struct SendArguments {
   producer::Settings settings;
   AccessArguments access;
-  core::LatencyTable latency_table;
+  RuleArguments rule;
   producer::Message message;
   std::size_t count = 1;
   double rate = 0;
   std::size_t size = 0;
   bool async = false, oneway = false;
+  std::string results;
+};
+
+/// Counts the results of the sends, and writes them to the file of --results, if there is one.
+class SendResults {
+ public:
+  explicit SendResults(const std::string& path) : path_(path) {
+    if (!path.empty()) file_.open(path);
+    flush();
+  }
+  void add(const producer::SendResult& result) {
+    tally.add(result);
+    const std::lock_guard lock(mutex_);
+    if (!file_.is_open()) return;
+    const Time began = steady_clock::now() - result.time.total;
+    file_ << producer::in_ms(began.time_since_epoch()) << ' ' << result.time.total.count() << ' ';
+    if (result.error)
+      file_ << "error " << producer::text(result.error->kind) << '\n';
+    else
+      file_ << "ok " << in_brief(result.queue.broker_name) << '/' << result.queue.queue_id << '\n';
+  }
+  void flush() {
+    if (!file_.flush()) throw std::runtime_error(path_ + ": can't be written");
+  }
+
+  SendTally tally;
+
+ private:
+  std::string path_;
+  std::mutex mutex_;
+  std::ofstream file_;
 };
 
 /// Waits until message `i` is due. False: interrupted.
@@ -43,8 +99,8 @@ bool wait_until_due(const SendArguments& arguments, steady_clock::time_point beg
         begin + std::chrono::duration_cast<steady_clock::duration>(
                     std::chrono::duration<double>(static_cast<double>(i) / arguments.rate));
     while (steady_clock::now() < due && !interrupted())
-      std::this_thread::sleep_for(std::min<steady_clock::duration>(due - steady_clock::now(),
-                                                                   std::chrono::milliseconds(50)));
+      std::this_thread::sleep_for(
+          std::min<steady_clock::duration>(due - steady_clock::now(), milliseconds(50)));
   }
   return !interrupted();
 }
@@ -55,63 +111,95 @@ void shut_down_after_interrupt(const std::stop_token& all_have_ended,
                                producer::Producer& producer) {
   const auto wait_until = [&all_have_ended](auto condition) {
     while (!all_have_ended.stop_requested() && !condition())
-      std::this_thread::sleep_for(std::chrono::milliseconds(50));
+      std::this_thread::sleep_for(milliseconds(50));
   };
   wait_until(interrupted);
   const auto begin = steady_clock::now();
   wait_until([begin] { return steady_clock::now() - begin > std::chrono::seconds(3); });
-  if (!all_have_ended.stop_requested()) producer.shutdown(0);
+  if (!all_have_ended.stop_requested()) producer.shutdown(Duration::zero());
 }
 
 void send_one_by_one(producer::Producer& producer, const SendArguments& arguments,
-                     SendTally& tally) {
+                     SendResults& results) {
   Progress progress;
   const auto begin = steady_clock::now();
   for (std::size_t i = 0; i < arguments.count && wait_until_due(arguments, begin, i); ++i) {
-    tally.add(arguments.oneway ? producer.send_oneway(arguments.message)
-                               : producer.send(arguments.message));
-    progress.print([&tally] { return tally.line(); });
+    results.add(arguments.oneway ? producer.send_oneway(arguments.message)
+                                 : producer.send(arguments.message));
+    progress.print([&results] { return results.tally.line(); });
   }
 }
 
-void send_async(producer::Producer& producer, const SendArguments& arguments, SendTally& tally) {
+void send_async(producer::Producer& producer, const SendArguments& arguments,
+                SendResults& results) {
   Progress progress;
   const auto begin = steady_clock::now();
   for (std::size_t i = 0; i < arguments.count && wait_until_due(arguments, begin, i); ++i) {
-    producer.async_send(arguments.message, {},
-                        [&tally](const producer::SendResult& result) { tally.add(result); });
-    progress.print([&tally] { return tally.line(); });
+    producer.async_send(arguments.message,
+                        [&results](const producer::SendResult& result) { results.add(result); });
+    progress.print([&results] { return results.tally.line(); });
   }
   producer.flush(producer::kLongest);
 }
 
 int run_send(SendArguments& arguments) {
   arguments.access.apply(arguments.settings);
-  if (!arguments.latency_table.latency.empty()) {
-    if (core::find_rule(arguments.settings.rule)->strict() || !arguments.settings.latency_switch)
-      throw std::runtime_error(
-          "--latency-max: the tables need a Java release with the latency switch on; add, for "
-          "example, --rule 5.5.0");
-    arguments.settings.latency_table = arguments.latency_table;
-  }
+  arguments.settings.rule = arguments.rule.choice();
   arguments.settings.timeout =
       arguments.settings.async_timeout.value_or(arguments.settings.timeout);
   arguments.settings.wait_for_room = true;
-
+  producer::check(arguments.settings);  // before the file is created
+  SendResults results(arguments.results);
+  if (arguments.size > 0) arguments.message.body.assign(arguments.size, 'x');
   catch_interrupts();
-  SendTally tally;
+  // if the results go to a pipe that closes, flush() reports it after the summary
+  std::signal(SIGPIPE, SIG_IGN);
   {
     producer::Producer producer(arguments.settings);
     producer.start();
     const std::jthread interrupt_watcher(
         [&producer](const std::stop_token& stop) { shut_down_after_interrupt(stop, producer); });
-    arguments.async ? send_async(producer, arguments, tally)
-                    : send_one_by_one(producer, arguments, tally);
+    arguments.async ? send_async(producer, arguments, results)
+                    : send_one_by_one(producer, arguments, results);
   }
-  std::cout << tally.report(arguments.oneway ? "handed over" : "stored");
+  std::cout << results.tally.report(arguments.oneway ? "handed over" : "stored");
   if (interrupted())
-    std::cout << "interrupted: " << arguments.count - tally.ended() << " not sent\n";
-  return tally.stored() == arguments.count ? kExitSuccess : kExitFailure;
+    std::cout << "interrupted: " << arguments.count - results.tally.ended() << " not sent\n";
+  results.flush();
+  return results.tally.stored() == arguments.count ? kExitSuccess : kExitFailure;
+}
+
+/// An option in ms. `value` is a Duration, or an optional one.
+CLI::Option* add_duration(CLI::App& command, const char* name, auto& value,
+                          const char* description) {
+  const auto set = [&value](std::int64_t ms) { value = milliseconds(ms); };
+  return command.add_option_function<std::int64_t>(name, set, description)
+      ->check(within<std::int64_t>(0, producer::in_ms(producer::kLongest), "a number of ms"))
+      ->type_name("MS");
+}
+
+void add_rule_options(CLI::App& command, RuleArguments& rule) {
+  command.add_option("--rule", rule.name, "strict, classic or modern")
+      ->check(CLI::IsMember({"strict", "classic", "modern"}).description(""))
+      ->capture_default_str()
+      ->type_name("NAME");
+  add_duration(command, "--tolerance", rule.tolerance,
+               "strict isolates a broker beyond twice the best latency plus this time")
+      ->default_str(std::to_string(core::kDefaultTolerance));
+  const auto enable =
+      command.add_flag("--send-latency-fault-enable", rule.send_latency_fault_enable,
+                       "let classic and modern isolate brokers; off by default");
+  const auto add_table = [&](const char* name, auto& table, const char* description) {
+    using Numbers = std::vector<std::int64_t>;
+    const auto set = [&table](const Numbers& ms) { table.emplace(ms.begin(), ms.end()); };
+    command.add_option_function<Numbers>(name, set, description)
+        ->needs(enable)
+        ->delimiter(',')
+        ->type_name("MS,MS");
+  };
+  add_table("--latency-max", rule.latency_max, "ascending latencies");
+  add_table("--not-available-duration", rule.not_available_duration,
+            "the isolation for each latency");
 }
 
 }  // namespace
@@ -152,42 +240,22 @@ void add_send(CLI::App& app, int& exit_code) {
       ->add_option("--namespace", arguments->settings.name_space,
                    "the namespace of topic and group")
       ->type_name("NAME");
-  command
-      ->add_option("--timeout", arguments->settings.async_timeout,
-                   "time limit of a send, in ms: 3000, or 30000 with --async and strict")
-      ->type_name("MS");
+  add_duration(*command, "--timeout", arguments->settings.async_timeout,
+               "time limit of a send, in ms: 3000, or 30000 with --async and strict");
   const auto async = command->add_flag("--async", arguments->async,
                                        "do not wait for an answer before the next send");
-  command
-      ->add_option("--linger", arguments->settings.linger,
-                   "collect async messages for so many ms, and send them as one batch")
-      ->needs(async)
-      ->type_name("MS");
+  add_duration(*command, "--linger", arguments->settings.linger,
+               "collect async messages for so many ms, and send them as one batch")
+      ->needs(async);
   command->add_flag("--oneway", arguments->oneway, "request no answer")->excludes(async);
-  add_rule(*command, arguments->settings);
-  command
-      ->add_option("--tolerance", arguments->settings.tolerance,
-                   "strict isolates a broker beyond twice the best latency plus this time")
-      ->default_str(std::to_string(core::kDefaultTolerance))
-      ->type_name("MS");
-  const auto add_table = [command](const char* name, std::vector<std::int64_t>& table,
-                                   const char* description) {
-    return command->add_option(name, table, description)->delimiter(',')->type_name("MS,MS");
-  };
-  const auto latency = add_table("--latency-max", arguments->latency_table.latency,
-                                 "Java's table latencyMax: ascending latencies");
-  const auto isolation =
-      add_table("--not-available-duration", arguments->latency_table.isolation,
-                "Java's table notAvailableDuration: the isolation for each latency");
-  latency->needs(isolation);
-  isolation->needs(latency);
-  command->add_flag("--detector", arguments->settings.detector,
-                    "Java's startDetectorEnable, from 5.1.4 on");
+  add_rule_options(*command, arguments->rule);
+  add_file(*command, "--results", arguments->results, "write a line for each send");
   add_access_options(*command, arguments->access);
   command->footer(
       R"(Without --credentials, the keys are read from the variables SIDESTEP_ACCESS_KEY,
 SIDESTEP_SECRET_KEY and SIDESTEP_SECURITY_TOKEN. SIDESTEP_KEY_PASSWORD has the password of --key.
-After Ctrl-C the summary is still printed.
+After Ctrl-C the summary is still printed. A line of --results has the start on the monotonic
+clock and the duration, both in ms, and then "ok QUEUE" or "error KIND".
 
 Exit code: 0 all messages were stored; 1 some were not; 2 nothing could be sent.)");
   command->callback([arguments, &exit_code] { exit_code = run_send(*arguments); });

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <vector>
 
-#include "spec/format/words.h"
 #include "support/json/printable.h"
 #include "support/text.h"
 
@@ -17,10 +16,9 @@ bool is_success(const producer::AttemptRecord& attempt) {
 }
 
 std::string describe_attempt(const producer::AttemptRecord& attempt) {
-  const std::string word(spec::word(attempt.observation));
   return attempt.observation == core::ObservationKind::broker_error
-             ? word + " " + std::to_string(attempt.code)
-             : word;
+             ? "broker_error " + std::to_string(attempt.code)
+             : producer::text(attempt.observation);
 }
 
 std::string kind_of(const producer::SendError& error) {
@@ -59,7 +57,7 @@ producer::Millis quantile(const std::map<producer::Millis, std::size_t>& times, 
 void SendTally::add(const producer::SendResult& result) {
   const std::lock_guard lock(mutex_);
   ++ended_;
-  ++times_[result.time.total];
+  ++times_[result.time.total.count()];
   for (const producer::AttemptRecord& attempt : result.attempts) {
     BrokerCounts& broker = broker_of(attempt.queue);
     if (!is_success(attempt)) ++broker.failed[describe_attempt(attempt)];
@@ -74,8 +72,8 @@ void SendTally::add(const producer::SendResult& result) {
   ++broker_of(result.queue).stored;
 }
 
-SendTally::BrokerCounts& SendTally::broker_of(const core::QueueName& queue) {
-  const std::string name = abbreviated(queue.broker);
+SendTally::BrokerCounts& SendTally::broker_of(const MessageQueue& queue) {
+  const std::string name = abbreviated(queue.broker_name);
   return brokers_[brokers_.contains(name) || brokers_.size() < kMaxBrokers ? name : "(others)"];
 }
 

@@ -30,7 +30,7 @@ class SendTally {
   };
 
   /// The broker of a queue. After the first 100 brokers, all others count as one.
-  BrokerCounts& broker_of(const core::QueueName& queue);
+  BrokerCounts& broker_of(const MessageQueue& queue);
 
   const std::chrono::steady_clock::time_point began_ = std::chrono::steady_clock::now();
   mutable std::mutex mutex_;

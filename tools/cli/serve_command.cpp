@@ -12,11 +12,9 @@
 #include "cli/options.h"
 #include "cli/serve_control.h"
 #include "cli/terminal.h"
-#include "core/common/validate.h"
-#include "core/rule.h"
-#include "spec/format/words.h"
 #include "support/text.h"
 #include "test_cluster/cluster.h"
+#include "validation.h"
 
 namespace sidestep::cli {
 namespace {
@@ -34,13 +32,9 @@ struct ServeArguments {
 /// Accepts a topic that passes validation.
 CLI::Validator topic() {
   return {[](std::string& text) {
-            const core::Verdict verdict = core::check_topic(
-                text.data(), text.size(), core::find_rule("strict")->validation->choices);
-            return verdict.ok
-                       ? std::string()
-                       : "'" + text +
-                             "' is not a valid topic: " + std::string(spec::word(verdict.kind)) +
-                             "; see spec/validation.md";
+            const auto problem = validate_topic(text);
+            return problem ? "'" + text + "' is not a valid topic: it " + std::string(*problem)
+                           : std::string();
           },
           "", "topic"};
 }

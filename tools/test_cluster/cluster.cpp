@@ -55,9 +55,9 @@ void Cluster::publish(const std::string& topic, std::int32_t queues) {
   name_server_.set_route(topic, make_route(addresses, queues));
 }
 
-void Cluster::publish(const std::string& topic, core::RouteData route) {
+void Cluster::publish(const std::string& topic, RouteData route) {
   if (!route.broker_datas) route.broker_datas.emplace();
-  for (core::BrokerData& data : *route.broker_datas) {
+  for (BrokerData& data : *route.broker_datas) {
     if (!data.broker_name || !data.broker_addrs) continue;
     const std::string address = producer::text(broker(*data.broker_name).address());
     for (auto& entry : *data.broker_addrs) entry.second = address;

@@ -35,7 +35,7 @@ class Cluster {
   void publish(const std::string& topic, std::int32_t queues);
   /// Creates or replaces the route of a topic. The addresses of this cluster's brokers replace
   /// those in `route`.
-  void publish(const std::string& topic, core::RouteData route);
+  void publish(const std::string& topic, RouteData route);
   Broker& broker(std::size_t i) { return *brokers_.at(i); }
   /// The broker with this name; starts it if it does not exist.
   Broker& broker(const std::string& name);

@@ -24,7 +24,7 @@ protocol::Command answer_as_name_server(const protocol::Command& request,
   if (!route_request)
     return protocol::answer_to(request, protocol::ResponseCode::system_error,
                                protocol::describe(route_request.error()));
-  const std::optional<core::RouteData> route = find_route(route_request->topic);
+  const std::optional<RouteData> route = find_route(route_request->topic);
   if (!route)
     return protocol::answer_to(request, protocol::ResponseCode::topic_not_exist,
                                "No topic route info of " + route_request->topic);
@@ -34,9 +34,9 @@ protocol::Command answer_as_name_server(const protocol::Command& request,
                              quoted ? protocol::IntegerKeys::quoted : protocol::IntegerKeys::bare);
 }
 
-core::RouteData make_route(const std::vector<std::pair<std::string, Address>>& brokers,
-                           std::int32_t queues) {
-  core::RouteData route;
+RouteData make_route(const std::vector<std::pair<std::string, Address>>& brokers,
+                     std::int32_t queues) {
+  RouteData route;
   route.queue_datas.emplace();
   route.broker_datas.emplace();
   for (const auto& [name, address] : brokers) {

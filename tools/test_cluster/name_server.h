@@ -12,25 +12,23 @@ namespace sidestep::test_cluster {
 class NameServer final : public Server {
  public:
   using Server::Server;
-  void set_route(const std::string& topic, core::RouteData route) {
-    routes_[topic] = std::move(route);
-  }
+  void set_route(const std::string& topic, RouteData route) { routes_[topic] = std::move(route); }
   void remove_route(const std::string& topic) { routes_.erase(topic); }
 
  private:
   std::optional<protocol::Command> serve(const protocol::Command& request) override;
 
-  std::map<std::string, core::RouteData> routes_;
+  std::map<std::string, RouteData> routes_;
 };
 
 /// Returns the route of a topic, or nullopt if there is no such topic.
-using FindRoute = std::function<std::optional<core::RouteData>(const std::string& topic)>;
+using FindRoute = std::function<std::optional<RouteData>(const std::string& topic)>;
 protocol::Command answer_as_name_server(const protocol::Command& request,
                                         const FindRoute& find_route);
 
 /// Builds the route of a topic with `queues` readable and writable message queues on each broker.
 /// `brokers` has names and addresses.
-core::RouteData make_route(const std::vector<std::pair<std::string, Address>>& brokers,
-                           std::int32_t queues);
+RouteData make_route(const std::vector<std::pair<std::string, Address>>& brokers,
+                     std::int32_t queues);
 
 }  // namespace sidestep::test_cluster

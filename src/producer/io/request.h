@@ -1,7 +1,7 @@
 // One request with a time limit of its own: a route query or a probe. The rule limits the sends.
 #pragma once
 
-#include "core/declarations.h"
+#include "core/common/terms.h"
 #include "producer/io/connections.h"
 #include "producer/io/late_timer_grace.h"
 

@@ -6,7 +6,7 @@ namespace sidestep::producer {
 
 namespace {
 
-std::optional<std::string> master_address(const core::BrokerData& broker) {
+std::optional<std::string> master_address(const BrokerData& broker) {
   constexpr std::int64_t kMasterId = 0;
   if (!broker.broker_addrs || !broker.broker_addrs->contains(kMasterId)) return std::nullopt;
   return broker.broker_addrs->at(kMasterId);
@@ -14,11 +14,11 @@ std::optional<std::string> master_address(const core::BrokerData& broker) {
 
 }  // namespace
 
-bool Brokers::update(const std::string& topic, const core::RouteData& route) {
+bool Brokers::update(const std::string& topic, const RouteData& route) {
   bool has_moved = false;
   for (auto& [name, broker] : brokers_) broker.topics.erase(topic);
   if (route.broker_datas) {
-    for (const core::BrokerData& data : *route.broker_datas) {
+    for (const BrokerData& data : *route.broker_datas) {
       if (!data.broker_name) continue;
       Broker& broker = brokers_[*data.broker_name];
       broker.topics.insert(topic);
@@ -64,12 +64,10 @@ std::optional<Address> Brokers::master(const std::string& broker) const {
   return found == brokers_.end() ? std::nullopt : found->second.master;
 }
 
-std::vector<std::string> Brokers::reachable() const {
-  std::vector<std::string> names;
-  for (const auto& [name, broker] : brokers_) {
-    if (broker.master) names.push_back(name);
-  }
-  return names;
+std::set<std::string> Brokers::names() const {
+  std::set<std::string> all;
+  for (const auto& [name, broker] : brokers_) all.insert(name);
+  return all;
 }
 
 std::set<Address> Brokers::masters() const {

@@ -3,8 +3,8 @@
 
 #include <set>
 
-#include "core/event.h"
 #include "producer/io/address.h"
+#include "route_data.h"
 
 namespace sidestep::producer {
 
@@ -17,15 +17,14 @@ class Brokers {
   /// Takes the brokers' addresses from a topic's route. If the route names a broker without a
   /// master or with an invalid address, that broker has no address. A broker that no topic's route
   /// names any more is removed [PR-19]. Returns whether a master has got a new address.
-  bool update(const std::string& topic, const core::RouteData& route);
+  bool update(const std::string& topic, const RouteData& route);
   /// Whether some topic's route names this broker.
   bool has(const std::string& broker) const { return brokers_.contains(broker); }
   /// The address of a broker's master (broker id 0); nullopt if there is none.
   std::optional<Address> master(const std::string& broker) const;
   /// Explains for error messages why master() returns nullopt.
   std::string address_error(const std::string& broker) const;
-  /// The names of all brokers whose master has an address.
-  std::vector<std::string> reachable() const;
+  std::set<std::string> names() const;
   /// The addresses of all masters.
   std::set<Address> masters() const;
 

@@ -48,9 +48,9 @@ void need_utf8(std::string_view text, const std::string& where, const char* memb
 void check_options(const SendOptions& options) {
   if (options.queue && options.selector)
     refuse("selector", "set either `queue` or `selector`, not both");
-  if (options.queue && (options.queue->broker.empty() || options.queue->id < 0))
+  if (options.queue && (options.queue->broker_name.empty() || options.queue->queue_id < 0))
     refuse("queue", "needs the name of a broker and an id of at least 0");
-  if (options.timeout > kLongest || options.timeout.value_or(0) < -kLongest)
+  if (options.timeout > kLongest || options.timeout.value_or(kLongest) < -kLongest)
     refuse("timeout", "must be from -2^40 to 2^40 ms");
 }
 
@@ -108,9 +108,10 @@ void add_delay(protocol::Properties& properties, const Message& message, const s
   };
   if (message.delay_level < 0)
     refuse(where + "delay_level", "must be 0 (no delay) or a level from 1 on");
-  const int set = add("delay_level", message.delay_level, property::kDelay) +
-                  add("delay", message.delay, property::kDelayMs) +
-                  add("deliver_at", message.deliver_at, property::kDeliverAt);
+  const int set =
+      add("delay_level", message.delay_level, property::kDelay) +
+      add("delay", in_ms(message.delay), property::kDelayMs) +
+      add("deliver_at", in_ms(message.deliver_at.time_since_epoch()), property::kDeliverAt);
   if (set > 1) refuse(where + "delay", "set only one of delay_level, delay and deliver_at");
 }
 
@@ -178,8 +179,8 @@ void check_batch(std::span<const Message> messages) {
       if (amount != 0) refuse(where + member, "must be 0: messages of a batch can't be delayed");
     };
     refuse_delay("delay_level", messages[i].delay_level);
-    refuse_delay("delay", messages[i].delay);
-    refuse_delay("deliver_at", messages[i].deliver_at);
+    refuse_delay("delay", in_ms(messages[i].delay));
+    refuse_delay("deliver_at", in_ms(messages[i].deliver_at.time_since_epoch()));
   }
 }
 
@@ -192,7 +193,8 @@ void compress(Send& send, const Settings& settings) {
   // validation refuses larger messages later
   if (size <= settings.compress_above || size > settings.max_message_size) return;
   // [PR-63] A compressed message goes alone, and each key has only one request at a time.
-  const bool keeps_an_order = settings.linger > 0 && (send.options.selector || send.options.queue);
+  const bool keeps_an_order =
+      settings.linger > Duration::zero() && (send.options.selector || send.options.queue);
   if (keeps_an_order && send.mode == core::Mode::async && body.size() <= settings.batch_size / 2)
     return;
   auto compressed = protocol::compress(body, settings.compression_level);
@@ -276,7 +278,9 @@ std::size_t size_in_batch(const Send& send) {
 bool suits_batch(const Send& send) {
   if (send.mode != core::Mode::async || send.as_batch || send.fields.sys_flag != 0) return false;
   const Message& message = send.messages.front();
-  if (message.delay_level != 0 || message.delay != 0 || message.deliver_at != 0) return false;
+  if (message.delay_level != 0 || in_ms(message.delay) != 0 ||
+      in_ms(message.deliver_at.time_since_epoch()) != 0)
+    return false;
   return !send.body.empty() && !send.topic().starts_with("%RETRY%") &&
          send.fields.properties.size() <= kMostProperties / 2;
 }

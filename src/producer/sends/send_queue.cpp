@@ -141,7 +141,7 @@ void SendQueue::wait_for_room(std::unique_lock<std::mutex>& lock, SendList& from
   if (service_ != core::ServiceState::shut_down) admit_blocked();
   if (send.number > 0) return;
   send.result.time.total =
-      (std::chrono::steady_clock::now() - start) / std::chrono::milliseconds(1);
+      std::chrono::floor<milliseconds>(std::chrono::steady_clock::now() - start);
   from.splice(from.end(), blocked_, send.place);
   admit_blocked();  // a smaller send may have waited for this one
 }
@@ -196,7 +196,7 @@ void SendQueue::count(const SendResult& result) {
   ++counters_.sent;
   counters_.total_time += result.time.total;
   for (std::size_t i = 0; i < Counters::kBounds.size(); ++i)
-    counters_.took[i] += result.time.total <= Counters::kBounds[i] ? 1 : 0;
+    counters_.took[i] += result.time.total.count() <= Counters::kBounds[i] ? 1 : 0;
 }
 
 /// The callback may use the place of its send. A flush ends only after the callback.

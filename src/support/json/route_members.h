@@ -1,59 +1,58 @@
-// The members of route data in JSON: in a name server's answer (docs/wire-format.md), and in the
-// event `route`.
+// The members of route data in JSON: in a name server's answer (docs/wire-format.md).
 #pragma once
 
-#include "../../core/event.h"
+#include "../../route_data.h"
 #include "form.h"
 
 namespace sidestep {
 
 template <>
-inline constexpr bool kNullIsAbsent<core::RouteData> = true;
+inline constexpr bool kNullIsAbsent<RouteData> = true;
 template <>
-inline constexpr bool kNullIsAbsent<core::QueueData> = true;
+inline constexpr bool kNullIsAbsent<QueueData> = true;
 template <>
-inline constexpr bool kNullIsAbsent<core::BrokerData> = true;
+inline constexpr bool kNullIsAbsent<BrokerData> = true;
 template <>
-inline constexpr bool kNullIsAbsent<core::QueueMapping> = true;
+inline constexpr bool kNullIsAbsent<QueueMapping> = true;
 
 template <>
-struct Members<core::QueueData> {
+struct Members<QueueData> {
   template <class V>
   static void list(V& v) {
-    v.optional_name("brokerName", &core::QueueData::broker_name);
-    v.required("readQueueNums", &core::QueueData::read_queue_nums);
-    v.required("writeQueueNums", &core::QueueData::write_queue_nums);
-    v.required("perm", &core::QueueData::perm);
-    v.optional("topicSysFlag", &core::QueueData::topic_sys_flag);
+    v.optional_name("brokerName", &QueueData::broker_name);
+    v.required("readQueueNums", &QueueData::read_queue_nums);
+    v.required("writeQueueNums", &QueueData::write_queue_nums);
+    v.required("perm", &QueueData::perm);
+    v.optional("topicSysFlag", &QueueData::topic_sys_flag);
   }
 };
 template <>
-struct Members<core::BrokerData> {
+struct Members<BrokerData> {
   template <class V>
   static void list(V& v) {
-    v.optional_name("brokerName", &core::BrokerData::broker_name);
-    v.optional("brokerAddrs", &core::BrokerData::broker_addrs);
+    v.optional_name("brokerName", &BrokerData::broker_name);
+    v.optional("brokerAddrs", &BrokerData::broker_addrs);
   }
 };
 template <>
-struct Members<core::QueueMapping> {
+struct Members<QueueMapping> {
   template <class V>
   static void list(V& v) {
-    v.optional_name("bname", &core::QueueMapping::bname);
-    v.optional_name("scope", &core::QueueMapping::scope);
-    v.required("epoch", &core::QueueMapping::epoch);
-    v.required("totalQueues", &core::QueueMapping::total_queues);
-    v.optional("currIdMap", &core::QueueMapping::curr_id_map);
+    v.optional_name("bname", &QueueMapping::bname);
+    v.optional_name("scope", &QueueMapping::scope);
+    v.required("epoch", &QueueMapping::epoch);
+    v.required("totalQueues", &QueueMapping::total_queues);
+    v.optional("currIdMap", &QueueMapping::curr_id_map);
   }
 };
 template <>
-struct Members<core::RouteData> {
+struct Members<RouteData> {
   template <class V>
   static void list(V& v) {
-    v.optional("orderTopicConf", &core::RouteData::order_topic_conf);
-    v.optional("queueDatas", &core::RouteData::queue_datas);
-    v.optional("brokerDatas", &core::RouteData::broker_datas);
-    v.optional("topicQueueMappingByBroker", &core::RouteData::topic_queue_mapping);
+    v.optional("orderTopicConf", &RouteData::order_topic_conf);
+    v.optional("queueDatas", &RouteData::queue_datas);
+    v.optional("brokerDatas", &RouteData::broker_datas);
+    v.optional("topicQueueMappingByBroker", &RouteData::topic_queue_mapping);
   }
 };
 

@@ -1,10 +1,11 @@
 // A small program that uses the library. One of two brokers is failing, so the rule `strict` must
 // select a message queue of the other one. Then the program encodes a send request for this queue,
 // and asks a producer that was not started to send.
-#include <sidestep/core/executor.h>
 #include <sidestep/producer/producer.h>
 #include <sidestep/protocol/decoder.h>
 #include <sidestep/protocol/requests.h>
+#include <sidestep/publish_info.h>
+#include <sidestep/strict.h>
 
 #include <iostream>
 
@@ -14,13 +15,14 @@
 
 #include "producer/producer.h"  // the user's own header
 
-namespace core = sidestep::core;
 namespace protocol = sidestep::protocol;
+using sidestep::MessageQueue;
+using sidestep::RouteData;
 
 namespace {
 
-core::RouteData two_brokers() {
-  core::RouteData route;
+RouteData two_brokers() {
+  RouteData route;
   route.queue_datas.emplace();
   route.broker_datas.emplace();
   for (const char* name : {"a", "b"}) {
@@ -33,11 +35,11 @@ core::RouteData two_brokers() {
 }
 
 /// Encodes a send request for the queue. Returns whether decoding gives the same request.
-bool can_send(const core::QueueName& queue) {
+bool can_send(const MessageQueue& queue) {
   const protocol::SendRequest request{.group = "g",
                                       .topic = own_topic(),
-                                      .queue_id = queue.id,
-                                      .broker_name = queue.broker,
+                                      .queue_id = queue.queue_id,
+                                      .broker_name = queue.broker_name,
                                       .body = "hello"};
   const protocol::Result<std::string> frame = protocol::encode(protocol::to_command(request));
   if (!frame) return false;
@@ -68,22 +70,18 @@ static_assert(
 }  // namespace
 
 int main() {
-  core::Executor executor(*core::find_rule("strict"), {});
-  core::SetRoute route{.topic = own_topic()};
-  route.route = two_brokers();
-  executor.step(core::SetClock{.now = 1000});
-  executor.step(route);
-  core::Observe refused{.broker = "a", .sent = 900};
-  refused.what = core::ObservationKind::connect_refused;
-  executor.step(refused);
-
-  const core::Outcome outcome = executor.step(core::Select{.topic = own_topic()});
-  const auto* chosen = std::get_if<core::Chosen>(&outcome);
-  if (chosen == nullptr || chosen->queue != core::QueueName{"b", 0}) {
+  sidestep::strict::Strategy strategy;
+  strategy.set_queues(own_topic(),
+                      std::get<sidestep::PublishInfo>(to_publish_info(two_brokers())).list);
+  strategy.set_cursor(own_topic(), 0);
+  sidestep::strict::Send send(strategy, own_topic());
+  send.start({});
+  const auto chosen = send.report(1, sidestep::ObservationKind::connect_refused, 0, {}).queue;
+  if (chosen != MessageQueue{"b", 0}) {
     std::cerr << "expected queue 0 of broker b\n";
     return 1;
   }
-  if (!can_send(chosen->queue)) {
+  if (!can_send(*chosen)) {
     std::cerr << "expected to decode the same send request that was encoded\n";
     return 1;
   }
@@ -91,5 +89,5 @@ int main() {
     std::cerr << "expected the error not_started\n";
     return 1;
   }
-  std::cout << "chose " << chosen->queue.broker << " " << chosen->queue.id << "\n";
+  std::cout << "chose " << chosen->broker_name << " " << chosen->queue_id << "\n";
 }

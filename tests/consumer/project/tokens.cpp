@@ -19,6 +19,7 @@
 #include <iostream>
 
 namespace asio = boost::asio;
+using namespace std::chrono_literals;
 using sidestep::producer::Producer;
 using sidestep::producer::SendResult;
 
@@ -49,7 +50,7 @@ asio::awaitable<void> await_send(Producer& producer, asio::io_context& context, 
 
 int main() {
   asio::io_context context;
-  Producer producer({.name_servers = "127.0.0.1:1", .async_timeout = 50});
+  Producer producer({.name_servers = "127.0.0.1:1", .async_timeout = 50ms});
   producer.start();
   bool all = true;
   const auto expect = [&all](bool works, const char* token) {

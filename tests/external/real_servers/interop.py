@@ -131,7 +131,7 @@ class Run:
             report += self.through_proxy(servers, admin)
         say(self.release, "a graceful stop")
         admin.topic(servers.brokers, "interop_stop")
-        complaints = graceful_stop.run(self.sidestep, servers, "interop_stop", self.records)
+        complaints = graceful_stop.run(self.sidestep, servers, "interop_stop")
         self.complain(f"{self.release.version}, graceful stop", complaints)
         return "\n\n".join([*report, "No send failed while a broker was stopped with SIGTERM."])
 

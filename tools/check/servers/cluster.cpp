@@ -47,8 +47,8 @@ void Cluster::note_change(const std::string& server) {
                              entry == route.end() ? std::nullopt : std::optional(*entry)});
 }
 
-std::vector<QueueName> Cluster::writable(const std::string& topic) const {
-  std::vector<QueueName> queues;
+std::vector<MessageQueue> Cluster::writable(const std::string& topic) const {
+  std::vector<MessageQueue> queues;
   if (!routes_.contains(topic)) return queues;
   for (const RouteEntry& entry : routes_.at(topic)) {
     if (!entry.is_writable()) continue;
@@ -58,10 +58,10 @@ std::vector<QueueName> Cluster::writable(const std::string& topic) const {
   return queues;
 }
 
-std::set<QueueName> Cluster::usable(const std::string& topic) const {
-  std::set<QueueName> queues;
-  for (const QueueName& queue : writable(topic))
-    if (state(queue.broker) == State::healthy) queues.insert(queue);
+std::set<MessageQueue> Cluster::usable(const std::string& topic) const {
+  std::set<MessageQueue> queues;
+  for (const MessageQueue& queue : writable(topic))
+    if (state(queue.broker_name) == State::healthy) queues.insert(queue);
   return queues;
 }
 
@@ -76,7 +76,7 @@ const std::vector<RouteEntry>* Cluster::query_route(const std::string& topic) {
   record_.route_queries.push_back(record_.now());
   const auto found = routes_.find(topic);
   if (found == routes_.end() || found->second.empty()) return nullptr;
-  const std::vector<QueueName> queues = writable(topic);
+  const std::vector<MessageQueue> queues = writable(topic);
   offered_[topic].insert(queues.begin(), queues.end());
   auto route = std::ranges::find(record_.routes, queues);
   if (route == record_.routes.end()) route = record_.routes.insert(route, queues);
@@ -85,18 +85,18 @@ const std::vector<RouteEntry>* Cluster::query_route(const std::string& topic) {
 }
 
 /// Like a real broker, a read-only one stores what it gets.
-Reply Cluster::decide(const std::string& topic, const QueueName& queue) const {
-  const SetState& set = states_.at(queue.broker);
-  const bool is_slave = std::ranges::count(kBrokers, queue.broker) == 0;
+Reply Cluster::decide(const std::string& topic, const MessageQueue& queue) const {
+  const SetState& set = states_.at(queue.broker_name);
+  const bool is_slave = std::ranges::count(kBrokers, queue.broker_name) == 0;
   if (is_slave || set.state == State::unavailable) return {Reply::Kind::unavailable};
   if (set.state == State::grey) return {Reply::Kind::silence};
   if (set.state == State::resets) return {Reply::Kind::close};
   if (set.state == State::busy) return {Reply::Kind::busy};
   if (set.state == State::rejects) return {Reply::Kind::illegal};
-  if (!known_.contains(topic) || !known_.at(topic).contains(queue.broker))
+  if (!known_.contains(topic) || !known_.at(topic).contains(queue.broker_name))
     return {Reply::Kind::no_topic};
-  const RouteEntry& entry = known_.at(topic).at(queue.broker);
-  if (queue.id >= std::max(entry.queues, entry.read_queues.value_or(0)))
+  const RouteEntry& entry = known_.at(topic).at(queue.broker_name);
+  if (queue.queue_id >= std::max(entry.queues, entry.read_queues.value_or(0)))
     return {Reply::Kind::no_queue};
   return {.delay = set.state == State::slow ? set.delay : 0,
           .is_flushed = set.state != State::unflushed};
@@ -112,10 +112,10 @@ std::optional<std::size_t> Cluster::send_of(const std::string& topic,
   return record_.number_of(open == record_.sends.end() ? record_.sends.back() : *open);
 }
 
-Reply Cluster::receive(const std::string& topic, const QueueName& queue,
+Reply Cluster::receive(const std::string& topic, const MessageQueue& queue,
                        const std::vector<Arrival>& messages) {
   constexpr std::size_t kMostRecorded = 1000;  // attempts of one send
-  const SetState set = states_.at(queue.broker);
+  const SetState set = states_.at(queue.broker_name);
   const Reply reply = decide(topic, queue);
   Attempt attempt{.at = record_.now(),
                   .queue = queue,

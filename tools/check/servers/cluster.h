@@ -45,7 +45,7 @@ class Cluster {
   /// Gives a topic the usual route, unless the topic has a writable queue.
   void make_writable(const std::string& topic);
   /// The writable queues of the healthy brokers.
-  std::set<QueueName> usable(const std::string& topic) const;
+  std::set<MessageQueue> usable(const std::string& topic) const;
 
   /// From now on only brokers count, not queues: a real proxy chooses the queue itself.
   void note_grpc() { record_.is_grpc = true; }
@@ -58,7 +58,7 @@ class Cluster {
   /// Answers a client's route query. Null: there is no such topic.
   const std::vector<RouteEntry>* query_route(const std::string& topic);
   /// `messages` has one element, or those of a batch.
-  Reply receive(const std::string& topic, const QueueName& queue,
+  Reply receive(const std::string& topic, const MessageQueue& queue,
                 const std::vector<Arrival>& messages);
 
   std::map<std::string, producer::Address> addresses;  ///< by server
@@ -66,14 +66,14 @@ class Cluster {
  private:
   void note_change(const std::string& server);
   /// In the order of the route.
-  std::vector<QueueName> writable(const std::string& topic) const;
+  std::vector<MessageQueue> writable(const std::string& topic) const;
   std::optional<std::size_t> send_of(const std::string& topic, const Arrival& message) const;
-  Reply decide(const std::string& topic, const QueueName& queue) const;
+  Reply decide(const std::string& topic, const MessageQueue& queue) const;
 
   Record& record_;
   std::map<std::string, SetState> states_;                 ///< by server
   std::map<std::string, std::vector<RouteEntry>> routes_;  ///< by topic, like the next three
-  std::map<std::string, std::set<QueueName>> offered_;
+  std::map<std::string, std::set<MessageQueue>> offered_;
   std::map<std::string, std::optional<std::size_t>> last_read_;  ///< indices of Record::routes
   std::set<std::string> queried_topics_;
   /// a broker keeps its queues when it leaves the route

@@ -88,10 +88,10 @@ class Remoting final : public Protocol {
     link_.after(delay, [this, request, response] { answer(request, response); });
   }
 
-  std::optional<core::RouteData> route_of(const std::string& topic) {
+  std::optional<RouteData> route_of(const std::string& topic) {
     const std::vector<RouteEntry>* entries = site_.cluster.query_route(topic);
     if (entries == nullptr) return std::nullopt;
-    core::RouteData route = test_cluster::make_route({}, 0);
+    RouteData route = test_cluster::make_route({}, 0);
     for (const RouteEntry& entry : *entries) {
       route.queue_datas->push_back({entry.broker, entry.read_queues.value_or(entry.queues),
                                     entry.queues, permission_of(entry.role), 0});

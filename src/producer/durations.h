@@ -1,0 +1,23 @@
+// Users give and get std::chrono durations. Inside, the producer counts whole ms.
+#pragma once
+
+#include <chrono>
+
+#include "../strategy_types.h"
+
+namespace sidestep::producer {
+
+using core::Millis;
+using sidestep::Duration;
+using std::chrono::milliseconds;
+
+/// The longest timeout or interval: about 34 years. Use it for "no limit", because
+/// milliseconds::max() overflows a Duration.
+inline constexpr Duration kLongest = milliseconds(std::int64_t{1} << 40);
+
+/// Rounds up, because 0 often turns a feature off.
+constexpr Millis in_ms(Duration duration) {
+  return std::chrono::ceil<milliseconds>(duration).count();
+}
+
+}  // namespace sidestep::producer

@@ -1,0 +1,219 @@
+// [PR-56] Connects the producer to the classes of strict.h and fault_strategy.h.
+#include "producer/rule.h"
+
+#include "fault_strategy.h"
+#include "strict.h"
+
+namespace sidestep::producer {
+
+namespace {
+
+strict::Strategy make_strategy(const StrictRule& rule, const detail::RandomSource& random) {
+  return strict::Strategy({.tolerance = rule.tolerance, .random = random});
+}
+
+template <class Algorithm>
+MQFaultStrategy<Algorithm> make_strategy(const JavaRule<Algorithm>& rule,
+                                         const detail::RandomSource& random) {
+  return MQFaultStrategy<Algorithm>({.send_latency_fault_enable = rule.send_latency_fault_enable,
+                                     .latency_max = rule.latency_max,
+                                     .not_available_duration = rule.not_available_duration,
+                                     .random = random});
+}
+
+detail::RandomSource random_numbers_of(Environment& environment) {
+  return [&environment] { return environment.random_number(); };
+}
+
+template <class Choice>
+class RuleFor;
+
+// ---- strict ----
+
+class StrictRound final : public Round {
+ public:
+  StrictRound(Environment& environment, strict::Strategy& strategy, const std::string& topic,
+              const sidestep::SendOptions& options)
+      : environment_(environment), strategy_(strategy), send_(strategy, topic, options) {}
+
+  Step start(Time now) override { return announce(send_.start(now)); }
+  Step report(std::int32_t attempt, ObservationKind what, std::int32_t code, Time now) override {
+    return announce(send_.report(attempt, what, code, now));
+  }
+  Step timer(Time now) override { return announce(send_.timer(now)); }
+  Step looked_up(Time now, std::optional<RouteQueryFailure> failure) override {
+    return announce(send_.looked_up(now, failure));
+  }
+  Step cancel(Time now) override { return announce(send_.cancel(now)); }
+
+ private:
+  Step announce(Step step) {
+    environment_.before_step(strategy_, step);
+    return step;
+  }
+
+  Environment& environment_;
+  const strict::Strategy& strategy_;
+  strict::Send send_;
+};
+
+template <>
+class RuleFor<StrictRule> final : public Rule {
+ public:
+  RuleFor(const StrictRule& rule, Environment& environment)
+      : environment_(environment), strategy_(make_strategy(rule, random_numbers_of(environment))) {}
+
+  void set_queues(const std::string& topic, QueueList list) override {
+    strategy_.set_queues(topic, std::move(list));
+  }
+  void remove_topic(const std::string& topic) override { strategy_.remove_topic(topic); }
+  std::unique_ptr<Round> make_round(const std::string& topic, sidestep::SendOptions options,
+                                    const std::optional<ThreadKey>&) override {
+    options.blocking = false;  // the producer's thread can hedge, even while the caller waits
+    return std::make_unique<StrictRound>(environment_, strategy_, topic, options);
+  }
+  std::set<std::string> isolated(const Brokers& brokers, Time now) const override {
+    std::set<std::string> names = strategy_.isolated(now);
+    std::erase_if(names, [&brokers](const std::string& name) { return !brokers.has(name); });
+    return names;
+  }
+  bool hedges() const override { return true; }
+
+ private:
+  Environment& environment_;
+  strict::Strategy strategy_;
+};
+
+// ---- classic and modern ----
+
+/// A strategy with its topics. A topic without queues exists only while sends use it.
+template <class Algorithm>
+struct JavaTopics {
+  struct Topic {
+    explicit Topic(MQFaultStrategy<Algorithm>& owner) : info(owner, {}) {}
+    TopicPublishInfo<Algorithm> info;
+    std::size_t sends = 0;
+  };
+  using Entry = typename std::map<std::string, Topic>::iterator;
+
+  Entry add(const std::string& name) { return by_name.try_emplace(name, strategy).first; }
+  void erase_if_unused(Entry topic) {
+    if (topic->second.sends == 0 && !topic->second.info.ok()) by_name.erase(topic);
+  }
+
+  MQFaultStrategy<Algorithm> strategy;
+  std::map<std::string, Topic> by_name{};
+};
+
+template <class Algorithm>
+class JavaRound final : public Round {
+ public:
+  JavaRound(JavaTopics<Algorithm>& topics, const std::string& topic,
+            const sidestep::SendOptions& options, const ThreadKey& thread)
+      : topics_(topics),
+        topic_(topics.add(topic)),
+        send_(topics.strategy, topic_->second.info, options, thread) {
+    ++topic_->second.sends;
+  }
+  ~JavaRound() override {
+    --topic_->second.sends;
+    topics_.erase_if_unused(topic_);
+  }
+
+  Step start(Time now) override { return adapt(send_.start(now), now); }
+  Step report(std::int32_t attempt, ObservationKind what, std::int32_t code, Time now) override {
+    note(attempt, what, code);
+    return adapt(send_.report(attempt, what, code, now), now);
+  }
+  Step timer(Time now) override { return adapt(send_.timer(now), now); }
+  Step looked_up(Time now, std::optional<RouteQueryFailure> failure) override {
+    return adapt(send_.looked_up(now, failure), now);
+  }
+  Step cancel(Time now) override {
+    note(0, ObservationKind::cancelled, 0);
+    return adapt(send_.cancel(now), now);
+  }
+
+ private:
+  /// [PR-59] Java wraps the cause of a failure, and may hide that a broker has stored the message.
+  /// So the reports decide what the user is told.
+  void note(std::int32_t attempt, ObservationKind what, std::int32_t code) {
+    if (what == ObservationKind::answer) result_ = {Ending::answered, code, attempt};
+    if (result_ && result_->ending == Ending::answered) return;
+    if (what == ObservationKind::handed_off || what == ObservationKind::cancelled)
+      result_.reset();  // Java's own ending says it
+    else if (what == ObservationKind::broker_error)
+      result_ = {Ending::broker_error, code, attempt};
+    else
+      result_ = {Ending::client_error, core::java::error_code(what, code), attempt};
+  }
+
+  /// [PR-58] An attempt without time could only isolate a healthy broker, so the send ends instead.
+  Step adapt(Step step, Time now) const {
+    if (step.queue && step.deadline <= now) step = {.end = core::SendEnd{Ending::call_timeout}};
+    if (step.end && result_) step.end = result_;
+    return step;
+  }
+
+  JavaTopics<Algorithm>& topics_;
+  typename JavaTopics<Algorithm>::Entry topic_;
+  sidestep::Send<Algorithm> send_;
+  std::optional<core::SendEnd> result_;  ///< if no other attempt follows
+};
+
+template <class Algorithm>
+class RuleFor<JavaRule<Algorithm>> final : public Rule {
+ public:
+  RuleFor(const JavaRule<Algorithm>& rule, Environment& environment)
+      : topics_{make_strategy(rule, random_numbers_of(environment))} {}
+
+  void set_queues(const std::string& topic, QueueList list) override {
+    const auto entry = topics_.add(topic);
+    entry->second.info.set_queues(std::move(list));
+    topics_.erase_if_unused(entry);
+  }
+  void remove_topic(const std::string& topic) override { set_queues(topic, {}); }
+  /// [PR-57]
+  std::unique_ptr<Round> make_round(const std::string& topic, sidestep::SendOptions options,
+                                    const std::optional<ThreadKey>& caller) override {
+    options.blocking = caller.has_value();
+    return std::make_unique<JavaRound<Algorithm>>(topics_, topic, options,
+                                                  caller ? *caller : async_sends_);
+  }
+  std::set<std::string> isolated(const Brokers& brokers, Time now) const override {
+    std::set<std::string> names = brokers.names();
+    const auto& table = topics_.strategy.latency_fault_tolerance();
+    std::erase_if(names, [&](const std::string& name) { return table.is_available(name, now); });
+    return names;
+  }
+  bool hedges() const override { return false; }
+
+ private:
+  JavaTopics<Algorithm> topics_;
+  ThreadKey async_sends_;
+};
+
+}  // namespace
+
+void check_rule(const Settings& settings) {
+  if (std::holds_alternative<ClassicRule>(settings.rule) && in_ms(settings.attempt_timeout) != 0)
+    throw SettingsError("attempt_timeout", "does not exist in classic; give 0");
+  try {
+    std::visit([](const auto& rule) { make_strategy(rule, [] { return 0; }); }, settings.rule);
+  } catch (const FaultStrategyError& error) {
+    throw SettingsError(error);
+  }
+}
+
+std::unique_ptr<Rule> make_rule(const RuleChoice& choice, Environment& environment) {
+  const auto make = [&environment]<class Choice>(const Choice& rule) -> std::unique_ptr<Rule> {
+    return std::make_unique<RuleFor<Choice>>(rule, environment);
+  };
+  try {
+    return std::visit(make, choice);
+  } catch (const FaultStrategyError&) {
+    return make(StrictRule{});  // no send reaches it, because start() throws this error
+  }
+}
+
+}  // namespace sidestep::producer
