@@ -22,8 +22,8 @@ std::string write_pairs(const Properties& properties, PropertiesEnd end) {
   for (const auto& [name, value] : properties) size += name.size() + value.size() + 2;
   out.reserve(size);
   for (const auto& [name, value] : properties) {
-    check(name, [&name = name] { return "properties, name \"" + name + "\""; });
-    check(value, [&name = name] { return "properties." + name; });
+    check(name, [&key = name] { return "properties, name \"" + key + "\""; });
+    check(value, [&key = name] { return "properties." + key; });
     append_property(out, name, value);
   }
   if (end == PropertiesEnd::bare && !out.empty()) out.pop_back();
