@@ -47,7 +47,7 @@ check_assumptions() {
 # The names of the properties that the tests check. Each must be a theorem, too.
 tested() {
   case $rule in
-    strict) sed -n '/but not proved/,$d; s/^Finding \([a-z_]*\)(.*/\1/p' "$root/proptests/properties.h" ;;
+    strict) sed -n '/but not proved/,$d; s/^Finding \([a-z_]*\)(.*/\1/p' "$root/proptests/strict/properties.h" ;;
     classic) sed -n 's/^inline Holds \([a-z_]*\)(.*/\1/p' "$root/proptests/classic_statements.h" ;;
     modern) echo isolated_broker_is_never_chosen answers exists_ avoids moves_on last_resort returns shares ;;
   esac
@@ -79,13 +79,13 @@ elif [ "$2" = wording ]; then
   compile_all Verdicts.v
   cp "$formal/strict/compare/verdicts.ml" .
   ocamlfind ocamlopt -w -a wording.mli wording.ml verdicts.ml -o verdicts
-  say "asking the properties in C++ and in Coq about the same stories"
-  "$calls" --verdicts "$root" | ./verdicts
+  say "asking the properties in C++ and in Coq about the same scenarios"
+  "$calls" --verdicts | ./verdicts
 else
   compile_all Extract.v
   cp "$formal/$rule/compare/functions.ml" "$formal/common/compare.ml" .
   ocamlfind ocamlopt -w -a rule.mli rule.ml functions.ml compare.ml -o compare
   seed=${SIDESTEP_SEED:-$RANDOM}
   say "running the translated $rule beside the compiled one: $5 random sequences with SIDESTEP_SEED=$seed"
-  if [ "$rule" = strict ]; then "$calls" "$root/spec/vectors" "$5" "$seed"; else "$calls" "$5" "$seed"; fi | ./compare
+  "$calls" "$5" "$seed" | ./compare
 fi

@@ -40,13 +40,14 @@ function(sidestep_fuzz subject faults library)
 endfunction()
 
 sidestep_fuzz(classic 8 sidestep::core classic_fuzz.cpp)
-sidestep_fuzz(classes 6 sidestep_class_calls classes_fuzz.cpp)
+sidestep_fuzz(model 7 sidestep_model_calls model_fuzz.cpp)
 sidestep_fuzz(guarantees 7 sidestep_public_classes guarantees_fuzz.cpp)
 sidestep_fuzz(properties 4 sidestep_properties properties_fuzz.cpp)
-sidestep_fuzz(model 3 sidestep::differential model_fuzz.cpp)
+sidestep_fuzz(strict_model 3 sidestep_strict_comparison strict_model_fuzz.cpp)
 if(SIDESTEP_FUZZING_ENGINE)
-  target_sources(classes_fuzz PRIVATE record_mutator.cpp)
-  target_sources(properties_fuzz PRIVATE record_mutator.cpp)
+  foreach(subject model properties strict_model)
+    target_sources(${subject}_fuzz PRIVATE record_mutator.cpp)
+  endforeach()
 endif()
 
 # The harnesses above print their scenario, so a failing input can be shrunk.
@@ -82,21 +83,18 @@ endfunction()
 # The caller of build.sh may have set it for the whole build.
 if(SIDESTEP_SANITIZE AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
   sidestep_fuzz_options("-fsanitize=fuzzer-no-link;-ffunction-sections"
-    core protocol support producer format properties guarantees public_classes class_calls classes_harness classic_harness guarantees_harness properties_harness model_harness
+    core protocol support producer properties guarantees public_classes strict_model_harness classic_harness guarantees_harness properties_harness model_harness
       protocol_harness session_harness sockets_harness)
 endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang AND (SIDESTEP_SANITIZE OR CMAKE_CXX_FLAGS MATCHES "fuzzer-no-link"))
   sidestep_fuzz_options("-fsanitize-coverage-ignorelist=${CMAKE_CURRENT_SOURCE_DIR}/not_covered.txt"
-    core support producer format properties class_calls model_harness session_harness sockets_harness)
+    core support producer properties model_harness session_harness sockets_harness)
   sidestep_fuzz_options("-O2"
-    core model properties_harness)
-  set_source_files_properties(../proptests/story.cpp TARGET_DIRECTORY sidestep_properties PROPERTIES COMPILE_OPTIONS -O2)
+    model_calls strict_model properties)
 endif()
 # Comparisons are traced only where inputs have magic words. Tracing costs up to half of the speed.
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang AND NOT MSVC)
   sidestep_fuzz_options("-fno-sanitize-coverage=trace-cmp"
-    core model producer class_calls properties_harness model_harness
+    core producer properties strict_model_harness properties_harness model_harness
       session_harness sockets_harness)
-  set_source_files_properties(../proptests/observer.cpp ../proptests/properties.cpp TARGET_DIRECTORY sidestep_properties
-    PROPERTIES COMPILE_OPTIONS -fno-sanitize-coverage=trace-cmp)
 endif()

@@ -1,70 +1,60 @@
-// Core against model: both execute the same events, for any rule. Each outcome must be the same,
-// and in the end the whole state. In `strict` no event breaks a property either.
-#include <boost/json/serialize.hpp>
-
+// Classic and Modern against their model: after each call, both have the same result and the same
+// state. The first four bytes choose the start, and each further four are one call.
 #include "fuzz/harness.h"
-#include "model/model.h"
-#include "proptests/findings.h"
-#include "proptests/generators/fuzz_input.h"
-#include "proptests/narrator.h"
+#include "proptests/byte_random.h"
+#include "proptests/model/classes.h"
 
 using namespace sidestep;
 using namespace sidestep::fuzz;
+using namespace sidestep::proptests;
 
 namespace {
 
-/// Fault 2: a counter restarts at 0 after its largest value, instead of wrapping.
-void skip_wrap(proptests::EdgeCaseEvents& core, const core::Select& select) {
-  const auto state = std::get<core::Snapshot>(core.step(core::Inspect{}));
-  const auto topic = state.topics.find(select.topic);
-  if (topic == state.topics.end()) return;
-  const auto cursor = topic->second.cursors.find(select.slot);
-  if (cursor != topic->second.cursors.end() && cursor->second == INT32_MAX)
-    core.step(core::SetCursor{select.topic, select.slot, -1});
+enum Bug {
+  keeps_old_route = 1,
+  acts_before_it_throws,
+  forgets_last_broker,
+  counter_never_overflows,
+  ignores_latency,
+  threads_share_a_counter,
+  one_retry_too_many,
+};
+
+/// The call as the classes get it.
+Call with_injected_bug(Call call, const ModelProducer& model) {
+  const Route& old_route = model.versions[model.current[call.topic]].route;
+  if (planted == keeps_old_route && !old_route.empty()) call.route = old_route;
+  if (planted == acts_before_it_throws && call.kind == Call::bad_argument) call.kind = Call::update;
+  if (planted == forgets_last_broker) call.last.clear();
+  if (planted == counter_never_overflows && call.number == INT32_MAX) --call.number;
+  if (planted == ignores_latency && call.kind == Call::update) call.time = 0;
+  if (planted == threads_share_a_counter && call.kind == Call::select) call.thread = 0;
+  if (planted == one_retry_too_many && call.options.retries == 2) call.options.retries = 3;
+  return call;
 }
 
-/// Executes an event on the core. Fault 1: the core forgets which broker has just failed, so that a
-/// retry may go back to it. Fault 3: a slow answer counts as if its request had just been sent.
-core::Outcome step_with_fault(proptests::EdgeCaseEvents& core, core::Event event,
-                              std::int64_t now) {
-  if (auto* select = std::get_if<core::Select>(&event)) {
-    if (planted == 1) select->last.reset();
-    if (planted == 1) select->tried.clear();
-    if (planted == 2) skip_wrap(core, *select);
+template <class Rule>
+void compare(ByteRandom random, InputReader bytes) {
+  const std::int32_t first_number = random.int32_edge();
+  Classes<Rule> classes(first_number);
+  ModelProducer model(classes.kBehaviour, first_number);
+  if (story_out) *story_out << "the rule is " << (classes.kIsModern ? "Modern\n" : "Classic\n");
+  while (!bytes.ended()) {
+    random.read(bytes.next());
+    const Call call = random_call(random, model);
+    if (story_out) *story_out << describe(call) << std::endl;
+    const std::string result = classes.apply(with_injected_bug(call, model));
+    if (story_out && !result.empty()) *story_out << "    " << result << std::endl;
+    expect_equal(result, model.apply(call), "the result");
+    classes.expect_state_of(model);
   }
-  auto* seen = std::get_if<core::Observe>(&event);
-  if (planted == 3 && seen != nullptr && seen->broker &&
-      seen->what == core::ObservationKind::answer && seen->sent >= 0)
-    seen->sent = now;
-  return core.step(event);
 }
 
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  proptests::ModelInput input{InputReader(data, size)};
-  model::Model model(input.rule, input.settings);
-  proptests::CheckedCore checked(input.rule, input.settings);
-  proptests::Narrator narrator(story_out);
-  narrator.say("the rule is ", input.rule.name);
-  narrator.tell(input.settings);
-  std::int64_t now = 0;
-  for (bool last = false; !last;) {
-    last = input.bytes.ended();
-    const core::Event event = last ? core::Inspect{} : input.next();
-    if (const auto* clock = std::get_if<core::SetClock>(&event)) now = clock->now;
-    narrator.tell(event);
-    const core::Outcome of_core =
-        planted == 0 ? input.core.step(event) : step_with_fault(input.core, event, now);
-    narrator.tell(of_core);
-    const core::Outcome of_model = model.step(event);
-    // for a Java release this only shows that the check survives any trace
-    if (!last) checked(event);
-    if (input.rule.strict() && !checked.check().first_broken().empty())
-      throw PropertyViolation(checked.check().first_broken());
-    if (of_core == of_model) continue;
-    throw PropertyViolation("the core gives " + boost::json::serialize(spec::to_json(of_core)) +
-                            ", but the model " + boost::json::serialize(spec::to_json(of_model)));
-  }
+  InputReader bytes(data, size);
+  const InputRecord start = bytes.next();
+  (start.kind % 2 == 0 ? compare<Classic> : compare<Modern>)(ByteRandom(start), bytes);
   return 0;
 }

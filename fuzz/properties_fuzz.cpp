@@ -1,54 +1,66 @@
-// The properties of proptests/properties.h hold for `strict` in every story.
+// The properties of proptests/strict/properties.h hold in every scenario.
 #include "fuzz/harness.h"
-#include "proptests/generators/fuzz_input.h"
-#include "proptests/narrator.h"
-#include "proptests/properties.h"
+#include "proptests/strict/checked_driver.h"
+#include "proptests/strict/scenario.h"
 
 using namespace sidestep;
 using namespace sidestep::fuzz;
+using namespace sidestep::proptests;
 
 namespace {
 
-/// The event as the core gets it. Fault 1: a refused connection says nothing about the broker.
-/// Fault 2: a send has one retry too many. Fault 3: a topic that a broker does not have counts
-/// against the broker. Fault 4: a status other than OK counts as OK.
-core::Event with_fault(core::Event event) {
-  if (auto* begin = std::get_if<core::Begin>(&event); begin && planted == 2) ++begin->retries;
-  auto* const seen = std::get_if<core::Observe>(&event);
-  if (seen && planted == 1 && seen->what == core::ObservationKind::connect_refused)
-    seen->what = core::ObservationKind::no_time;
-  if (seen && planted == 3 && seen->code == 17) seen->code = 14;
-  if (seen && planted == 4 && seen->what == core::ObservationKind::answer) seen->code = 0;
+enum Bug { ignores_refusals = 1, one_retry_too_many, blames_for_missing_topic, any_status_is_ok };
+
+/// The event as the classes get it.
+Event with_injected_bug(Event event) {
+  if (auto* begin = std::get_if<Begin>(&event); begin && planted == one_retry_too_many)
+    ++begin->retries;
+  if (auto* seen = std::get_if<Report>(&event)) {
+    if (planted == ignores_refusals && seen->what == ObservationKind::connect_refused)
+      seen->what = ObservationKind::no_time;
+    if (planted == blames_for_missing_topic && seen->code == 17) seen->code = 14;
+    if (planted == any_status_is_ok && seen->what == ObservationKind::answer) seen->code = 0;
+  }
   return event;
+}
+
+/// The first four bytes decide the start, and each further four are one step.
+Scenario scenario_of(InputReader bytes) {
+  const InputRecord start = bytes.next();
+  Scenario scenario{start.target, start.x, start.y, start.kind, {}};
+  while (!bytes.ended()) {
+    const InputRecord step = bytes.next();
+    // Only sends show a bug, so the highest quarter of the values are sends, too.
+    const auto kind = step.kind >= 192
+                          ? ScenarioStep::send
+                          : static_cast<ScenarioStep::Kind>(step.kind % ScenarioStep::kinds);
+    scenario.steps.push_back({kind, step.target, step.x, step.y});
+  }
+  return scenario;
+}
+
+/// A fuzzer finds more with many short runs than with a few long ones. So only one scenario in four
+/// is long: property 3 needs 30 messages after a fault, and a narrow counter needs hundreds.
+ScenarioLimits limits_of(const Scenario& scenario) {
+  return {.events = scenario.queues >= 192 ? 2000U : 64U, .queues = 68};
 }
 
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  const proptests::Story story = proptests::story_of(InputReader(data, size));
-  const core::Rule& strict = core::rules().back();
-  const core::Settings settings = proptests::settings_of(story, strict);
-  core::Executor core(strict, settings);
-  proptests::PropertyCheck properties(strict, settings);
-  std::vector<std::string> isolated;
+  const Scenario scenario = scenario_of(InputReader(data, size));
   const bool runs_twice = size > 0 && data[0] == 255;  // for the property that compares two runs
-  std::vector<core::Event> events;
-  proptests::Narrator narrator(story_out);
-  narrator.tell(settings);
-  const auto step = [&](const core::Event& event) {
-    narrator.tell(event);
-    core::Outcome outcome =
-        planted == 0 ? core.step(event, &isolated) : core.step(with_fault(event), &isolated);
-    narrator.tell(outcome);
-    properties.step(event, outcome, isolated);
-    if (!properties.first_broken().empty()) throw PropertyViolation(properties.first_broken());
-    if (runs_twice) events.push_back(event);
-    return outcome;
-  };
-  proptests::play(story, strict, std::ref(step), proptests::fuzzed_limits(story));
-  if (!runs_twice) return 0;
-  const proptests::Finding finding =
-      proptests::properties::names_and_dates_do_not_matter(strict, settings, events);
-  if (finding.kind == proptests::Finding::broken) throw PropertyViolation(finding.why);
+  History history{settings_of(scenario), {}};
+  CheckedDriver checked{history.settings, story_out};
+  if (planted != 0) checked.injected_bug = with_injected_bug;
+  run(scenario, limits_of(scenario), [&](const Event& event) {
+    const Action action = checked.step(event).action;
+    if (!checked.check.first_broken().empty())
+      throw PropertyViolation(checked.check.first_broken());
+    if (runs_twice) history.events.push_back(event);
+    return action;
+  });
+  const Finding finding = properties::names_and_dates_do_not_matter(history);
+  if (finding.kind == Finding::broken) throw PropertyViolation(finding.why);
   return 0;
 }

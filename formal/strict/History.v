@@ -22,7 +22,7 @@ Definition new_world h :=
      topics _ := Build_topic no_queues 0 (fun _ _ => 0);
      callers _ := Build_caller SendState.default (fun _ => AttemptState.default) None |}.
 
-(* The executor refuses other events, so a history skips them. The last two limits would take centuries to reach. *)
+(* The public classes refuse other events, so a history skips them. The last two limits would take centuries to reach. *)
 Definition is_well_formed w x :=
   let brokers := size_of (FaultTable.items (table_of w)) in
   match x with

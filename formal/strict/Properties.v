@@ -1,4 +1,4 @@
-(* The properties, each as a test of one moment. proptests/properties.h has the same functions, and docs/properties.md lists them. *)
+(* The properties, each as a test of one moment. proptests/strict/properties.h has the same functions, and docs/properties.md lists them. *)
 From Sidestep Require Import Machine Source Observer.
 
 Notation "a ==> b" := (negb a || b) (at level 60, right associativity).

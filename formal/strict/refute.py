@@ -1,20 +1,22 @@
 """Plants faults in a copy of src/core, and checks that the proofs can't accept them.
 
-usage: refute.py FOLDER
+usage: refute.py FOLDER WRONG_RULES
 
 For each wrong rule that is marked `refuted`, Coq proves that a theorem of Theorems.v is false. It
-uses the counterexample that the property tests have found.
+uses the counterexample that the program WRONG_RULES (proptests/wrong_rules) finds.
 So no repair of the proofs could let this rule pass. The translator must refuse each piece of C++
 that it would get wrong.
 """
 import json
 import pathlib
+import subprocess
 import sys
 from fractions import Fraction
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
 from planting import ROOT, is_refuted, prepare, translate  # noqa: E402
 
+MOST_BROKERS = 17  # of a scenario
 WORDING = [
     ROOT / f"formal/strict/{name}.v" for name in ("Producer", "Observer", "Properties", "History")
 ]
@@ -60,13 +62,15 @@ def array(elements):
     return f"(array_of ({elements[0]}) [{'; '.join(elements[1:])}])"
 
 
-def turn_of(route, names):
-    """[ST-11] [ST-12] A broker's number is its place in `names`."""
-    seated = sorted(route["queueDatas"], key=lambda data: data["brokerName"])
+def turn_of(owners):
+    """[ST-11] [ST-12] `owners` has the broker's number for each queue."""
+    if not owners:
+        return "no_queues"
+    seated = sorted(set(owners))
     n = len(seated)
     if n > 3:
         seated = [seated[seat // 2 + seat % 2 * ((n + 1) // 2)] for seat in range(n)]
-    sizes = [data["writeQueueNums"] for data in seated]
+    sizes = [owners.count(broker) for broker in seated]
     entries = [
         key[1:]
         for key in sorted(
@@ -80,8 +84,8 @@ def turn_of(route, names):
         for seat, size in enumerate(sizes)
     ]
     brokers = [
-        f"TurnBroker.make {names.index(data['brokerName'])} {sizes[seat]} {places[seat]}"
-        for seat, data in enumerate(seated)
+        f"TurnBroker.make {broker} {sizes[seat]} {places[seat]}"
+        for seat, broker in enumerate(seated)
     ]
     return (
         "(Turn.make"
@@ -90,77 +94,47 @@ def turn_of(route, names):
     )
 
 
-def history_of(case):
-    """The case as a history in Coq. It must have one topic, whose first route has all brokers."""
-    route = next(event["route"] for event in case["events"] if "route" in event)
-    names = sorted(data["brokerName"] for data in route["queueDatas"])
-    time, sends, cached = 0, {}, "nothing"
-    happenings = [f"Route 0 {turn_of(route, names)} 0"]
-    for number, event in enumerate(case["events"]):
-        kind, slot = event["do"], event.get("slot", 0)
-        if "route" in event:
-            if event["route"] != route:
-                route = event["route"]
-                happenings.append(f"Route 0 {turn_of(route, names)} 0")
-            cached = "queues"
-            if not event.get("for_send"):
-                continue
-        if kind == "clock":
-            time = event["now"]
-            continue
-        if kind == "remove":
-            happenings.append(f"Forget {names.index(event['broker'])}")
-            continue
-        if kind == "begin":
-            sends[slot] = number
-            request = f"SendRequest.set_cached SendRequest.default Cached.{cached}"
-            for name in sorted(event.keys() & {"timeout", "retries", "retry_not_ok", "cap"}):
-                request = f"SendRequest.set_{name} ({request}) ({json.dumps(event[name])})"
-            if "queue" in event:
-                queue = f"Queue.make {names.index(event['queue'][0])} {event['queue'][1]}"
-                request = f"SendRequest.set_explicit_queue ({request}) true"
-                request = f"SendRequest.set_queue ({request}) ({queue})"
-            call = f"send_begin ({request})"
-        elif kind == "observe":
-            call = (
-                "send_observed"
-                f" ObservationKind.{event['what']} {event.get('code', 0)} {event.get('attempt', 0)}"
-            )
-        elif kind == "timer" or "route" in event:
-            call = "send_timer" if kind == "timer" else "send_looked_up true"
-        else:
-            sys.exit(
-                f"refute.py: {case['id']} has an event that this script can't turn into Coq:"
-                f" {event}"
-            )
-        happenings.append(f"Event {sends[slot]} 0 {time} (value ({call}))")
+def request_of(mode, service, ok, timeout, retries, retry_not_ok, cap, named, broker, id, cached):
     return (
-        "Build_history"
-        f" {len(names)} {case['settings'].get('tolerance', 25)} ["
-        f"{'; '.join(happenings)}]"
+        f"(SendRequest.make {mode} {service} (Verdict.set_ok Verdict.default ({ok} =? 1))"
+        f" {timeout} {retries} ({retry_not_ok} =? 1) {cap} ({named} =? 1) (Queue.make"
+        f" {broker} {id}) {cached})"
     )
 
 
-def claim_of(rule, case):
+def history_of(lines):
+    """The lines that compare/verdicts.ml describes, as a history in Coq, and its last send."""
+    latest, happenings = {}, []
+    for word, *values in map(str.split, lines.splitlines()):
+        latest[word] = values
+        if word == "list":
+            turn = turn_of([int(broker) for broker in values[1:]])
+            happenings.append(f"Route {values[0]} {turn} {latest['cursor'][0]}")
+        elif word == "forget":
+            happenings.append(f"Forget {values[0]}")
+        elif word == "event":
+            event = f"(SendEvent.set_request SendEvent.default {request_of(*latest['request'])})"
+            for name, value in zip(("kind", "route_query", "what", "code", "attempt"), values[3:]):
+                event = f"(SendEvent.set_{name} {event} {value})"
+            happenings.append(f"Event {' '.join(values[:3])} {event}")
+    history = f"(Build_history {MOST_BROKERS} {latest['scenario'][0]} [{'; '.join(happenings)}])"
+    return history, latest["event"][0]
+
+
+def claim_of(rule, program):
     """The theorem, and the arguments for which it is false."""
-    arguments = f"({history_of(case)})"
-    if rule["property"] != "stored_beside_a_prompt_broker":
-        return f"always {rule['property']}", arguments
-    # The send that fails is the one of the last event. Its id is the number of its first event.
-    events = case["events"]
-    send = max(
-        number
-        for number, event in enumerate(events)
-        if event["do"] == "begin" and event.get("slot", 0) == events[-1].get("slot", 0)
-    )
-    return f"for_every_send {rule['property']}", f"{arguments} {send}"
+    lines = subprocess.check_output([program, "--history", rule["name"]], text=True)
+    history, last_send = history_of(lines)
+    if rule["property"] == "stored_beside_a_prompt_broker":
+        return f"for_every_send {rule['property']}", f"{history} {last_send}"
+    return f"always {rule['property']}", history
 
 
-def refute(folder, rule, case):
+def refute(folder, rule, program):
     after = rule.get("followed_by", "")
     old, new = rule["old"] + after, f"({rule['new']}){after}"
     translation = translate(folder, "strict", f"strict/{rule['file']}", old, new)
-    claim, arguments = claim_of(rule, case)
+    claim, arguments = claim_of(rule, program)
     proof = f"specialize (Holds {arguments} ltac:(now cbv)). vm_compute in Holds. discriminate."
     if not is_refuted(folder, "Machine", translation, WORDING, claim, proof):
         sys.exit(
@@ -169,26 +143,20 @@ def refute(folder, rule, case):
         )
 
 
-def main(folder):
+def main(folder, program):
     prepare(folder, "Machine")
     for file, old, new in UNKNOWN_CPP:
         if "translate.py: " not in translate(folder, "strict", f"strict/{file}", old, new).stderr:
             sys.exit(f"refute.py: the translator does not refuse: {new}")
     print(f"the translator refuses {len(UNKNOWN_CPP)} kinds of C++ that it does not know")
-    cases = {
-        case["id"]: case
-        for case in json.loads(
-            (ROOT / "formal/counterexamples/properties/wrong-rules.json").read_text()
-        )["cases"]
-    }
     for rule in json.loads((ROOT / "proptests/wrong_rules/wrong_rules.json").read_text()):
         if not rule.get("refuted"):
             continue
-        refute(folder, rule, cases[rule["name"]])
+        refute(folder, rule, program)
         print(
             f"the wrong rule {rule['name']} makes the theorem {rule['property']} false", flush=True
         )
 
 
 if __name__ == "__main__":
-    main(pathlib.Path(sys.argv[1]).resolve())
+    main(pathlib.Path(sys.argv[1]).resolve(), sys.argv[2])

@@ -10,7 +10,7 @@ add_library(sidestep_guarantees STATIC
 target_include_directories(sidestep_guarantees PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(sidestep_guarantees PUBLIC sidestep_support PRIVATE sidestep_warnings)
 
-if(NOT TARGET sidestep_model)
+if(NOT (SIDESTEP_TESTS OR SIDESTEP_FUZZING_ENGINE))
   return()
 endif()
 add_library(sidestep_public_classes STATIC public_classes.cpp)
@@ -23,9 +23,7 @@ sidestep_optimize_for_tests(0)
 add_executable(sidestep_guarantees_test guarantees_test.cpp)
 target_link_libraries(sidestep_guarantees_test
   PRIVATE sidestep_public_classes rapidcheck GTest::gtest_main sidestep_warnings)
-add_test(NAME proptests.guarantees COMMAND sidestep_guarantees_test)
-set_tests_properties(proptests.guarantees
-  PROPERTIES ENVIRONMENT_MODIFICATION "RC_PARAMS=string_prepend:max_success=2000 ")
+sidestep_proptest(guarantees 2000 sidestep_guarantees_test)
 
 if(NOT SIDESTEP_SANITIZE)
   add_executable(sidestep_guarantee_tables write_tables.cpp)

@@ -1,7 +1,7 @@
 // Turns bytes into a story.
 #include <algorithm>
 
-#include "proptests/generators/byte_random.h"
+#include "proptests/byte_random.h"
 #include "proptests/guarantees/story.h"
 
 namespace sidestep::guarantees {

@@ -2,8 +2,8 @@
 // bytes come from a fuzzer, from RapidCheck or from a seed.
 #pragma once
 
-#include "proptests/generators/input_reader.h"
 #include "proptests/guarantees/judge.h"
+#include "proptests/input_reader.h"
 #include "support/random.h"
 
 namespace sidestep::guarantees {

@@ -1,4 +1,4 @@
-// Plants the rules of wrong_rules.json in a copy of the core, each with a switch.
+// Plants the rules of wrong_rules.json in a copy of the library, each with a switch.
 // usage: sidestep_plant LIST SOURCE TARGET
 //
 // SOURCE is the folder src. The members of a wrong rule are:
@@ -63,8 +63,7 @@ std::string with_switches(ChangedFile file) {
 void plant(const std::string& list, const std::string& source, const std::string& target) {
   using std::filesystem::copy_options;
   std::filesystem::create_directories(target);
-  std::filesystem::copy(source + "/core", target + "/core",
-                        copy_options::recursive | copy_options::overwrite_existing);
+  std::filesystem::copy(source, target, copy_options::recursive | copy_options::overwrite_existing);
 
   const boost::json::value rules = support::parse_document(support::read_file(list));
   std::map<std::string, ChangedFile> files;

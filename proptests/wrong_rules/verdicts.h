@@ -3,12 +3,12 @@
 
 #include <iosfwd>
 
-#include "proptests/findings.h"
+#include "proptests/strict/checked_driver.h"
 
 namespace sidestep::wrong_rules {
 
-/// Plays the story on `strict`. Prints what happens, and which properties are broken
+/// Runs the history of a scenario. Prints what happens, and which properties are broken
 /// so far. formal/strict/compare/verdicts.ml describes the lines.
-void print_verdicts(const proptests::Story& story, std::ostream& out);
+void print_verdicts(const proptests::History& history, std::ostream& out);
 
 }  // namespace sidestep::wrong_rules

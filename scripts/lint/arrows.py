@@ -35,11 +35,8 @@ REFERENCE = re.compile(
 REFERENCE_INCLUDES = ("boost/json", "gtest/", "rapidcheck")
 REFERENCE_LINKS = {"Boost::json", "GTest::gtest", "GTest::gtest_main", "rapidcheck"}
 
-# What the model may read of the core: the vocabulary and the rows, never the rule.
-MODEL_MAY_READ = re.compile(
-    r"src/route_data\.h|src/core/(?:event|declarations|rule|common/(?:endings|types|terms)|\w+/"
-    r"(?:\w+_)?choices)\.h"
-)
+# What the models may read of the library: types, never a rule.
+MODEL_MAY_READ = re.compile(r"src/(?:strategy_types|core/common/(?:endings|types|terms))\.h")
 
 # Folder -> (folders of ours, libraries) that it may include, the C++ standard library aside. No
 # entry: anything.
@@ -86,7 +83,7 @@ ALLOWED = {
     ),
     "tools/simulator": ((*SUPPORT, "tools/simulator"), ("boost/json/",)),
     "tools/cli": ((*LIBRARY, "spec/format", "proptests", "tools"), ("boost/", "CLI/")),
-    "model": (("model", "src/core"), ()),
+    "model": (("model", *RULES), ()),
 }
 
 

@@ -36,5 +36,5 @@ add_executable(sidestep_vectors
   strict_selection_cases.cpp
   strict_send_cases.cpp
   validation_cases.cpp)
-target_link_libraries(sidestep_vectors PRIVATE sidestep_format sidestep_model sidestep_warnings)
+target_link_libraries(sidestep_vectors PRIVATE sidestep_format sidestep_warnings)
 add_test(NAME vectors_are_current COMMAND sidestep_vectors --check ${PROJECT_SOURCE_DIR}/spec/vectors)

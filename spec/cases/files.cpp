@@ -7,7 +7,6 @@
 #include <sstream>
 
 #include "core/executor.h"
-#include "model/model.h"
 #include "support/text.h"
 
 namespace sidestep::vectors {
@@ -115,7 +114,7 @@ std::string content(const std::filesystem::path& file) {
 }
 
 std::vector<core::Outcome> run_model(const core::Rule& rule, const Case& c) {
-  model::Model model(rule, c.settings);
+  core::Executor model(rule, c.settings);
   std::vector<core::Outcome> outcomes;
   for (const Event& event : c.events) outcomes.push_back(model.step(event));
   return outcomes;

@@ -40,5 +40,5 @@ gtest_discover_tests(vectors_test)
 foreach(test vectors_test)
   target_compile_definitions(${test} PRIVATE
     SIDESTEP_VECTORS="${PROJECT_SOURCE_DIR}/spec/vectors")
-  target_link_libraries(${test} PRIVATE sidestep_format sidestep_model GTest::gtest_main sidestep_warnings)
+  target_link_libraries(${test} PRIVATE sidestep_format GTest::gtest_main sidestep_warnings)
 endforeach()

@@ -1,5 +1,5 @@
 // <sidestep/fault_strategy.h>: errors, lifetimes, and the calls for which the model has no event.
-// proptests/fault_strategy_test.cpp compares all other calls with the model.
+// proptests/model compares all other calls with the model.
 #include "fault_strategy.h"
 
 #include <gtest/gtest.h>

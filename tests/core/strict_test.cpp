@@ -1,5 +1,5 @@
 // <sidestep/strict.h> with both kinds of transport, and its errors.
-// proptests/strict_test.cpp compares each of its steps with the executor.
+// proptests/strict compares each of its steps with the model.
 #include "strict.h"
 
 #include <gtest/gtest.h>

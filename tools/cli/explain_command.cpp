@@ -11,7 +11,7 @@
 #include "cli/options.h"
 #include "cli/scenarios.h"
 #include "proptests/guarantees/judge.h"
-#include "proptests/properties.h"
+#include "proptests/strict/properties.h"
 #include "simulator/rivals.h"
 #include "support/rule_name.h"
 #include "support/text.h"

@@ -11,7 +11,7 @@
 #include "cli/commands.h"
 #include "cli/options.h"
 #include "cli/scenarios.h"
-#include "proptests/properties.h"
+#include "proptests/strict/properties.h"
 #include "simulator/rivals.h"
 #include "support/json/printable.h"
 #include "support/text.h"

@@ -10,5 +10,4 @@ let select_in_turn view cursor =
 
 let functions =
   Obj.[ ("step", repr strictSend_step); ("select_strict", repr select_in_turn); ("seat_of", repr seat_of); ("place_of", repr place_of);
-        ("mark_after", repr mark_after); ("result_of", repr result_of); ("record_attempt", repr record_attempt);
-        ("record_result", repr record_result); ("is_isolated", repr is_isolated) ]
+        ("mark_after", repr mark_after); ("is_isolated", repr is_isolated) ]

@@ -1,13 +1,14 @@
-(* Reads stories with the verdicts of the properties in C++ (proptests/wrong_rules/verdicts.cpp), and asks the
+(* Reads scenarios with the verdicts of the properties in C++ (proptests/wrong_rules/verdicts.cpp), and asks the
    properties in Coq about the same moments. Fails at the first difference. The lines are:
 
-     story TOLERANCE              a new producer
+     scenario TOLERANCE           a new producer
+     cursor VALUE                 of the next list; only refute.py reads it
      list TOPIC BROKER…           the broker of each queue
      forget BROKER
      request …                    of the send that begins next: the arguments of request_of
      action KIND LIMIT A B        the answer to the next event: the arguments of reply_of
      isolated BROKER…             at the selection for this action
-     broken PROPERTY…             what the story has broken so far, with this action, in C++
+     broken PROPERTY…             what the scenario has broken so far, with this action, in C++
      event SEND TOPIC TIME …      the further arguments are those of event_of *)
 open Wording
 
@@ -42,9 +43,9 @@ let properties = [
 let world = ref (start Z0)
 let latest = Hashtbl.create 8  (* by the first word of a line: the other words *)
 let moments = Hashtbl.create 64  (* by send *)
-let broken = Hashtbl.create 8  (* the properties that this story has broken before *)
+let broken = Hashtbl.create 8  (* the properties that this scenario has broken before *)
 let breaks = List.map (fun (name, _) -> (name, ref 0)) properties
-let stories = ref 0
+let scenarios = ref 0
 let events = ref 0
 
 let take_list topic owners =
@@ -73,18 +74,18 @@ let judge line words =
     let is_broken = List.mem name (Hashtbl.find latest "broken") in
     if is_broken then (incr (List.assoc name breaks); Hashtbl.replace broken name ());
     if holds of_send = is_broken then begin
-      Printf.eprintf "story %d, `%s`: only the wording in %s says that %s is broken\n"
-        !stories line (if is_broken then "C++" else "Coq") name;
+      Printf.eprintf "scenario %d, `%s`: only the wording in %s says that %s is broken\n"
+        !scenarios line (if is_broken then "C++" else "Coq") name;
       exit 1
     end) (List.filter (fun (name, _) -> not (Hashtbl.mem broken name)) properties)
 
 let take line =
   match String.split_on_char ' ' line with
-  | [ "story"; tolerance ] ->
+  | [ "scenario"; tolerance ] ->
     world := start (number tolerance);
     Hashtbl.reset moments;
     Hashtbl.reset broken;
-    incr stories
+    incr scenarios
   | [ "forget"; broker ] -> world := forget !world (number broker)
   | "list" :: topic :: owners -> take_list (number topic) owners
   | "event" :: words -> judge line words
@@ -93,6 +94,6 @@ let take line =
 
 let () =
   (try while true do take (input_line stdin) done with End_of_file -> ());
-  if List.for_all (fun (_, count) -> !count = 0) breaks then failwith "no story breaks a property";
-  Printf.printf "the two wordings agree on %d events of %d stories\n" !events !stories;
+  if List.for_all (fun (_, count) -> !count = 0) breaks then failwith "no scenario breaks a property";
+  Printf.printf "the two wordings agree on %d events of %d scenarios\n" !events !scenarios;
   List.iter (fun (name, count) -> Printf.printf "%9d of them break %s\n" !count name) breaks

@@ -1,0 +1,184 @@
+// The fault table of `strict` (spec/strict/fault-table.md).
+#include <algorithm>
+
+#include "model/strict/codes.h"
+#include "model/strict/model.h"
+
+namespace sidestep::model::strict {
+
+namespace {
+
+constexpr std::int64_t kLongestSpan = 1000000;        // [ST-1]
+constexpr std::int64_t kPenalty = 500;                // [ST-4]
+constexpr std::int32_t kDeclinesOfRefusal = 8;        // [ST-4]
+constexpr std::int64_t kBusyWindow = 10000;           // [ST-7]
+constexpr std::int64_t kLongestIsolation = 30000;     // [ST-9]
+constexpr std::int64_t kLongestAfterRefusal = 2000;   // [ST-9]
+constexpr std::int64_t kDurationPerSelection = 1000;  // [ST-10]
+
+std::int64_t silence(const Producer& producer, const FaultItem& item) {
+  return item.silent_since ? std::min(producer.since(*item.silent_since), kLongestSpan) : 0;
+}
+
+bool is_failing_or_busy(const Producer& producer, const std::string& broker) {
+  return is_failing(producer, broker) || item_of(producer, broker).last == Result::busy;
+}
+
+/// [ST-7]
+bool is_steady(const Producer& producer, const std::string& broker) {
+  const FaultItem item = item_of(producer, broker);
+  if (item.last != Result::stored && item.last != Result::unsafe) return false;
+  if (item.declines > 0 || was_busy(producer, broker)) return false;
+  return silence(producer, item) <= 2 * item.latest + producer.settings.tolerance;
+}
+
+/// [ST-9]
+std::int64_t duration_of_isolation(const Producer& producer, const std::string& broker,
+                                   std::int64_t threshold) {
+  const FaultItem item = item_of(producer, broker);
+  const std::int64_t cost =
+      current_cost(producer, broker) + (is_failing_or_busy(producer, broker) ? threshold : 0);
+  const bool only_refused = item.last == Result::refused && !item.silent_since;
+  return std::clamp<std::int64_t>(cost * (cost - threshold) / threshold, 0,
+                                  only_refused ? kLongestAfterRefusal : kLongestIsolation);
+}
+
+}  // namespace
+
+// ---- What the producer remembers ----
+
+FaultItem item_of(const Producer& producer, const std::string& broker) {
+  return producer.items.contains(broker) ? producer.items.at(broker) : FaultItem{};
+}
+
+/// [ST-2]
+Result result_of(ObservationKind what, std::int32_t code) {
+  switch (what) {
+    case ObservationKind::answer: return code == kSuccess ? Result::stored : Result::unsafe;
+    case ObservationKind::broker_error:
+      if (code == kSystemError) return Result::rejected;
+      if (code == kSystemBusy) return Result::busy;
+      return code == kServiceNotAvailable ? Result::failed : Result::declined;
+    case ObservationKind::connect_refused: return Result::refused;
+    case ObservationKind::connect_timed_out:
+    case ObservationKind::name_not_resolved:
+    case ObservationKind::send_failed: return Result::unreached;
+    case ObservationKind::undecodable:
+    case ObservationKind::closed_fresh: return Result::failed;
+    case ObservationKind::silent:
+    case ObservationKind::interrupted:
+    case ObservationKind::cancelled: return Result::unanswered;
+    default: return Result::neutral;
+  }
+}
+
+/// [ST-3]
+void record_start(Producer& producer, const std::string& broker, std::int64_t started) {
+  FaultItem& item = producer.items[broker];
+  item.attempted_at = std::max(item.attempted_at.value_or(started), started);
+  item.selections = producer.selections;
+  if (!item.silent_since) item.silent_since = started;
+}
+
+/// [ST-4]
+void record_result(Producer& producer, const std::string& broker, Result result,
+                   std::int64_t latency) {
+  FaultItem& item = producer.items[broker];
+  latency = std::min(latency, kLongestSpan);
+  const std::int64_t ended_silence = silence(producer, item);
+  // [ST-5]
+  if (result == Result::unanswered && ended_silence < latency) return;
+  item.silent_since.reset();
+  if (result == Result::rejected &&
+      (item.last == Result::rejected || is_failing(producer, broker))) {
+    result = Result::failed;
+  }
+  if (result == Result::declined) {
+    item.declines = std::min(item.declines + 1, kDeclinesOfRefusal);
+    if (item.declines == kDeclinesOfRefusal) result = Result::refused;
+  }
+  const std::int64_t previous = item.latest;
+  switch (result) {
+    case Result::stored:
+    case Result::unsafe:
+      item.latest = latency + (result == Result::unsafe ? kPenalty : 0);
+      item.cost = std::min(previous, item.latest);
+      item.declines = 0;
+      break;
+    case Result::busy:
+    case Result::failed:
+    case Result::unreached:
+    case Result::refused: item.cost = item.latest = latency + kPenalty; break;
+    case Result::rejected: break;
+    case Result::unanswered:
+      item.latest = std::max(item.latest, ended_silence);
+      item.cost = std::max(item.cost, ended_silence);
+      break;
+    case Result::declined:
+    case Result::neutral: return;
+  }
+  item.last = result;
+  if (result == Result::busy) item.busy_at = producer.now;
+}
+
+/// [ST-25]
+void record_hand_over(Producer& producer, const std::string& broker) {
+  FaultItem& item = producer.items[broker];
+  if (item.last != Result::refused && item.last != Result::unreached) return;
+  if (item.attempted_at && producer.since(*item.attempted_at) < kLongestIsolation) return;
+  item.last.reset();
+  item.latest = item.cost = 0;
+}
+
+// ---- Isolation ----
+
+bool is_failing(const Producer& producer, const std::string& broker) {
+  const std::optional<Result> last = item_of(producer, broker).last;
+  return last == Result::failed || last == Result::refused || last == Result::unreached;
+}
+
+bool was_busy(const Producer& producer, const std::string& broker) {
+  const std::optional<std::int64_t> busy_at = item_of(producer, broker).busy_at;
+  return busy_at && producer.since(*busy_at) < kBusyWindow;
+}
+
+std::int64_t current_cost(const Producer& producer, const std::string& broker) {
+  const FaultItem item = item_of(producer, broker);
+  return std::max(item.cost, silence(producer, item));
+}
+
+std::int64_t expected_cost(const Producer& producer, const std::string& broker) {
+  const FaultItem item = item_of(producer, broker);
+  return std::max(item.latest, silence(producer, item));
+}
+
+/// [ST-7]
+std::optional<std::int64_t> threshold_of(const Producer& producer,
+                                         const std::vector<std::string>& brokers) {
+  const bool one_is_steady = std::ranges::any_of(
+      brokers, [&](const std::string& broker) { return is_steady(producer, broker); });
+  std::vector<std::int64_t> costs;
+  for (const std::string& broker : brokers) {
+    if (is_failing_or_busy(producer, broker) || item_of(producer, broker).declines > 0) continue;
+    if (!was_busy(producer, broker))
+      costs.push_back(expected_cost(producer, broker));
+    else if (!one_is_steady)
+      costs.push_back(std::max(expected_cost(producer, broker), kPenalty));
+  }
+  if (costs.empty()) return std::nullopt;
+  return 2 * *std::min_element(costs.begin(), costs.end()) + producer.settings.tolerance;
+}
+
+/// [ST-10]
+bool is_isolated(const Producer& producer, const std::string& broker,
+                 std::optional<std::int64_t> threshold) {
+  if (!threshold) return false;
+  const FaultItem item = item_of(producer, broker);
+  const std::int64_t duration = duration_of_isolation(producer, broker, *threshold);
+  const bool by_time = item.attempted_at && producer.since(*item.attempted_at) < duration;
+  const bool by_selections =
+      producer.selections - item.selections < duration / kDurationPerSelection;
+  return by_time || by_selections;
+}
+
+}  // namespace sidestep::model::strict

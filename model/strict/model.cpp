@@ -1,0 +1,64 @@
+// One function for each event.
+#include "model/strict/model.h"
+
+namespace sidestep::model::strict {
+namespace {
+
+Action perform(Producer& producer, const SetClock& event) {
+  producer.now = event.now;
+  return NoAction{};
+}
+
+bool is_in_a_route(const Producer& producer, const std::string& broker) {
+  return std::ranges::any_of(producer.topics, [&](const auto& topic) {
+    return contains(topic.second.list.brokers, broker);
+  });
+}
+
+Action perform(Producer& producer, const SetRoute& event) {
+  Topic& topic = producer.topics[event.topic];
+  topic.has_route = true;
+  for (const std::string& broker : std::exchange(topic.list, event.list).brokers)
+    if (!is_in_a_route(producer, broker)) producer.items.erase(broker);  // [ST-6]
+  return NoAction{};
+}
+
+Action perform(Producer& producer, const SetCursor& event) {
+  if (Topic& topic = producer.topics[event.topic]; topic.has_route) topic.cursor = event.value;
+  return NoAction{};
+}
+
+Action perform(Producer& producer, const Forget& event) {
+  producer.items.erase(event.broker);
+  return NoAction{};
+}
+
+Action perform(Producer& producer, const Begin& event) {
+  const auto [send, is_new] = producer.sends.try_emplace(event.slot, Send{event, producer.now});
+  return is_new ? start(producer, send->second) : NoAction{};
+}
+
+Action perform(Producer& producer, const auto& event_of_send) {
+  const auto send = producer.sends.find(event_of_send.slot);
+  return send == producer.sends.end() ? NoAction{} : resume(producer, send->second, event_of_send);
+}
+
+/// [PR-52]
+bool is_in_use(const Producer& producer, const std::string& broker) {
+  if (is_in_a_route(producer, broker)) return true;
+  for (const auto& [name, topic] : producer.topics)
+    if (contains(brokers_in(topic), broker)) return true;
+  for (const auto& [slot, send] : producer.sends)
+    if (contains(send.brokers, broker) || send.owner_of_named == broker) return true;
+  return false;
+}
+
+}  // namespace
+
+Action step(Producer& producer, const Event& event) {
+  const Action action = std::visit([&](const auto& one) { return perform(producer, one); }, event);
+  std::erase_if(producer.items, [&](const auto& item) { return !is_in_use(producer, item.first); });
+  return action;
+}
+
+}  // namespace sidestep::model::strict

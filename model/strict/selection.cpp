@@ -1,0 +1,126 @@
+// Selection in `strict` (spec/strict/selection.md).
+#include <algorithm>
+#include <tuple>
+
+#include "model/strict/model.h"
+
+namespace sidestep::model::strict {
+namespace {
+
+/// The remainder that is not negative.
+std::int64_t mod(std::int64_t value, std::int64_t size) { return (value % size + size) % size; }
+
+/// [ST-11]
+std::size_t seat_of(std::size_t broker, std::size_t brokers) {
+  if (brokers <= 3) return broker;
+  const std::size_t half = (brokers + 1) / 2;
+  return broker < half ? 2 * broker : 2 * (broker - half) + 1;
+}
+
+/// A queue in the turn. Its key is numerator / denominator.
+struct Place {
+  MessageQueue queue;
+  std::size_t seat = 0;
+  std::size_t numerator = 0;
+  std::size_t denominator = 1;
+};
+
+/// [ST-12]
+std::vector<Place> turn_of(const Topic& topic) {
+  const std::vector<std::string> brokers = brokers_in(topic);
+  std::vector<Place> turn;
+  for (std::size_t i = 0; i < brokers.size(); ++i) {
+    std::vector<MessageQueue> queues = topic.list.queues;
+    std::erase_if(queues,
+                  [&](const MessageQueue& queue) { return owner_of(topic, queue) != brokers[i]; });
+    const std::size_t seat = seat_of(i, brokers.size());
+    for (std::size_t k = 0; k < queues.size(); ++k)
+      turn.push_back({queues[k], seat, k * brokers.size() + seat, queues.size()});
+  }
+  std::sort(turn.begin(), turn.end(), [](const Place& a, const Place& b) {
+    return std::pair(a.numerator * b.denominator, a.seat) <
+           std::pair(b.numerator * a.denominator, b.seat);
+  });
+  return turn;
+}
+
+/// What a broker is by the criteria 2 and 3, the best first.
+enum class Standing { good, doubtful, isolated };
+
+/// The number of the send's last attempt at a broker (0: none), the broker's standing, and a cost.
+/// The smallest rank is the best.
+using Rank = std::tuple<std::size_t, Standing, std::int64_t>;
+
+/// [ST-14]
+Rank rank_of(const Producer& producer, const std::string& broker,
+             const std::vector<std::string>& tried, std::optional<std::int64_t> threshold) {
+  const std::size_t attempt = last_attempt_at(tried, broker);
+  if (is_isolated(producer, broker, threshold))
+    return {attempt, Standing::isolated, current_cost(producer, broker)};
+  const bool works = item_of(producer, broker).last == Result::stored &&
+                     (!threshold || expected_cost(producer, broker) <= *threshold);
+  if (tried.empty() || works) return {attempt, Standing::good, 0};
+  return {attempt, Standing::doubtful, expected_cost(producer, broker)};
+}
+
+}  // namespace
+
+std::string owner_of(const Topic& topic, const MessageQueue& queue) {
+  const auto& [queues, owners, brokers] = topic.list;
+  const auto position = static_cast<std::size_t>(std::ranges::find(queues, queue) - queues.begin());
+  return position < owners.size() ? owners[position] : queue.broker_name;
+}
+
+std::vector<std::string> brokers_in(const Topic& topic) {
+  std::vector<std::string> brokers;
+  for (const MessageQueue& queue : topic.list.queues) {
+    if (!contains(brokers, owner_of(topic, queue))) brokers.push_back(owner_of(topic, queue));
+  }
+  return brokers;
+}
+
+std::size_t last_attempt_at(const std::vector<std::string>& tried, const std::string& broker) {
+  return static_cast<std::size_t>(tried.rend() - std::find(tried.rbegin(), tried.rend(), broker));
+}
+
+std::optional<Choice> select(Producer& producer, Topic& topic,
+                             const std::vector<std::string>& tried,
+                             const std::vector<std::string>& no_candidates) {
+  const std::vector<Place> turn = turn_of(topic);
+  const auto length = std::ssize(turn);
+  // [ST-13]
+  if (length > 0 && !topic.cursor)
+    topic.cursor = static_cast<std::int32_t>(mod(producer.settings.random_number, length));
+  const std::optional<std::int64_t> threshold = threshold_of(producer, brokers_in(topic));
+
+  std::optional<Rank> best;
+  std::optional<Choice> choice;
+  bool passed_alternative = false;
+  for (std::int64_t step = 0; step < length; ++step) {
+    const std::int64_t place = mod(*topic.cursor + step, length);
+    const MessageQueue& queue = turn[static_cast<std::size_t>(place)].queue;
+    const std::string broker = owner_of(topic, queue);
+    if (contains(no_candidates, broker)) continue;
+    const Rank rank = rank_of(producer, broker, tried, threshold);
+    if (!best || rank < *best) {
+      best = rank;
+      const bool retries_unanswered =
+          !tried.empty() && item_of(producer, broker).last == Result::unanswered;
+      // [ST-15]
+      const std::int64_t next_place =
+          mod(passed_alternative || retries_unanswered ? *topic.cursor : place + 1, length);
+      choice = Choice{queue, broker, static_cast<std::int32_t>(next_place)};
+    }
+    if (!contains(tried, broker) && std::get<Standing>(rank) != Standing::isolated)
+      passed_alternative = true;
+  }
+  return choice;
+}
+
+/// [ST-15]
+void use_choice(Producer& producer, Topic& topic, const Choice& choice) {
+  topic.cursor = choice.next_place;
+  ++producer.selections;
+}
+
+}  // namespace sidestep::model::strict

@@ -1,0 +1,401 @@
+// The send of `strict` (spec/strict/send.md). retry.cpp says what an observation means for
+// the send.
+#include <algorithm>
+#include <utility>
+
+#include "model/strict/codes.h"
+#include "model/strict/model.h"
+#include "model/strict/retry.h"
+
+namespace sidestep::model::strict {
+
+namespace {
+
+constexpr std::int64_t kLeastTime = 10;              // [ST-18]
+constexpr std::int64_t kLatestEvent = 100;           // [ST-26]
+constexpr std::int64_t kLongestUsualWait = 1000000;  // [ST-36]
+
+// ---- Time and attempts ----
+
+/// The remaining time in ms [ST-18].
+std::int64_t left(const Producer& producer, const Send& send) {
+  return send.begin.timeout - producer.since(send.started);
+}
+
+/// [ST-22]
+std::int64_t wait_of(const Producer& producer, const AttemptState& attempt) {
+  return producer.since(attempt.waits_since);
+}
+
+/// The newest open attempt; nullptr if none is open [ST-22].
+const AttemptState* newest_open(const Producer& producer, const Send& send) {
+  const AttemptState* newest = nullptr;
+  for (const AttemptState& attempt : send.attempts) {
+    if (attempt.open &&
+        (newest == nullptr || wait_of(producer, attempt) <= wait_of(producer, *newest)))
+      newest = &attempt;
+  }
+  return newest;
+}
+
+/// How many more attempts may reach a broker [ST-19].
+std::int64_t attempts_left(const Send& send) {
+  return attempts_allowed(send.begin) -
+         std::ranges::count(send.attempts, true, &AttemptState::counts);
+}
+
+bool can_start_attempt(const Producer& producer, const Send& send) {
+  if (send.named() && newest_open(producer, send) != nullptr) return false;  // [ST-24]
+  return left(producer, send) >= kLeastTime && attempts_left(send) > 0 && !send.error_is_final;
+}
+
+/// [ST-26] Returns the limit of an action. No wait outlasts the timeout.
+std::int64_t set_timer(const Producer& producer, Send& send, std::int64_t ms) {
+  const std::int64_t limit = std::min(ms, left(producer, send));
+  send.timer_at = producer.now + limit;
+  return limit;
+}
+
+/// [ST-26]
+void notice_hold_up(Producer& producer, Send& send) {
+  if (producer.now - send.timer_at <= kLatestEvent) return;
+  for (AttemptState& attempt : send.attempts) {
+    attempt.stalled = true;
+  }
+}
+
+/// [ST-25] Ends the attempt with this number, and records its result.
+void close_attempt(Producer& producer, Send& send, std::size_t number, Result result) {
+  AttemptState& attempt = send.attempts[number - 1];
+  const std::string& broker = send.brokers[number - 1];
+  attempt.open = false;
+  if (result == Result::rejected && attempt.tried_before) result = Result::neutral;
+  if (result == Result::unanswered && attempt.stalled) result = Result::neutral;  // [ST-26]
+  if (send.begin.oneway) {
+    if (result == Result::neutral) return;
+    record_start(producer, broker, attempt.waits_since);
+  }
+  const std::int64_t latency = attempt.stalled ? 0 : wait_of(producer, attempt);
+  record_result(producer, broker, result, latency);
+  // [ST-36]
+  if (result == Result::stored || result == Result::unsafe)
+    producer.usual_wait = std::min(latency, kLongestUsualWait);
+}
+
+// ---- Actions ----
+
+Action finish(Producer& producer, const Send& send, Ending ending, std::int32_t code) {
+  const Finished finished{ending, code, send.made(), send.refresh || send.refresh_at_end};
+  producer.sends.erase(producer.sends.find(send.begin.slot));
+  return finished;
+}
+
+/// [ST-27] A store status goes before any error.
+Action finish_unless_stored(Producer& producer, const Send& send, Ending ending,
+                            std::int32_t code) {
+  if (send.stored_status) return finish(producer, send, Ending::answered, *send.stored_status);
+  return finish(producer, send, ending, code);
+}
+
+/// [ST-25]
+void give_up_open_attempts(Producer& producer, Send& send) {
+  for (std::size_t number = 1; number <= send.attempts.size(); ++number) {
+    if (send.attempts[number - 1].open) close_attempt(producer, send, number, Result::unanswered);
+  }
+}
+
+/// [ST-35]
+Action fail(Producer& producer, Send& send) {
+  if (send.made() == 0) return finish(producer, send, Ending::call_timeout, 0);  // [ST-18]
+  const bool unanswered = newest_open(producer, send) != nullptr && !send.error_is_final;
+  const LastError error = unanswered ? error_of(ObservationKind::silent, 0) : send.error;
+  // [ST-36]
+  const bool ends_with_client_error = error.ending == Ending::client_error && !send.stored_status;
+  if (newest_open(producer, send) != nullptr && ends_with_client_error)
+    producer.usual_wait = std::min(send.begin.timeout, kLongestUsualWait);
+  give_up_open_attempts(producer, send);
+  return finish_unless_stored(producer, send, error.ending, error.code);
+}
+
+Action wait_for(const Producer& producer, Send& send, std::int64_t ms) {
+  return Waiting{set_timer(producer, send, ms), std::exchange(send.refresh, false)};
+}
+
+Action attempt_at(Producer& producer, Send& send, const MessageQueue& queue,
+                  const std::string& broker) {
+  // [ST-21]
+  const std::int64_t share = send.made() == 0 ? left(producer, send) : 3 * left(producer, send) / 4;
+  const std::int64_t limit =
+      set_timer(producer, send, std::min(attempt_timeout_of(send.begin), share));
+  if (!send.begin.oneway) record_start(producer, broker, producer.now);  // [ST-25]
+  // [ST-24]
+  const bool tried_before = send.named() ? send.made() > 0 : contains(send.brokers, broker);
+  send.attempts.push_back({queue, producer.now, limit, tried_before});
+  send.brokers.push_back(broker);
+  return Attempt{queue, broker, send.made(), limit, std::exchange(send.refresh, false)};
+}
+
+/// [ST-18] How long a route query before the first attempt may still take, in ms.
+std::int64_t time_for_first_route(const Producer& producer, const Send& send) {
+  return left(producer, send) - (kLeastTime - 1);
+}
+
+/// [ST-17]
+Action query_first_route(Producer& producer, Send& send, SendPhase phase) {
+  if (left(producer, send) < kLeastTime) return fail(producer, send);
+  send.phase = phase;
+  const bool from_template = phase == SendPhase::template_route;
+  return RouteQuery{from_template, set_timer(producer, send, time_for_first_route(producer, send))};
+}
+
+/// Starts a back-off, or the wait for a fresh route, of at most half of the remaining time. Returns
+/// its length in ms.
+std::int64_t start_delay(const Producer& producer, Send& send, SendPhase phase,
+                         std::int64_t longest) {
+  send.phase = phase;
+  const std::int64_t length = std::min(longest, left(producer, send) / 2);
+  send.delayed_until = producer.now + length;
+  return length;
+}
+
+/// [ST-31]
+Action query_fresh_route(Producer& producer, Send& send) {
+  send.route_is_stale = false;
+  send.refresh = send.refresh_at_end = false;  // [ST-30]
+  return RouteQuery{
+      false,
+      set_timer(producer, send, start_delay(producer, send, SendPhase::fresh_route, INT64_MAX))};
+}
+
+/// [ST-32]
+Action back_off(Producer& producer, Send& send) {
+  if (send.begin.retries <= 0) return fail(producer, send);
+  send.last_back_off = std::clamp<std::int64_t>(2 * send.last_back_off, 100, 1000);
+  send.attempts_before_back_off = send.attempts.size();
+  return wait_for(producer, send,
+                  start_delay(producer, send, SendPhase::back_off, send.last_back_off));
+}
+
+/// [ST-23]
+Action select_again_later(Producer& producer, Send& send) {
+  const std::int64_t tenth = std::min(attempt_timeout_of(send.begin), left(producer, send)) / 10;
+  return wait_for(producer, send, std::max(tenth, kLeastTime));
+}
+
+// ---- The steps after an event ----
+
+/// [ST-23]
+bool hangs(const Producer& producer, const Send& send, const AttemptState& attempt) {
+  const auto index = static_cast<std::size_t>(&attempt - send.attempts.data());
+  const std::string& broker = send.brokers[index];
+  const std::optional<Result> last = item_of(producer, broker).last;
+  if (last == Result::stored || last == Result::unsafe) return false;
+  return expected_cost(producer, broker) >=
+         2 * std::min(attempt_timeout_of(send.begin), left(producer, send));
+}
+
+/// [ST-23] `open`: the newest open attempt.
+bool is_much_faster(const Producer& producer, const Send& send, const std::string& broker,
+                    const AttemptState& open) {
+  const std::int64_t wait = wait_of(producer, open);
+  const FaultItem item = item_of(producer, broker);
+  if (wait <= 2 * producer.usual_wait + producer.settings.tolerance) return false;
+  const auto was_attempted_within = [&](std::int64_t span) {
+    return item.attempted_at && producer.now - *item.attempted_at < span;
+  };
+  const bool was_quick =
+      item.last && wait > 2 * expected_cost(producer, broker) + producer.settings.tolerance;
+  const bool is_late =
+      wait >= 3 * attempt_timeout_of(send.begin) || wait >= 3 * left(producer, send);
+  const bool is_spared = was_busy(producer, broker) && !hangs(producer, send, open);
+  if (!is_late) return was_quick && was_attempted_within(2 * wait) && !is_spared;
+  const bool is_known = item.last == Result::stored || item.last == Result::unsafe ||
+                        item.silent_since || was_attempted_within(wait);
+  return was_quick || !is_known;
+}
+
+/// The route query [ST-31] or the back-off [ST-32] that comes instead of an attempt at a broker, if
+/// any. `last_attempt`: the number of the send's last attempt at this broker; 0: none.
+std::optional<Action> delay_before_attempt(Producer& producer, Send& send,
+                                           std::size_t last_attempt) {
+  if (send.failed_last == 0) return std::nullopt;
+  const bool failed_last = last_attempt == send.failed_last;
+  const bool doubts_route =
+      send.error.ending == Ending::broker_error && send.error.code != kSystemBusy;
+  if (send.route_is_stale && failed_last) return query_fresh_route(producer, send);
+  if (send.route_is_stale && attempts_left(send) == 1 && doubts_route)
+    return query_fresh_route(producer, send);
+  if (last_attempt <= send.attempts_before_back_off) return std::nullopt;
+  if (failed_last && send.failure != ObservationKind::closed_reused)
+    return back_off(producer, send);
+  if (!failed_last && reached_no_broker(send.failure)) return back_off(producer, send);
+  return std::nullopt;
+}
+
+/// The steps 5 and 6.
+Action select_and_attempt(Producer& producer, Send& send) {
+  Topic& topic = producer.topics[send.begin.topic];
+  std::vector<std::string> no_candidates = send.refused;  // [ST-14]
+  for (std::size_t i = 0; i < send.brokers.size(); ++i) {
+    if (send.attempts[i].open) no_candidates.push_back(send.brokers[i]);
+  }
+  const std::optional<Choice> choice = select(producer, topic, send.brokers, no_candidates);
+  const AttemptState* open = newest_open(producer, send);
+  if (!choice) {
+    if (send.route_is_stale) return query_fresh_route(producer, send);
+    if (open != nullptr) return select_again_later(producer, send);
+    return fail(producer, send);
+  }
+  if (open != nullptr && !is_much_faster(producer, send, choice->broker, *open))
+    return select_again_later(producer, send);
+  if (const auto delay =
+          delay_before_attempt(producer, send, last_attempt_at(send.brokers, choice->broker)))
+    return *delay;
+  use_choice(producer, topic, *choice);
+  return attempt_at(producer, send, choice->queue, choice->broker);
+}
+
+/// The steps at the end of the page.
+Action continue_send(Producer& producer, Send& send) {
+  const AttemptState* open = newest_open(producer, send);
+  const bool is_overdue = open != nullptr && wait_of(producer, *open) >= open->limit;
+  if (is_overdue && !std::exchange(send.was_overdue, true)) send.refresh = true;  // [ST-30]
+
+  // [ST-34]
+  if (left(producer, send) <= 0 || (open == nullptr && !can_start_attempt(producer, send)))
+    return fail(producer, send);
+  if (send.phase == SendPhase::back_off || send.phase == SendPhase::fresh_route) {
+    if (producer.now < send.delayed_until)
+      return wait_for(producer, send, send.delayed_until - producer.now);
+  }
+  send.phase = SendPhase::answer;
+  if (open != nullptr && !is_overdue)
+    return wait_for(producer, send, open->limit - wait_of(producer, *open));
+  if (!can_start_attempt(producer, send)) return wait_for(producer, send, left(producer, send));
+  if (!send.named()) return select_and_attempt(producer, send);
+  // [ST-24]
+  if (const auto delay = delay_before_attempt(producer, send, send.attempts.size())) return *delay;
+  return attempt_at(producer, send, *send.begin.queue, send.owner_of_named);
+}
+
+// ---- Results ----
+
+/// The number of the open attempt that an observation is about; 0: there is none.
+std::size_t observed_attempt(const Send& send, const Report& seen) {
+  for (std::size_t number = send.attempts.size(); number > 0; --number) {
+    if (send.attempts[number - 1].open &&
+        (seen.attempt == 0 || std::cmp_equal(seen.attempt, number)))
+      return number;
+  }
+  return 0;
+}
+
+/// [ST-33]
+Action repeat(Producer& producer, Send& send, std::size_t number) {
+  send.attempts[number - 1].counts = false;
+  const MessageQueue queue = send.attempts[number - 1].queue;
+  const std::string broker = send.brokers[number - 1];
+  const Action repetition = attempt_at(producer, send, queue, broker);
+  send.attempts.back().is_repetition = true;
+  send.attempts.back().tried_before = send.attempts[number - 1].tried_before;
+  return repetition;
+}
+
+void remember_failure(Send& send, std::size_t number, ObservationKind what, std::int32_t code) {
+  send.failed_last = number;
+  send.failure = what;
+  if (reached_no_broker(what)) send.attempts[number - 1].counts = false;              // [ST-19]
+  if (refuses_message(what, code)) send.refused.push_back(send.brokers[number - 1]);  // [ST-29]
+  if (is_connect_failure(what)) send.refresh = true;                                  // [ST-30]
+  if (suggests_stale_route(what, code)) {
+    send.route_is_stale = true;  // [ST-31]
+    const bool can_wait =
+        what == ObservationKind::broker_error && (code == kSystemError || code == kSystemBusy);
+    (can_wait ? send.refresh_at_end : send.refresh) = true;  // [ST-30]
+  }
+  if (what == ObservationKind::answer) send.stored_status = code;      // [ST-27]
+  if (what == ObservationKind::answer || send.error_is_final) return;  // [ST-28]
+  send.error = error_of(what, code);
+  send.error_is_final = is_final(what, code, send.named());
+}
+
+bool has_list(Producer& producer, const Send& send) {
+  return !producer.topics[send.begin.topic].list.queues.empty();
+}
+
+/// [QL-16] A newer route may have moved the named queue to another broker.
+void follow_named_queue(Producer& producer, Send& send) {
+  if (send.named())
+    send.owner_of_named = owner_of(producer.topics[send.begin.topic], *send.begin.queue);
+}
+
+}  // namespace
+
+Action start(Producer& producer, Send& send) {
+  // [ST-16]
+  if (!send.begin.is_running) return finish(producer, send, Ending::not_running, 0);
+  if (!send.begin.is_valid) return finish(producer, send, Ending::invalid, 0);
+  follow_named_queue(producer, send);
+  if (send.named() || has_list(producer, send)) return continue_send(producer, send);  // [ST-17]
+  return query_first_route(producer, send, SendPhase::route);
+}
+
+Action resume(Producer& producer, Send& send, const LookedUp& answer) {
+  if (!send.waits_for_route()) return NoAction{};
+  follow_named_queue(producer, send);
+  notice_hold_up(producer, send);
+  const bool has_queues = !answer.failure && has_list(producer, send);
+  if (send.phase == SendPhase::fresh_route) {
+    if (has_queues) send.refused.clear();  // [ST-29]
+    send.phase = SendPhase::answer;
+    return continue_send(producer, send);
+  }
+  if (has_queues) return continue_send(producer, send);
+  if (answer.failure == RouteQueryFailure::unknown_topic && send.phase == SendPhase::route)
+    return query_first_route(producer, send, SendPhase::template_route);
+  const std::int32_t code =
+      answer.failure == RouteQueryFailure::no_name_server ? kClientNoNameServer : kClientNoRoute;
+  return finish(producer, send, Ending::client_error, code);  // [ST-17]
+}
+
+Action resume(Producer& producer, Send& send, const Report& seen) {
+  follow_named_queue(producer, send);
+  const std::size_t number = observed_attempt(send, seen);
+  const std::optional<Ending> aborted = ending_if_aborted(seen.what);
+  if (number == 0 && !aborted) return NoAction{};
+  notice_hold_up(producer, send);
+  if (aborted) {  // [ST-34]
+    give_up_open_attempts(producer, send);
+    return finish_unless_stored(producer, send, *aborted, 0);
+  }
+  if (seen.what == ObservationKind::handed_off) {  // [ST-22]
+    if (send.begin.oneway) {
+      record_hand_over(producer, send.brokers[number - 1]);
+      return finish(producer, send, Ending::handed_over, 0);
+    }
+    send.attempts[number - 1].waits_since = producer.now;
+    return continue_send(producer, send);
+  }
+  close_attempt(producer, send, number, result_of(seen.what, seen.code));
+  // [ST-27]
+  if (seen.what == ObservationKind::answer && (seen.code == kSuccess || !send.begin.retry_not_ok)) {
+    give_up_open_attempts(producer, send);
+    return finish(producer, send, Ending::answered, seen.code);
+  }
+  const bool may_repeat = !send.attempts[number - 1].is_repetition && !send.error_is_final &&
+                          left(producer, send) >= kLeastTime;
+  if (is_go_away(seen.what, seen.code) && may_repeat) return repeat(producer, send, number);
+  remember_failure(send, number, seen.what, seen.code);
+  return continue_send(producer, send);
+}
+
+Action resume(Producer& producer, Send& send, const Timer&) {
+  follow_named_queue(producer, send);
+  notice_hold_up(producer, send);
+  if (send.made() > 0) return continue_send(producer, send);
+  return left(producer, send) < kLeastTime
+             ? fail(producer, send)
+             : wait_for(producer, send, time_for_first_route(producer, send));
+}
+
+}  // namespace sidestep::model::strict

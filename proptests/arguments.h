@@ -1,0 +1,93 @@
+// Arguments for the sends of all three rules: random ones, and bad ones with the expected errors.
+#pragma once
+
+#include <functional>
+
+#include "proptests/describe.h"
+#include "send_types.h"
+#include "support/random.h"
+
+namespace sidestep::proptests {
+
+/// The public classes have done something wrong.
+struct Mismatch : std::logic_error {
+  using std::logic_error::logic_error;
+};
+
+/// `what` names the value in the message.
+void expect_equal(const auto& actual, const auto& expected, const auto&... what) {
+  if (actual != expected)
+    throw Mismatch(text(what..., " is ", actual, ", but should be ", expected));
+}
+
+/// How an attempt has ended, and the code.
+inline std::pair<ObservationKind, std::int32_t> random_result(support::Random& random) {
+  using enum ObservationKind;
+  const auto any = static_cast<ObservationKind>(random.between(0, static_cast<int>(handed_off)));
+  const auto what =
+      random.of({answer, answer, broker_error, broker_error, connect_refused, any, any});
+  if (what == answer) return {what, random.of({0, 0, 0, 0, 10, 11, 12})};
+  if (what != broker_error) return {what, 0};
+  return {what, random.of({1, 1, 2, 3, 13, 14, 16, 17, 29, 204, 205, 215, 1500, -1})};
+}
+
+struct BadCall {
+  std::string_view name;
+  std::string_view part;  ///< the bad argument, which FaultStrategyError must name
+  std::function<void()> make;
+};
+
+inline void expect_error(const BadCall& call) {
+  try {
+    call.make();
+  } catch (const FaultStrategyError& error) {
+    // The part of a route may go on with the name of a broker.
+    const std::string part = error.part();
+    return expect_equal(part.substr(0, part.find('[')), call.part, "the bad part of ", call.name);
+  }
+  throw Mismatch(text(call.name, " accepts a bad `", call.part, "`"));
+}
+
+/// Just outside the range of 0 to 100 years, or far outside.
+inline Duration bad_duration(support::Random& random) {
+  const Duration longest = std::chrono::years(100);
+  return random.of({Duration(-1), longest + Duration(1), Duration::min(), Duration::max()});
+}
+
+/// It also has a valid broker, so a call that acts too early leaves a trace.
+inline Route bad_route(support::Random& random) {
+  Route route{{"a", 7}};
+  if (random.percent(25))
+    route[""] = 1;
+  else
+    route["z"] = random.of<std::int32_t>({-1, 65536 - 7 + 1, INT32_MIN, INT32_MAX});
+  return route;
+}
+
+/// `new_send` makes a send from SendOptions. `send` is an open one that has made `attempts`
+/// attempts; it may be null if that is 0.
+std::vector<BadCall> bad_calls_of_sends(auto new_send, auto* send, std::int32_t attempts, Time now,
+                                        Duration bad) {
+  using enum ObservationKind;
+  std::vector<BadCall> calls{
+      {"Send", "timeout", [=] { new_send({.timeout = bad}); }},
+      {"Send", "retries", [=] { new_send({.retries = -1}); }},
+      {"Send", "attempt_timeout", [=] { new_send({.attempt_timeout = bad}); }},
+      {"start", "now", [=] { new_send({}).start(Time(bad)); }},
+      {"timer before start", "send", [=] { new_send({}).timer(now); }}};
+  if (attempts == 0) return calls;
+  calls.insert(
+      calls.end(),
+      {{"a second start", "send", [=] { send->start(now); }},
+       {"timer", "now", [=] { send->timer(Time(bad)); }},
+       {"report", "now", [=] { send->report(attempts, connect_refused, 0, Time(bad)); }},
+       {"report of attempt 0", "attempt", [=] { send->report(0, answer, 0, now); }},
+       {"report", "attempt", [=] { send->report(attempts + 1, answer, 0, now); }},
+       {"report", "what", [=] { send->report(attempts, ObservationKind{255}, 0, now); }},
+       {"report of an answer", "code", [=] { send->report(attempts, answer, 1, now); }},
+       {"report of an error", "code", [=] { send->report(attempts, broker_error, 0, now); }},
+       {"report of silence", "code", [=] { send->report(attempts, silent, 1, now); }}});
+  return calls;
+}
+
+}  // namespace sidestep::proptests

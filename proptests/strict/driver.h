@@ -1,0 +1,49 @@
+// Executes events with the classes of <sidestep/strict.h>.
+//
+// This header only declares these classes. So the wrong rules and the comparison with Coq get their
+// own variant of the rule by compiling driver.cpp once more.
+#pragma once
+
+#include <memory>
+#include <set>
+
+#include "model/strict/events.h"
+
+namespace sidestep::events {
+
+struct Outcome {
+  Action action{};
+  std::set<std::string> isolated{};   ///< the topic's isolated brokers, if the rule has selected
+  std::set<std::string> forgotten{};  ///< [PR-52] tried brokers that nothing uses any more
+};
+
+}  // namespace sidestep::events
+
+namespace sidestep::strict {
+
+class Strategy;
+class Send;
+
+class Driver {
+ public:
+  explicit Driver(const events::Settings& settings);
+  ~Driver();
+
+  events::Outcome step(const events::Event& event);
+
+  Strategy& strategy() { return *strategy_; }
+  /// nullptr: the slot has no open send.
+  Send* send_in(std::int32_t slot);
+  /// Unlike Strategy::cursor(), this draws no cursor. The topic must have a route.
+  std::optional<std::int32_t> cursor(const std::string& topic) const;
+
+ private:
+  struct Caller;
+
+  std::unique_ptr<Strategy> strategy_;
+  std::map<std::int32_t, std::unique_ptr<Send>> sends_;
+  std::set<std::string> tried_;
+  core::Millis now_ = 0;
+};
+
+}  // namespace sidestep::strict

@@ -1,0 +1,197 @@
+// What an outsider notes about a producer, from its events and their outcomes alone. Times are in
+// ms.
+// The observer calls no function of the rule, and reads no fault item. formal/strict/Observer.v
+// takes the same notes.
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "proptests/strict/driver.h"
+
+namespace sidestep::proptests {
+
+using namespace events;
+
+/// The clock may have been set back.
+inline Millis passed_since(Millis since, Millis now) { return std::max<Millis>(now - since, 0); }
+/// Longer waits all count alike.
+inline constexpr Millis kLongestWait = 1000000;
+
+inline bool no_connection(ObservationKind what) {
+  return what == ObservationKind::connect_refused || what == ObservationKind::connect_timed_out ||
+         what == ObservationKind::name_not_resolved;
+}
+
+/// What the end of an attempt has shown of a broker.
+struct BrokerResult {
+  enum Kind : std::uint8_t {
+    untried,
+    stored,    ///< with the status OK; the answer took between `least` and `most`
+    unsafe,    ///< stored with another status; the same holds
+    rejected,  ///< the code 1
+    busy,      ///< the code 2
+    failed,    ///< the code 14, no connection, a broken one, or 8 declined messages in a row
+    given_up,  ///< the broker had answered nothing for the time `least`
+    unknown,
+  };
+  Kind kind = untried;
+  Millis least = 0, most = 0;
+
+  bool is_confirmation() const { return kind == stored || kind == unsafe; }
+};
+
+struct BrokerNotes {
+  std::string name;
+  BrokerResult last{}, before{};  ///< its two latest results
+  /// its error codes that are about a message or a topic, since it stored a message; at most 8
+  std::int32_t declines = 0;
+  Millis busy_at = core::kNever;
+  Millis tried_at = core::kNever;  ///< the start of its latest attempt
+  std::int64_t tried_after = 0;    ///< the number of selections until then
+  /// the start of the first attempt since an attempt has ended
+  Millis asked_at = core::kNever;
+
+  bool has_declined() const { return declines > 0; }
+  bool was_busy(Millis now) const { return busy_at != core::kNever && now - busy_at < 10000; }
+  Millis silence(Millis now) const {
+    return asked_at == core::kNever ? 0 : std::min(passed_since(asked_at, now), kLongestWait);
+  }
+};
+
+struct AttemptNotes {
+  BrokerNotes* target = nullptr;
+  MessageQueue queue{};
+  Millis since = 0;          ///< the start, or the latest hand-over
+  Millis time_at_start = 0;  ///< the time that the send had left
+  bool is_open = true;
+  bool is_resend = false;  ///< it follows the code 1500
+  bool returns = false;    ///< the send had tried this broker before
+  /// an event came more than 100 ms after the timer was due, so the client itself was slow
+  bool stalled = false;
+};
+
+struct AttemptEnd {
+  ObservationKind what = ObservationKind::answer;
+  std::int32_t code = 0;
+};
+
+/// The three reasons for which a broker has a right to its share: properties 3, 5 and 6.
+enum class Right : std::uint8_t { recovered, as_fast, unharmed };
+
+/// A broker in the list of a topic. A *round* is the number of first attempts that the topic has
+/// had.
+struct ListedBroker {
+  struct QueueNotes {
+    std::int32_t id = 0;
+    std::int64_t chosen_in = 0;  ///< the round of its latest attempt
+    std::int64_t first_in = 0;   ///< the round of its latest first attempt; 0: none
+  };
+  BrokerNotes* notes = nullptr;
+  std::vector<QueueNotes> queues{};  ///< the one that has waited longest comes first
+  /// by Right: the latest round in which the producer owed the broker nothing
+  std::array<std::int64_t, 3> owed_since{};
+};
+
+struct TopicNotes {
+  QueueList list;
+  std::vector<ListedBroker> brokers;
+  std::int64_t round = 0;
+  /// the round in which the queue of the latest first attempt had its previous one; 0: none
+  std::int64_t previous_round = 0;
+};
+
+struct SendNotes {
+  Begin request;
+  TopicNotes* topic = nullptr;
+  Millis began = 0;
+  Millis timer_due = 0;
+  Millis looks_up_until = core::kNever;  ///< kNever: no route query is without an answer
+  std::vector<AttemptNotes> attempts{};
+  std::vector<AttemptEnd> ends{};           ///< in the order in which they came
+  std::size_t ends_before_route_query = 0;  ///< how many of them came before the latest route query
+  /// the brokers of the list when the send began
+  std::vector<const BrokerNotes*> first_brokers{};
+  /// those of them for which the conditions of property 10 have held at each moment
+  std::vector<const BrokerNotes*> promising{};
+  bool is_open = false;
+  bool had_two_open = false;   ///< two of its attempts were open at the same time
+  bool had_queues = false;     ///< at its start, or after a route query
+  bool had_tried_all = false;  ///< it has waited when the list had no untried broker
+  /// [ST-32] a timer came after a failure, and since the latest attempt started. That attempt may
+  /// still have been open: a send also backs off before a hedged request.
+  bool may_have_backed_off = false;
+
+  Millis time_left(Millis now) const { return request.timeout - passed_since(began, now); }
+  bool has_open_attempt() const { return std::ranges::any_of(attempts, &AttemptNotes::is_open); }
+  bool has_tried(const BrokerNotes& broker) const {
+    return std::ranges::any_of(
+        attempts, [&](const AttemptNotes& attempt) { return attempt.target == &broker; });
+  }
+  bool has_untried_broker() const {
+    return std::ranges::any_of(
+        topic->brokers, [&](const ListedBroker& broker) { return !has_tried(*broker.notes); });
+  }
+};
+
+/// The moment between an event of a send and its action. The notes have the event, and not yet the
+/// action.
+struct SendMoment {
+  Millis now = 0, tolerance = 0;
+  std::int64_t selections = 0;
+  /// how long the producer's latest confirmation took, or the timeout of a send that got none
+  Millis usual_wait = 0;
+  SendNotes& send;
+  const Action& action;
+  /// the brokers that were isolated at the selection; only property 1 reads this
+  const std::set<std::string>& isolated;
+  bool fits = false;  ///< the send waits for this event
+  bool is_begin = false, is_timer = false, is_hand_over = false, aborts = false;
+  bool brings_no_queues = false;  ///< the event ends a route query, which has found no queue
+  /// the event is the code 1500 for this attempt, which is no resend itself
+  std::optional<AttemptNotes> resent{};
+  BrokerNotes* chosen = nullptr;  ///< where the action goes, if it is an attempt
+  /// when the send needs its timer
+  std::optional<Millis> limit{};
+
+  template <class Kind>
+  const Kind* does() const {
+    return std::get_if<Kind>(&action);
+  }
+  /// The rule has chosen the queue of an attempt.
+  bool chooses() const { return chosen != nullptr && !send.request.queue && !resent; }
+  bool is_first() const { return send.attempts.empty(); }
+};
+
+class Observer {
+ public:
+  explicit Observer(const Settings& settings) : tolerance_(settings.tolerance) {}
+  Observer(const Observer&) = delete;  // the notes point to each other
+
+  /// Notes an event. If it is an event of a send, this returns the moment, and the caller then
+  /// calls note_action().
+  std::optional<SendMoment> note_event(const Event& event, const Outcome& outcome);
+  void note_action(const SendMoment& moment);
+  void forget(const std::string& name) { broker(name) = {name}; }
+
+ private:
+  void note_outside_sends(const Event& event);
+  void note_route(const SetRoute& event);
+  void note_begin(SendNotes& send, const Begin& event);
+  void note_observation(SendMoment& moment, const Report& event);
+  void end_attempt(const SendNotes& send, AttemptNotes& attempt, AttemptEnd end);
+  void give_up_attempts(SendNotes& send);
+  BrokerNotes& broker(const std::string& name);
+
+  Millis tolerance_, now_ = 0, usual_wait_ = 0;
+  std::int64_t selections_ = 0;
+  std::map<std::string, BrokerNotes> brokers_;
+  std::map<std::string, TopicNotes> topics_;
+  std::map<std::int32_t, SendNotes> sends_;
+};
+
+}  // namespace sidestep::proptests

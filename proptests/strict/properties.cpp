@@ -1,0 +1,726 @@
+// The numbers here are the promise, so they are written out. If they came from the rule, a wrong
+// rule would change its own test.
+#include "proptests/strict/properties.h"
+
+#include <utility>
+
+#include "proptests/strict/describe.h"
+#include "support/text.h"
+
+namespace sidestep::proptests {
+namespace {
+
+// The times between attempts that 2 and 3 promise.
+constexpr Millis kShortGap = 500, kLongGap = 2000, kLongestGap = 30000;
+
+Finding broken_by(std::string why) { return {Finding::broken, std::move(why)}; }
+Finding holds_if_at_stake(bool at_stake) {
+  return {at_stake ? Finding::holds : Finding::not_at_stake};
+}
+std::string in_ms(Millis time) { return std::to_string(time) + " ms"; }
+
+/// The first broker of the list that passes the test; nullptr if there is none.
+template <class Test>
+const BrokerNotes* some_broker(const SendMoment& m, Test test) {
+  for (const ListedBroker& listed : m.send.topic->brokers) {
+    if (test(*listed.notes)) return listed.notes;
+  }
+  return nullptr;
+}
+
+// ---- Brokers ----
+
+/// How long the broker takes, if it is known to work: its latest result is OK, it declines nothing,
+/// and was not busy within 10 s.
+std::optional<Millis> working_delay(const SendMoment& m, const BrokerNotes& b) {
+  if (b.last.kind != BrokerResult::stored || b.has_declined() || b.was_busy(m.now))
+    return std::nullopt;
+  return std::max(b.last.most, b.silence(m.now));
+}
+
+bool has_failed(const BrokerNotes& b) {
+  const bool failed_before =
+      b.before.kind == BrokerResult::rejected || b.before.kind == BrokerResult::failed;
+  return b.last.kind == BrokerResult::failed ||
+         (b.last.kind == BrokerResult::rejected && failed_before);
+}
+
+/// How late the broker keeps answering. An error, and a second status other than OK, count as 500
+/// ms.
+Millis lateness(const SendMoment& m, const BrokerNotes& b) {
+  const auto twice = [&](BrokerResult::Kind kind) {
+    return b.last.kind == kind && b.before.kind == kind;
+  };
+  Millis late = 0;
+  if (twice(BrokerResult::stored)) late = std::min(b.last.least, b.before.least);
+  if (b.last.kind == BrokerResult::given_up) late = b.last.least;
+  if (has_failed(b) || b.last.kind == BrokerResult::busy || twice(BrokerResult::unsafe)) late = 500;
+  return std::max(b.silence(m.now), late);
+}
+
+bool has_gap(const SendMoment& m, const BrokerNotes& b, Millis time, std::int64_t selections) {
+  return (b.tried_at == core::kNever || passed_since(b.tried_at, m.now) >= time) &&
+         m.selections - b.tried_after >= selections;
+}
+
+/// The time that a broker is known to take at least.
+Millis least_time(const SendMoment& m, const BrokerNotes& b) {
+  Millis least = 0;
+  if (b.last.kind == BrokerResult::stored || b.last.kind == BrokerResult::given_up)
+    least = b.last.least;
+  if (b.last.kind == BrokerResult::rejected && b.before.kind == BrokerResult::stored)
+    least = b.before.least;
+  if (b.last.kind == BrokerResult::busy || b.last.kind == BrokerResult::unsafe) least = 500;
+  return std::max(b.silence(m.now), has_failed(b) ? kLongestWait : least);
+}
+
+/// Twice the time of the fastest broker, and the tolerance.
+Millis about_as_fast(const SendMoment& m) {
+  Millis fastest = kLongestWait;
+  for (const ListedBroker& listed : m.send.topic->brokers)
+    fastest = std::min(fastest, least_time(m, *listed.notes));
+  return 2 * fastest + m.tolerance;
+}
+
+/// [QL-16] The attempt goes to the broker that has its queue.
+bool goes_to_owner(const SendMoment& m) {
+  return m.chosen->name == m.send.topic->list.owner_of(m.does<Attempt>()->queue);
+}
+
+// ---- Shares ----
+
+bool is_within(const BrokerResult& result, Millis bound) {
+  return result.kind == BrokerResult::untried ||
+         (result.kind == BrokerResult::stored && result.most <= bound);
+}
+
+/// `as_fast`: about_as_fast().
+bool has_right(const SendMoment& m, Right right, const BrokerNotes& b, Millis as_fast) {
+  const auto was_within = [&](Millis bound, const BrokerResult& result) {
+    return b.silence(m.now) <= bound && is_within(result, bound);
+  };
+  switch (right) {
+    case Right::recovered:
+      return has_gap(m, b, kLongestGap, kLongestGap / 1000) ||
+             (!b.has_declined() && was_within(m.tolerance, b.last));
+    case Right::as_fast: return !b.has_declined() && was_within(as_fast, b.last);
+    case Right::unharmed:
+    default:
+      return (b.has_declined() && was_within(as_fast, b.last)) ||
+             ((b.last.kind == BrokerResult::rejected || b.last.kind == BrokerResult::stored) &&
+              was_within(as_fast, b.before));
+  }
+}
+
+/// Counts this choice for each queue whose right it ignores. A retry owes nothing to a broker that
+/// its send has tried.
+void count_passed_over(const SendMoment& m) {
+  TopicNotes& topic = *m.send.topic;
+  if (m.is_first()) ++topic.round;
+  const Millis as_fast = about_as_fast(m);
+  for (ListedBroker& listed : topic.brokers) {
+    for (const Right right : {Right::recovered, Right::as_fast, Right::unharmed}) {
+      if (m.send.has_tried(*listed.notes) || !has_right(m, right, *listed.notes, as_fast))
+        listed.owed_since[static_cast<std::size_t>(right)] = topic.round;
+    }
+    if (listed.notes != m.chosen) continue;
+    // If the list has a queue twice, the entry that has waited longer counts as chosen.
+    const auto queue = std::ranges::find(listed.queues, m.does<Attempt>()->queue.queue_id,
+                                         &ListedBroker::QueueNotes::id);
+    if (queue == listed.queues.end()) continue;
+    queue->chosen_in = topic.round;
+    if (m.is_first()) topic.previous_round = std::exchange(queue->first_in, topic.round);
+    std::rotate(queue, queue + 1, listed.queues.end());
+  }
+}
+
+/// No queue with this right is passed over by as many first attempts in a row as the list has
+/// queues.
+Finding keeps_share(const SendMoment& m, Right right, const char* reason) {
+  if (!m.chooses()) return {};
+  const TopicNotes& topic = *m.send.topic;
+  bool at_stake = false;
+  for (const ListedBroker& listed : topic.brokers) {
+    const BrokerNotes& b = *listed.notes;
+    const std::int64_t passed_over =
+        topic.round - std::max(listed.owed_since[static_cast<std::size_t>(right)],
+                               listed.queues.front().chosen_in);
+    if (passed_over >= std::ssize(topic.list.queues))
+      return broken_by("queue " + text(MessageQueue{b.name, listed.queues.front().id}) +
+                       " got none of the last " +
+                       support::counted(topic.list.queues.size(), "first attempt") +
+                       ", although its broker " + reason);
+    const bool had_trouble = b.has_declined() || !is_within(b.last, m.tolerance) ||
+                             (right == Right::recovered && !is_within(b.before, m.tolerance));
+    at_stake = at_stake || (passed_over > 0 && had_trouble);
+  }
+  return holds_if_at_stake(at_stake);
+}
+
+// ---- Sends ----
+
+std::int64_t allowed_attempts(const SendNotes& s) {
+  return s.request.oneway ? 1 : std::int64_t{1} + s.request.retries;
+}
+
+Millis attempt_timeout_of(const SendNotes& s) {
+  return std::max<Millis>(
+      10, s.request.cap > 0 ? s.request.cap : s.request.timeout / allowed_attempts(s));
+}
+
+/// The attempts that may have reached a broker.
+std::int64_t reached_attempts(const SendNotes& s) {
+  const auto never_left = [](AttemptEnd end) {
+    return no_connection(end.what) || end.what == ObservationKind::no_address ||
+           end.what == ObservationKind::no_time;
+  };
+  return std::ranges::count(s.attempts, false, &AttemptNotes::is_resend) -
+         std::ranges::count_if(s.ends, never_left);
+}
+
+/// The latest store status that a broker gave.
+std::optional<std::int32_t> store_status(const SendNotes& s) {
+  const auto answer = std::find_if(s.ends.rbegin(), s.ends.rend(), [](AttemptEnd end) {
+    return end.what == ObservationKind::answer;
+  });
+  return answer == s.ends.rend() ? std::nullopt : std::optional(answer->code);
+}
+
+/// The codes 204 and 205 are retried only at another broker.
+bool had_final_error(const SendNotes& s) {
+  return std::ranges::any_of(s.ends, [&](AttemptEnd end) {
+    constexpr std::array kRetried{1, 2, 14, 16, 17, 29, 215, 1500};
+    if (end.what != ObservationKind::broker_error)
+      return end.what == ObservationKind::bad_argument || end.what == ObservationKind::flow_control;
+    if (end.code == 204 || end.code == 205) return s.request.queue.has_value();
+    return std::ranges::count(kRetried, end.code) == 0;
+  });
+}
+
+/// The broker can't take this message at all.
+bool is_refusal(AttemptEnd end) {
+  constexpr std::array kRefusing{16, 17, 204, 205};
+  return end.what == ObservationKind::no_address ||
+         (end.what == ObservationKind::broker_error && std::ranges::count(kRefusing, end.code) > 0);
+}
+
+bool fails(const SendMoment& m) {
+  const auto* end = m.does<Finished>();
+  return end && end->ending != Ending::answered && end->ending != Ending::handed_over && !m.aborts;
+}
+
+/// An error code, or a missing address, since the latest route query.
+bool doubts_route(const SendNotes& s) {
+  return std::any_of(s.ends.begin() + static_cast<std::ptrdiff_t>(s.ends_before_route_query),
+                     s.ends.end(), [](AttemptEnd end) {
+                       return end.what == ObservationKind::broker_error ||
+                              end.what == ObservationKind::no_address;
+                     });
+}
+
+/// The producer must take this send. The rule's own verdict is not asked, or else a rule could
+/// refuse every message. Validation has its own requirements, in spec/validation.md.
+bool is_acceptable(const SendMoment& m) {
+  return m.send.request.is_running && m.send.request.is_valid;
+}
+
+/// The rule must find a queue for this send.
+bool is_valid_send(const SendMoment& m) { return is_acceptable(m) && !m.send.request.queue; }
+
+bool can_try_another_broker(const SendMoment& m) {
+  const SendNotes& s = m.send;
+  return is_valid_send(m) && s.had_queues && !had_final_error(s) &&
+         reached_attempts(s) < allowed_attempts(s) && s.time_left(m.now) >= 10 &&
+         s.has_untried_broker();
+}
+
+bool others_are_new(const SendMoment& m) {
+  return !some_broker(m, [&](const BrokerNotes& b) {
+    return !m.send.has_tried(b) && (b.last.kind != BrokerResult::untried ||
+                                    b.tried_at != core::kNever || b.asked_at != core::kNever);
+  });
+}
+
+/// Each untried broker has room, and has had an attempt within twice the per-attempt timeout.
+bool others_are_fresh(const SendMoment& m) {
+  return !some_broker(m, [&](const BrokerNotes& b) {
+    const bool is_fresh =
+        b.tried_at != core::kNever && m.now - b.tried_at < 2 * attempt_timeout_of(m.send);
+    return !m.send.has_tried(b) && (!is_fresh || b.was_busy(m.now));
+  });
+}
+
+/// An untried broker that is known to work, is about as fast as the fastest, and whose delay passes
+/// the test.
+template <class Test>
+const BrokerNotes* prompt_broker(const SendMoment& m, Test test) {
+  const Millis as_fast = about_as_fast(m);
+  return some_broker(m, [&](const BrokerNotes& b) {
+    const std::optional<Millis> delay = working_delay(m, b);
+    return delay && *delay <= as_fast && !m.send.has_tried(b) && test(*delay);
+  });
+}
+
+/// The per-attempt timeout, or the remaining time if that is less.
+Millis measure_of(const SendMoment& m) {
+  return std::min(attempt_timeout_of(m.send), m.send.time_left(m.now));
+}
+
+/// The time that an attempt has for itself.
+Millis own_time(const SendNotes& s, const AttemptNotes& a) {
+  const bool is_first = &a == &s.attempts.front();
+  return std::min(attempt_timeout_of(s), is_first ? a.time_at_start : 3 * a.time_at_start / 4);
+}
+
+/// Beyond its own time, an open attempt is a reason for a time of `wait_limit`, in short steps. So
+/// it is while its wait is usual for this producer.
+bool has_reason_to_wait(const SendMoment& m, Millis wait_limit) {
+  const Millis limit = m.limit.value_or(0);
+  const Millis longest = std::max(wait_limit, 2 * m.usual_wait + m.tolerance);
+  const bool is_short_step = limit <= std::max<Millis>(10, measure_of(m) / 10);
+  const auto is_reason = [&](const AttemptNotes& a) {
+    const Millis wait = passed_since(a.since, m.now);
+    return a.is_open && (wait + limit <= own_time(m.send, a) || (wait <= longest && is_short_step));
+  };
+  return m.send.had_tried_all || m.now + limit <= m.send.looks_up_until ||
+         std::ranges::any_of(m.send.attempts, is_reason);
+}
+
+/// The wait of the newest open attempt. An attempt must be open.
+Millis shortest_wait(const SendMoment& m) {
+  Millis shortest = core::kTimeEnd;
+  for (const AttemptNotes& a : m.send.attempts) {
+    if (a.is_open) shortest = std::min(shortest, passed_since(a.since, m.now));
+  }
+  return shortest;
+}
+
+/// The open attempt with the shortest wait has had its own time.
+bool has_waited(const SendMoment& m) {
+  const Millis shortest = shortest_wait(m);
+  return std::ranges::any_of(m.send.attempts, [&](const AttemptNotes& a) {
+    return a.is_open && passed_since(a.since, m.now) == shortest && own_time(m.send, a) <= shortest;
+  });
+}
+
+bool has_reason_to_fail(const SendMoment& m) {
+  const SendNotes& s = m.send;
+  if (!is_acceptable(m) || s.time_left(m.now) < 10) return true;
+  if (reached_attempts(s) >= allowed_attempts(s) || had_final_error(s)) return true;
+  if (m.is_first() && m.brings_no_queues) return true;
+  if (!s.request.queue && s.topic->brokers.empty()) return true;
+  const bool has_nowhere_else = s.request.queue || !s.has_untried_broker();
+  const bool wants_no_back_off = !m.is_first() && s.request.retries <= 0;
+  return has_nowhere_else && (wants_no_back_off || std::ranges::any_of(s.ends, is_refusal));
+}
+
+// ---- A whole send ----
+
+bool has_usual_settings(const SendMoment& m) {
+  const SendNotes& s = m.send;
+  const bool has_attempt_for_each =
+      std::ssize(s.first_brokers) <= std::min<std::int64_t>(3, allowed_attempts(s));
+  const bool has_time =
+      s.request.timeout >= 3000 && 4 * attempt_timeout_of(s) <= 3 * s.request.timeout;
+  return is_valid_send(m) && !s.request.oneway && has_attempt_for_each && has_time &&
+         m.tolerance <= 25;
+}
+
+/// No timer is late, and a request is handed over at once.
+bool is_punctual(const SendMoment& m) {
+  const SendNotes& s = m.send;
+  if (m.now < s.began || (!m.is_first() && m.now > s.timer_due)) return false;
+  return std::ranges::all_of(s.attempts, [&](const AttemptNotes& a) {
+    return a.time_at_start == s.began + s.request.timeout - a.since;
+  });
+}
+
+/// The list keeps the good broker, and gets no new one.
+bool keeps_list(const SendMoment& m, const BrokerNotes& good) {
+  const auto is_new = [&](const BrokerNotes& b) {
+    return std::ranges::count(m.send.first_brokers, &b) == 0;
+  };
+  return some_broker(m, [&](const BrokerNotes& b) { return &b == &good; }) &&
+         !some_broker(m, is_new);
+}
+
+/// The good broker confirms an attempt of this send within 25 ms.
+bool stores_promptly(const SendMoment& m, const BrokerNotes& good) {
+  return store_status(m.send) == 0 ||
+         std::ranges::all_of(m.send.attempts, [&](const AttemptNotes& a) {
+           return a.target != &good || (a.is_open && m.now - a.since <= 25);
+         });
+}
+
+/// Until the send tries the good broker, the producer has seen nothing that speaks against hedging.
+bool has_seen_no_overload(const SendMoment& m, const BrokerNotes& good) {
+  if (m.is_first() || m.send.has_tried(good)) return true;
+  const std::optional<Millis> delay = working_delay(m, good);
+  const bool is_quick = delay && *delay <= std::min<Millis>(25, about_as_fast(m));
+  return m.usual_wait <= 100 && (is_quick || others_are_new(m));
+}
+
+/// Drops the brokers for which this moment misses a condition of property 10.
+void keep_promising(const SendMoment& m) {
+  if (m.send.promising.empty()) return;
+  const bool is_undisturbed = !m.aborts && !had_final_error(m.send) && !m.resent;
+  if (!has_usual_settings(m) || !is_punctual(m) || !is_undisturbed) m.send.promising.clear();
+  std::erase_if(m.send.promising, [&](const BrokerNotes* good) {
+    return !keeps_list(m, *good) || !stores_promptly(m, *good) || !has_seen_no_overload(m, *good);
+  });
+}
+
+Finding is_honest(const SendMoment& m, const Finished& end) {
+  const std::optional<std::int32_t> status = store_status(m.send);
+  if (status && (end.ending != Ending::answered || end.code != *status))
+    return broken_by("a broker has stored the message with the status " + std::to_string(*status) +
+                     ", but the send does not say so");
+  if (!status && end.ending == Ending::answered)
+    return broken_by("the send reports \"stored\", but no broker has confirmed the message");
+  if (!status && (end.ending == Ending::handed_over) != (m.send.request.oneway && m.is_hand_over))
+    return broken_by(m.is_hand_over ? "the send does not report its hand-over"
+                                    : "the send reports a hand-over that has not happened");
+  return {Finding::holds};
+}
+
+// ---- Names and dates ----
+
+constexpr Millis kLaterDate = 1000000000;
+
+/// The order of the names stays the same. The order of their hashes does not.
+void rename_broker(std::string& name) { name.insert(0, "b"); }
+
+Event later_and_renamed(Event event) {
+  if (auto* clock = std::get_if<SetClock>(&event)) clock->now += kLaterDate;
+  if (auto* removed = std::get_if<Forget>(&event)) rename_broker(removed->broker);
+  if (auto* begin = std::get_if<Begin>(&event); begin && begin->queue)
+    rename_broker(begin->queue->broker_name);
+  if (auto* route = std::get_if<SetRoute>(&event)) {
+    std::ranges::for_each(route->list.queues, rename_broker, &MessageQueue::broker_name);
+    std::ranges::for_each(route->list.owners, rename_broker);
+    std::ranges::for_each(route->list.brokers, rename_broker);
+  }
+  return event;
+}
+
+Action with_renamed_brokers(Action action) {
+  if (auto* attempt = std::get_if<Attempt>(&action)) {
+    rename_broker(attempt->queue.broker_name);
+    rename_broker(attempt->broker);
+  }
+  return action;
+}
+
+}  // namespace
+
+namespace properties {
+
+// [ST-14]
+Finding isolated_broker_is_never_chosen(const SendMoment& m) {
+  if (!m.chooses()) return {};
+  const auto is_isolated = [&](const BrokerNotes& b) { return m.isolated.contains(b.name); };
+  const BrokerNotes* const alternative =
+      some_broker(m, [&](const BrokerNotes& b) { return !m.send.has_tried(b) && !is_isolated(b); });
+  // `strict` never isolates all brokers of a list
+  if (alternative == nullptr && !m.is_first()) return {};
+  if (!is_isolated(*m.chosen)) return holds_if_at_stake(some_broker(m, is_isolated) != nullptr);
+  return broken_by("the attempt goes to the isolated broker " + m.chosen->name +
+                   (alternative
+                        ? ", although broker " + alternative->name + " is available and untried"
+                        : ", and all others are isolated, too"));
+}
+
+// [ST-9] [ST-10]
+Finding avoidance(const SendMoment& m) {
+  if (!m.chooses() || !m.is_first()) return {};
+  // of the brokers that work; the fastest one asks for the longest gap
+  std::optional<Millis> best;
+  for (const ListedBroker& listed : m.send.topic->brokers) {
+    if (const std::optional<Millis> delay = working_delay(m, *listed.notes))
+      best = std::min(*delay, best.value_or(*delay));
+  }
+  if (!best) return {};
+  const auto needs_gap = [&](const BrokerNotes& b) {
+    const Millis late = lateness(m, b), acceptable = 2 * *best + m.tolerance;
+    if (has_failed(b) && !has_gap(m, b, kShortGap, 0)) return true;
+    const bool is_much_worse = late >= std::max<Millis>(500, 5 * acceptable);
+    if (is_much_worse && !has_gap(m, b, kLongGap, kLongGap / 1000)) return true;
+    const Millis growing_gap = std::min(3 * late, kLongestGap);
+    const bool is_slow = !has_failed(b) && late >= 4 * acceptable;
+    return is_slow && !has_gap(m, b, growing_gap, growing_gap / 1000);
+  };
+  if (!needs_gap(*m.chosen)) return holds_if_at_stake(some_broker(m, needs_gap) != nullptr);
+  return broken_by("broker " + m.chosen->name +
+                   (has_failed(*m.chosen) ? " has failed" : " is in trouble") +
+                   ", but gets a first attempt " + in_ms(passed_since(m.chosen->tried_at, m.now)) +
+                   " after its last attempt. Another broker answers within " + in_ms(*best));
+}
+
+// [ST-12] [ST-15]
+Finding return_(const SendMoment& m) {
+  return keeps_share(m, Right::recovered, "answers promptly or has had no attempt for 30 s");
+}
+Finding equal_shares(const SendMoment& m) {
+  return keeps_share(m, Right::as_fast, "is about as fast as the fastest");
+}
+Finding no_harm(const SendMoment& m) {
+  return keeps_share(m, Right::unharmed, "has had only one bad message or one slow answer");
+}
+
+// [ST-14] [ST-23] [ST-34]
+Finding delivery(const SendMoment& m) {
+  if (!m.fits) return {};
+  const SendNotes& s = m.send;
+  const auto* end = m.does<Finished>();
+  if (m.is_begin && is_valid_send(m) && !s.had_queues && s.request.timeout >= 10 &&
+      !m.does<RouteQuery>())
+    return broken_by("the send has no queues, and does not look up the route");
+  if (fails(m) && s.has_open_attempt() && s.time_left(m.now) > 0)
+    return broken_by("the send fails, although it has time and an open attempt");
+  if ((end && !fails(m)) || !can_try_another_broker(m)) return {};
+  if (fails(m))
+    return broken_by(
+        "the send fails, although it has attempts and time left for an untried broker");
+  if (m.chooses() && s.has_tried(*m.chosen))
+    return broken_by("the retry goes back to broker " + m.chosen->name + " before all are tried");
+  if (m.chooses() && !m.is_first() && m.chosen->last.kind != BrokerResult::stored) {
+    if (const BrokerNotes* const better = prompt_broker(m, [](Millis) { return true; }))
+      return broken_by("the retry goes to broker " + m.chosen->name + ", although only broker " +
+                       better->name + " is known to work");
+  }
+  const Millis left = s.time_left(m.now);
+  const Millis own_limit = std::min(attempt_timeout_of(s), m.is_first() ? left : 3 * left / 4);
+  if (m.chooses() && m.limit > own_limit)
+    return broken_by("the attempt gets more than its own time, although others are untried");
+  if (m.does<RouteQuery>() && (!doubts_route(s) || 2 * m.limit.value_or(0) > s.time_left(m.now)))
+    return broken_by(
+        "the send waits for a route without a reason, or for more than half of its time");
+  if (m.does<Waiting>()) {
+    const Millis late = 3 * measure_of(m);
+    if (!has_reason_to_wait(m, others_are_new(m) ? late : core::kTimeEnd))
+      return broken_by("the send goes on waiting, although it could try another broker");
+    const Millis least = others_are_fresh(m) ? std::min(attempt_timeout_of(s), late) : late;
+    const auto is_waited_for_too_long = [&](Millis delay) {
+      return !has_reason_to_wait(m, std::max(least, 4 * delay + 3 * m.tolerance));
+    };
+    if (const BrokerNotes* const better = prompt_broker(m, is_waited_for_too_long))
+      return broken_by("the send goes on waiting, although broker " + better->name +
+                       " answers promptly");
+  }
+  return holds_if_at_stake(!m.is_first());
+}
+
+// [ST-19] [ST-23] [ST-33]
+Finding copies(const SendMoment& m) {
+  if (m.chosen == nullptr || m.is_first()) return {};
+  const SendNotes& s = m.send;
+  if (m.resent && m.chosen != m.resent->target)
+    return broken_by("the resend after the code 1500 goes to another broker");
+  if (!m.resent && reached_attempts(s) >= allowed_attempts(s))
+    return broken_by("more than " +
+                     support::counted(static_cast<std::size_t>(allowed_attempts(s)), "attempt") +
+                     " may reach a broker");
+  if (store_status(s) == 0) return broken_by("an attempt follows a confirmation");
+  if (had_final_error(s)) return broken_by("an attempt follows a final error");
+  if (!m.resent && s.has_open_attempt() && !has_waited(m))
+    return broken_by("another attempt starts before the open one has had its own time");
+  return {Finding::holds};
+}
+
+// [ST-16] [ST-18] [ST-27]
+Finding one_honest_result(const SendMoment& m) {
+  const bool is_ignored = m.does<NoAction>() != nullptr;
+  if (!m.fits)
+    return is_ignored ? Finding{}
+                      : broken_by("the send acts on an event that it does not wait for");
+  if (const auto* end = m.does<Finished>()) return is_honest(m, *end);
+  if (is_ignored) return broken_by("the send ignores its event");
+  const Millis left = m.send.time_left(m.now);
+  if (*m.limit <= 0 || *m.limit > left)
+    return broken_by("the send goes on for " + in_ms(*m.limit) + " with " + in_ms(left) + " left");
+  if (m.aborts || (m.send.request.oneway && m.is_hand_over))
+    return broken_by("the send goes on after the event that ends it");
+  const std::optional<std::int32_t> status = store_status(m.send);
+  if (status && (*status == 0 || !m.send.request.retry_not_ok))
+    return broken_by("the send goes on after a confirmation");
+  return {};
+}
+
+Finding chosen_queue_exists(const SendMoment& m) {
+  if (!m.chooses()) return {};
+  const MessageQueue& queue = m.does<Attempt>()->queue;
+  const std::vector<MessageQueue>& list = m.send.topic->list.queues;
+  if (std::ranges::find(list, queue) != list.end() && goes_to_owner(m)) return {Finding::holds};
+  return broken_by("the topic's list has no queue " + text(queue, " at broker ", m.chosen->name));
+}
+
+// [ST-34]
+Finding fails_for_a_reason(const SendMoment& m) {
+  if (!m.fits || !fails(m)) return {};
+  if (has_reason_to_fail(m)) return {Finding::holds};
+  return broken_by("the send fails, although it has time, an attempt and a broker left");
+}
+
+// [ST-15]
+Finding no_double_share(const SendMoment& m) {
+  if (!m.chooses() || !m.is_first() || m.send.topic->previous_round == 0) return {};
+  const TopicNotes& topic = *m.send.topic;
+  for (const ListedBroker& listed : topic.brokers) {
+    const ListedBroker::QueueNotes& queue = listed.queues.front();
+    const std::int64_t owed_since = listed.owed_since[static_cast<std::size_t>(Right::as_fast)];
+    if (std::max(owed_since, queue.chosen_in) < topic.previous_round)
+      return broken_by("queue " + text(m.does<Attempt>()->queue) +
+                       " gets a second first attempt before queue " +
+                       text(MessageQueue{listed.notes->name, queue.id}) +
+                       " gets one, whose broker is about as fast as the fastest");
+  }
+  return {Finding::holds};
+}
+
+// [ST-24]
+Finding named_queue_is_kept(const SendMoment& m) {
+  if (m.chosen == nullptr || !m.send.request.queue) return {};
+  const MessageQueue& queue = m.does<Attempt>()->queue;
+  const MessageQueue& wanted = m.resent ? m.resent->queue : *m.send.request.queue;
+  if (queue == wanted && (m.resent || goes_to_owner(m))) return {Finding::holds};
+  return broken_by("the attempt goes to queue " + text(queue, " at broker ", m.chosen->name) +
+                   ", not to the named one");
+}
+
+Finding stored_beside_a_prompt_broker(const SendMoment& m) {
+  const auto* end = m.does<Finished>();
+  if (!m.fits || end == nullptr || m.send.promising.empty()) return {};
+  if (end->ending == Ending::answered) return holds_if_at_stake(m.send.attempts.size() > 1);
+  return broken_by("the send fails, although nothing speaks against broker " +
+                   m.send.promising.front()->name);
+}
+
+// [ST-7] [ST-9]
+Finding failed_broker_rests(const SendMoment& m) {
+  if (!m.chooses() || !m.is_first()) return {};
+  const auto may_work = [](const BrokerNotes& b) {
+    return (b.last.kind == BrokerResult::untried || b.last.is_confirmation()) && !b.has_declined();
+  };
+  const auto needs_gap = [&](const BrokerNotes& b) {
+    const bool stores_nothing = has_failed(b) || b.last.kind == BrokerResult::busy;
+    return stores_nothing && !has_gap(m, b, kShortGap, 0);
+  };
+  const BrokerNotes* const better = some_broker(m, may_work);
+  if (better == nullptr) return {};
+  if (!needs_gap(*m.chosen)) return holds_if_at_stake(some_broker(m, needs_gap) != nullptr);
+  return broken_by("broker " + m.chosen->name + " stores nothing, but gets a first attempt " +
+                   in_ms(passed_since(m.chosen->tried_at, m.now)) +
+                   " after its last attempt. Nothing speaks against broker " + better->name);
+}
+
+// [ST-23]
+Finding any_stored_message_counts(const SendMoment& m) {
+  if (!m.fits || !m.does<Waiting>() || !can_try_another_broker(m)) return {};
+  Millis slowest = 0;
+  for (const ListedBroker& listed : m.send.topic->brokers) {
+    const BrokerNotes& b = *listed.notes;
+    if (m.send.has_tried(b)) continue;
+    if (!b.last.is_confirmation()) return {};
+    const Millis penalty = b.last.kind == BrokerResult::unsafe ? 500 : 0;
+    slowest = std::max({slowest, b.last.most + penalty, b.silence(m.now)});
+  }
+  if (has_reason_to_wait(m, std::max(3 * measure_of(m), 2 * slowest + m.tolerance)))
+    return {Finding::holds};
+  return broken_by("the send goes on waiting, although each untried broker stores much sooner");
+}
+
+// [ST-23] [ST-36]
+Finding no_needless_copy(const SendMoment& m) {
+  if (!m.chooses() || !m.send.has_open_attempt()) return {};
+  const Millis wait = shortest_wait(m);
+  const BrokerNotes& b = *m.chosen;
+  const std::string hedge =
+      "after " + in_ms(wait) + " a hedged request goes to broker " + b.name + ", although ";
+  if (wait <= 2 * m.usual_wait + m.tolerance)
+    return broken_by(hedge + "the producer's usual wait is " + in_ms(m.usual_wait));
+  const Millis needed = std::max(b.last.is_confirmation() ? b.last.least : 0, b.silence(m.now));
+  if (needed > 0 && wait <= 2 * needed + m.tolerance)
+    return broken_by(hedge + "that broker needs " + in_ms(needed));
+  if (wait >= 3 * measure_of(m)) return {Finding::holds};
+  const bool may_hang = std::ranges::any_of(m.send.attempts, [](const AttemptNotes& a) {
+    return a.is_open && !a.target->last.is_confirmation();
+  });
+  if (b.was_busy(m.now) && !may_hang) return broken_by(hedge + "that broker was busy");
+  if (b.last.kind == BrokerResult::untried || m.now - b.tried_at >= 2 * wait)
+    return broken_by(hedge + "the producer has no fresh news of that broker");
+  return {Finding::holds};
+}
+
+// [ST-32]
+Finding retry_pauses(const SendMoment& m) {
+  const SendNotes& s = m.send;
+  // A timer may come early, and the send then waits for the rest of a back-off that began before.
+  const bool was_waiting = m.is_timer || s.had_tried_all || s.looks_up_until != core::kNever;
+  const bool backs_off = m.does<Waiting>() && !m.is_first() && !s.has_open_attempt();
+  if (backs_off && !was_waiting && 2 * m.limit.value_or(0) > s.time_left(m.now))
+    return broken_by("the send backs off for more than half of its time");
+  if (m.chosen == nullptr || m.is_first() || m.resent || s.had_two_open || s.has_open_attempt())
+    return {};
+  const bool was_only_closed = s.ends.back().what == ObservationKind::closed_reused;
+  if (m.chosen != s.attempts.back().target || was_only_closed) return {};
+  // Only a timer ends a back-off. A route query may come between the timer and the attempt.
+  if (s.may_have_backed_off) return {Finding::holds};
+  return broken_by("the retry goes back to broker " + m.chosen->name + " without a back-off");
+}
+
+// [ST-34]
+Finding hopeless_send_ends(const SendMoment& m) {
+  const SendNotes& s = m.send;
+  if (!m.fits || m.resent || s.has_open_attempt()) return {};
+  if (reached_attempts(s) < allowed_attempts(s) && !had_final_error(s)) return {};
+  if (m.does<Finished>()) return holds_if_at_stake(fails(m));
+  return broken_by("the send goes on, although no attempt is open and none may start");
+}
+
+Finding names_and_dates_do_not_matter(const History& history) {
+  const auto& [settings, events] = history;
+  strict::Driver one(settings), other(settings);
+  other.step(SetClock{kLaterDate});
+  bool retries = false;
+  for (std::size_t i = 0; i < events.size(); ++i) {
+    const Action expected = with_renamed_brokers(one.step(events[i]).action),
+                 got = other.step(later_and_renamed(events[i])).action;
+    if (got != expected)
+      return {Finding::broken,
+              "with a \"b\" before each name, and at a later date: " + describe(got), i + 1};
+    const auto* attempt = std::get_if<Attempt>(&got);
+    retries = retries || (attempt && attempt->number > 1);
+  }
+  return holds_if_at_stake(retries);
+}
+
+}  // namespace properties
+
+void PropertyCheck::step(const Event& event, const Outcome& outcome) {
+  ++events_;
+  if (const std::optional<SendMoment> moment = observer_.note_event(event, outcome)) {
+    check(*moment);
+    observer_.note_action(*moment);
+  }
+  for (const std::string& broker : outcome.forgotten) observer_.forget(broker);
+}
+
+void PropertyCheck::check(const SendMoment& moment) {
+  if (moment.chooses()) count_passed_over(moment);
+  if (moment.fits) keep_promising(moment);
+  for (std::size_t i = 0; i < kProperties.size(); ++i) {
+    Finding finding = kProperties[i].check(moment);
+    if (finding.kind <= findings_[i].kind) continue;
+    finding.event = events_;
+    if (finding.kind == Finding::broken && first_broken_.empty()) {
+      std::string name(kProperties[i].name);
+      std::ranges::replace(name, '_', ' ');
+      if (name.back() == ' ') name.pop_back();
+      first_broken_ = "event " + std::to_string(events_) + " breaks property " +
+                      std::to_string(kProperties[i].number) + " (" + name + "): " + finding.why;
+    }
+    findings_[i] = std::move(finding);
+  }
+}
+
+}  // namespace sidestep::proptests

@@ -1,0 +1,140 @@
+// The properties that users can rely on, each as one or more functions. The property tests and the
+// fuzzers call them. formal/strict/Properties.v has the proved ones under the same names, and
+// docs/properties.md lists them.
+#pragma once
+
+#include <array>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "proptests/strict/observer.h"
+
+namespace sidestep::proptests {
+
+struct Finding {
+  enum Kind : std::uint8_t {
+    /// the condition of the property is not met. For 3, 5 and 6 also: only brokers without any
+    /// trouble meet it
+    not_at_stake,
+    holds,
+    broken,
+  };
+  Kind kind = not_at_stake;
+  std::string why{};      ///< if broken: what happened
+  std::size_t event = 0;  ///< if broken in a history: the number of the event, from 1
+};
+
+/// All that happens to one producer.
+struct History {
+  Settings settings;
+  std::vector<Event> events;
+};
+
+namespace properties {
+
+/// 1. An isolated broker is never chosen while the list has a broker that is neither isolated nor
+/// tried.
+Finding isolated_broker_is_never_chosen(const SendMoment& m);
+/// 2. Beside a broker that works, a broker that has failed has a gap of 0.5 s between first
+/// attempts, and a much worse one 2 s. The gap of a slow broker grows with its delay.
+Finding avoidance(const SendMoment& m);
+/// 3. A broker without an attempt for 30 s and 30 selections, or one that answers within the
+/// tolerance, gets its turn.
+Finding return_(
+    const SendMoment& m);  // NOLINT(readability-identifier-naming): `return` is a keyword
+/// 4. A send does not give up, go back or keep waiting while it can try another broker. A retry
+/// prefers a broker whose last answer was good.
+Finding delivery(const SendMoment& m);
+/// 5. A broker that is about as fast as the fastest gets its turn, however slow that is.
+Finding equal_shares(const SendMoment& m);
+/// 6. A broker keeps its turn after one slow answer, after one rejection, and after errors that are
+/// about a message or a topic.
+Finding no_harm(const SendMoment& m);
+/// 7. At most 1 + retries attempts may reach a broker. None follows a confirmation or a final
+/// error, and each has its own time before another one starts.
+Finding copies(const SendMoment& m);
+/// 8. A send ends once and in time. It reports "stored" if and only if a confirmation has arrived.
+Finding one_honest_result(const SendMoment& m);
+/// 9. The chosen queue is in the topic's list.
+Finding chosen_queue_exists(const SendMoment& m);
+/// 4. A send fails only if it lacks time, an attempt, a route or a broker, or after a final error.
+Finding fails_for_a_reason(const SendMoment& m);
+/// 5. No queue gets a second first attempt while a queue that is about as fast has had none.
+Finding no_double_share(const SendMoment& m);
+/// 9. Each attempt of a send to a named queue goes to this queue.
+Finding named_queue_is_kept(const SendMoment& m);
+/// 10. With usual settings and up to three brokers, a send is stored if one broker stores promptly.
+Finding stored_beside_a_prompt_broker(const SendMoment& m);
+/// 2. A broker that has failed or is busy has a gap of 0.5 s between first attempts, beside any
+/// broker that is new or stores.
+Finding failed_broker_rests(const SendMoment& m);
+/// 4. A send does not wait on if each untried broker stores much sooner, with whatever status.
+Finding any_stored_message_counts(const SendMoment& m);
+/// 7. A send hedges only to a broker that may be much faster, and not while all attempts take long.
+Finding no_needless_copy(const SendMoment& m);
+/// 8. A send ends at once when no attempt is open and none may start.
+Finding hopeless_send_ends(const SendMoment& m);
+
+// These two are tested and fuzzed, but not proved.
+
+/// 7. A send backs off before it tries again at the broker that has just failed, but for half of
+/// its time at most.
+Finding retry_pauses(const SendMoment& m);
+
+/// 9. A second run, at a later date and with other broker names in the same order, has the same
+/// actions.
+Finding names_and_dates_do_not_matter(const History& history);
+
+}  // namespace properties
+
+struct Property {
+  int number;
+  std::string_view name;
+  Finding (*check)(const SendMoment&);
+};
+
+/// The properties of one run.
+inline constexpr std::array<Property, 18> kProperties{
+    {{1, "isolated_broker_is_never_chosen", properties::isolated_broker_is_never_chosen},
+     {2, "avoidance", properties::avoidance},
+     {3, "return_", properties::return_},
+     {4, "delivery", properties::delivery},
+     {5, "equal_shares", properties::equal_shares},
+     {6, "no_harm", properties::no_harm},
+     {7, "copies", properties::copies},
+     {8, "one_honest_result", properties::one_honest_result},
+     {9, "chosen_queue_exists", properties::chosen_queue_exists},
+     {4, "fails_for_a_reason", properties::fails_for_a_reason},
+     {5, "no_double_share", properties::no_double_share},
+     {9, "named_queue_is_kept", properties::named_queue_is_kept},
+     {10, "stored_beside_a_prompt_broker", properties::stored_beside_a_prompt_broker},
+     {2, "failed_broker_rests", properties::failed_broker_rests},
+     {4, "any_stored_message_counts", properties::any_stored_message_counts},
+     {7, "no_needless_copy", properties::no_needless_copy},
+     {7, "retry_pauses", properties::retry_pauses},
+     {8, "hopeless_send_ends", properties::hopeless_send_ends}}};
+
+/// Checks kProperties on the history of one producer.
+class PropertyCheck {
+ public:
+  explicit PropertyCheck(const Settings& settings) : observer_(settings) {}
+
+  void step(const Event& event, const Outcome& outcome);
+
+  /// For each of kProperties: where it was first broken, or else whether it was ever at stake.
+  const std::array<Finding, kProperties.size()>& findings() const { return findings_; }
+  /// Names the property that was broken first, with the event and what happened. Empty if none is
+  /// broken.
+  const std::string& first_broken() const { return first_broken_; }
+
+ private:
+  void check(const SendMoment& moment);
+
+  Observer observer_;
+  std::size_t events_ = 0;
+  std::array<Finding, kProperties.size()> findings_;
+  std::string first_broken_;
+};
+
+}  // namespace sidestep::proptests

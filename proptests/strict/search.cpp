@@ -1,0 +1,99 @@
+#include "proptests/strict/search.h"
+
+#include <rapidcheck.h>
+
+#include "support/delete_parts.h"
+
+namespace sidestep::proptests {
+namespace {
+
+/// The property that kProperties lacks, because it compares two runs.
+constexpr std::string_view kNamesAndDates = "names_and_dates_do_not_matter";
+
+std::map<std::string_view, Finding> findings_of_one_run(const History& history,
+                                                        std::ostream* log = nullptr) {
+  CheckedDriver checked{history.settings, log};
+  for (const Event& event : history.events) checked.step(event);
+  std::map<std::string_view, Finding> findings;
+  for (std::size_t i = 0; i < kProperties.size(); ++i)
+    findings[kProperties[i].name] = checked.check.findings()[i];
+  return findings;
+}
+
+}  // namespace
+
+rc::Gen<Scenario> scenarios() {
+  using namespace rc::gen;
+  using enum ScenarioStep::Kind;
+  // The size limits only the number of steps.
+  const auto choice = resize(rc::kNominalSize, inRange<std::uint8_t>(0, kChoices));
+  const auto kind = weightedElement<ScenarioStep::Kind>({{24, send},
+                                                         {4, pass_time},
+                                                         {8, broker_works},
+                                                         {8, broker_fails},
+                                                         {6, reply_once},
+                                                         {4, all_work},
+                                                         {3, bad_message},
+                                                         {7, configure},
+                                                         {3, change_route},
+                                                         {1, name_server},
+                                                         {1, set_cursor},
+                                                         {3, reply_now},
+                                                         {2, jump_clock},
+                                                         {1, forget_broker}});
+  const auto step = construct<ScenarioStep>(kind, choice, choice, choice);
+  return construct<Scenario>(choice, choice, choice, choice,
+                             scale(0.6, container<std::vector<ScenarioStep>>(step)));
+}
+
+rc::Shrinkable<Scenario> fixed_scenario(std::size_t k) {
+  static const rc::Gen<Scenario> kScenarios = scenarios();
+  return kScenarios(rc::Random(k), static_cast<int>(k % rc::kNominalSize));
+}
+
+History history_of(const Scenario& scenario, ScenarioLimits limits) {
+  History history{settings_of(scenario), {}};
+  strict::Driver driver(history.settings);
+  run(scenario, limits,
+      [&](const Event& event) { return driver.step(history.events.emplace_back(event)).action; });
+  return history;
+}
+
+std::map<std::string_view, Finding> findings_in(const History& history) {
+  std::map<std::string_view, Finding> findings = findings_of_one_run(history);
+  findings[kNamesAndDates] = finding_of(kNamesAndDates, history);
+  return findings;
+}
+
+Finding finding_of(std::string_view property, const History& history) {
+  return property == kNamesAndDates ? properties::names_and_dates_do_not_matter(history)
+                                    : findings_of_one_run(history).at(property);
+}
+
+History counterexample(std::string_view property, const rc::Shrinkable<Scenario>& scenario) {
+  const auto breaks = [&](const History& history) {
+    return finding_of(property, history).kind == Finding::broken;
+  };
+  const auto still_breaks = [&](const Scenario& smaller) { return breaks(history_of(smaller)); };
+  History history = history_of(rc::shrinkable::findLocalMin(scenario, still_breaks).first);
+  history.events.resize(finding_of(property, history).event);
+
+  const auto first_that_breaks = [&](const std::vector<std::vector<Event>>& rests) {
+    std::vector<bool> broken;
+    for (const std::vector<Event>& rest : rests) {
+      broken.push_back(breaks({history.settings, rest}));
+      if (broken.back()) break;
+    }
+    return broken;
+  };
+  support::delete_parts(history.events, first_that_breaks, Time::max());
+  return history;
+}
+
+std::string describe(std::string_view property, const History& counterexample) {
+  std::ostringstream log;
+  findings_of_one_run(counterexample, &log);
+  return log.str() + "In the end " + finding_of(property, counterexample).why + ".\n";
+}
+
+}  // namespace sidestep::proptests
