@@ -13,7 +13,7 @@ def read_sidestep(path):
 
 
 def of_rule(runs):
-    """{(row, world): ns}. Ends the program if a measured loop allocated memory."""
+    """{(rule, world): ns}. Ends the program if a measured loop allocated memory."""
     for run in runs:
         if run.get("aggregate_name", "mean") == "mean" and run["allocations"] != 0:
             sys.exit(f"{run['name']} allocated memory in its measured loop")
@@ -68,26 +68,24 @@ def print_growth(ours):
         )
 
 
-def print_version(ours, version, row, java):
-    print(f"\nJava client {version} (row {row}), ns per call")
+def print_version(ours, version, rule, java):
+    print(f"\nJava client {version} (rule {rule}), ns per call")
     print(
-        f"{'':50} {'Java':>9} {'row ' + row:>11} {'strict':>9} {'Java/row':>11} {'Java/strict':>11}"
-        f" {'by name':>9}"
+        f"{'':50} {'Java':>9} {rule:>11} {'strict':>9} {'Java/rule':>11} {'Java/strict':>11}"
     )
     for world, ns in java.items():
-        same, strict = ours.get((row, world)), ours.get(("strict", world))
-        by_name = ours.get((row + " by name", world))
+        same, strict = ours.get((rule, world)), ours.get(("strict", world))
         print(
             f"{world:50} {nanoseconds(ns)} {nanoseconds(same):>11} {nanoseconds(strict)} "
-            f"{cell(same, ns)} {cell(strict, ns)} {nanoseconds(by_name)}"
+            f"{cell(same, ns)} {cell(strict, ns)}"
         )
 
 
 def timed_client(text):
-    """An argument VERSION=ROW=FILE as a list."""
+    """An argument VERSION=RULE=FILE as a list."""
     parts = text.split("=", 2)
     if len(parts) != 3 or not all(parts):
-        raise argparse.ArgumentTypeError(f"'{text}' must have the form VERSION=ROW=JMH.json")
+        raise argparse.ArgumentTypeError(f"'{text}' must have the form VERSION=RULE=JMH.json")
     return parts
 
 
@@ -98,11 +96,11 @@ def arguments():
     )
     parser.add_argument(
         "clients",
-        metavar="VERSION=ROW=JMH.json",
+        metavar="VERSION=RULE=JMH.json",
         nargs="*",
         type=timed_client,
         help=(
-            "a Java client: its release, the row of the rule that it follows, and the output file"
+            "a Java client: its release, the rule that it follows, and the output file"
             " of bench/java/run.sh. Without clients only sidestep's figures are printed"
         ),
     )
@@ -116,11 +114,11 @@ def main():
     print("No measured loop of sidestep's rule allocated memory.")
     print_wire(wire)
     print_growth(ours)
-    for version, row, path in args.clients:
-        print_version(ours, version, row, of_java(path))
+    for version, rule, path in args.clients:
+        print_version(ours, version, rule, of_java(path))
     if not args.clients:
-        for (row, world), ns in ours.items():
-            print(f"{row:8} {world:50} {ns:9.1f} ns")
+        for (rule, world), ns in ours.items():
+            print(f"{rule:8} {world:50} {ns:9.1f} ns")
 
 
 if __name__ == "__main__":

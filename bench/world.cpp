@@ -13,27 +13,12 @@ BenchWorld::BenchWorld(const WorldShape& shape) {
     items_.push_back(core::record_result(core::record_attempt({}, {kNow - 10, 0}),
                                          isolated ? trouble : core::AttemptResult::stored, 10,
                                          kNow));
-    java_items_.push_back({.isolated_until = isolated ? kNow + 600'000 : 0,
-                           .latency = 10,
-                           .present = true,
-                           .reachable = reachable});
-    order_.push_back(broker);
-    write_nums_.push_back(static_cast<std::int32_t>(each));
   }
   turn_.build(queues);
   marks_.resize(shape.brokers);
   view = {turn_.view(), items_.data(), marks_.data(),
           shape.last,   {kNow, 0},     core::kDefaultTolerance};
-  java_view = {{queues.data(), shape.queues},
-               {java_items_.data(), shape.brokers},
-               {order_.data(), shape.brokers},
-               write_nums_.data()};
-  java_request.now = kNow;
-  java_request.cursor = java_request.pick_cursor = {0, true};
-  java_request.latency_switch = shape.latency_switch;
-  if (!shape.last) return;
-  java_request.last = shape.brokers - 1;
-  marks_.back().tried = 1;  // `strict` reads the marks instead of `last`
+  if (shape.last) marks_.back().tried = 1;
 }
 
 }  // namespace sidestep::bench

@@ -19,7 +19,7 @@ from results import NOISE, ROOT, markdown, named, output, read, simulate, verdic
 SEEDS, EACH = (101, 102, 103), 300  # never tune the rule with these seeds
 TAIL_SEED, TAIL, PIECE = 104, 3000, 500  # rare losses need many scenarios; nor tune with this seed
 BAD_LOSS = 5  # points of failed messages, beyond those of Java
-JAVA, RIVALS = "5.5.0-off", ("round-robin", "kafka", "envoy", "peak-ewma")
+JAVA, RIVALS = "modern-off", ("round-robin", "kafka", "envoy", "peak-ewma")
 # Why `strict` loses badly in a scenario of TAIL_SEED, by its number.
 CAUSES = {
     1447: (
@@ -90,7 +90,7 @@ def limits_of_named(sidestep):
 
 
 def facts(sidestep):
-    clients = named("strict", "round-robin", "4.9.8", "5.5.0", JAVA)
+    clients = named("strict", "round-robin", "classic", "modern", JAVA)
     of = simulate(sidestep, "calm", "pause", "grey", *clients) | simulate(
         sidestep, "slow", "--load", 30, *clients
     )
@@ -114,12 +114,12 @@ def facts(sidestep):
             1,
             2,
         ),
-        "with isolation the clients of 5.5.0 keep it from recovering": (
-            of["pause", "5.5.0"].recovery is None
+        "with isolation the clients of modern keep it from recovering": (
+            of["pause", "modern"].recovery is None
         ),
-        "a grey broker costs 4.9.8 little with isolation": of["grey", "4.9.8"].failed < 5,
+        "a grey broker costs classic little with isolation": of["grey", "classic"].failed < 5,
         "isolation avoids a slow broker if the others have room": (
-            max(of["slow", "strict"].p90, of["slow", "5.5.0"].p90)
+            max(of["slow", "strict"].p90, of["slow", "modern"].p90)
             < 100
             < 700
             < of["slow", JAVA].p90

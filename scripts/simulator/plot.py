@@ -103,7 +103,7 @@ def main():
     parser.add_argument("folder", metavar="FOLDER")
     parser.add_argument("scenarios", metavar="SCENARIO", nargs="*", help="default: every scenario")
     parser.add_argument(
-        "--rule", metavar="NAME", action="append", help="default: strict, 5.5.0 and 5.5.0-off"
+        "--rule", metavar="NAME", action="append", help="default: strict, modern and modern-off"
     )
     args = parser.parse_args()
     os.makedirs(args.folder, exist_ok=True)
@@ -113,7 +113,7 @@ def main():
         draw(
             args.sidestep,
             name,
-            args.rule or ["strict", "5.5.0", "5.5.0-off"],
+            args.rule or ["strict", "modern", "modern-off"],
             os.path.join(args.folder, name + ".svg"),
         )
 

@@ -20,6 +20,16 @@ template <class Rule>
 inline constexpr bool kIsClassic =
     std::same_as<typename Rule::Pure, core::classic::MQFaultStrategy>;
 
+#if defined(__wasi__) && !defined(_REENTRANT)
+/// WebAssembly without threads has no std::mutex, and needs none.
+struct Mutex {
+  void lock() {}
+  void unlock() {}
+};
+#else
+using Mutex = std::mutex;
+#endif
+
 using LotSource = std::function<std::uint32_t(std::string_view broker_name)>;
 
 /// Unlike other durations, a latency may be negative.
@@ -51,7 +61,7 @@ class SharedState {
   SharedState(RandomSource random_source, LotSource lot)
       : random(std::move(random_source)), lot_(std::move(lot)) {}
 
-  std::mutex mutex;
+  Mutex mutex;
   RandomSource random;
   BrokerNames names;
   typename Rule::Pure pure;  ///< points into this object; each selection sets its topic

@@ -14,20 +14,9 @@ class Explain(Scratch):
     def listed(self, *arguments):
         return json.loads(run("list", "--json", *arguments)[1])
 
-    def test_lists_the_rules_with_their_rows(self):
-        self.assertRegex(run("list")[1], r"\n5.1.3 +5.1.1 +5.1.3 +4.9.4 *\n")
-        self.assertRegex(run("list")[1], r"\nclassic +4.0.0 +4.1.0 +4.0.0 +4.2.0\n")
-        self.assertRegex(run("list")[1], r"\nmodern +5.2.0 .* 5.5.0\n")
-        self.assertIn(
-            {
-                "rule": "5.1.3",
-                "selection": "5.1.1",
-                "send_loop": "5.1.3",
-                "validation": "4.9.4",
-                "same_as": "",
-            },
-            self.listed("rules"),
-        )
+    def test_lists_the_rules(self):
+        self.assertRegex(run("list")[1], r"\nclassic +the Java client 4.2.0")
+        self.assertEqual([row["rule"] for row in self.listed("rules")], ["classic", "modern", "strict"])
 
     def test_explains_each_kind_of_id(self):
         for subject, words in [
@@ -35,10 +24,8 @@ class Explain(Scratch):
             ("one-killed", "a broker is killed"),
             ("one-killed", "Instead: "),
             ("chosen queue exists", "The chosen queue exists"),
-            ("strict", "an isolated broker is never chosen"),
-            ("classic", "Java client 4.2.0 does with sendLatencyFaultEnable on"),
-            ("5.1.3-off", "sendLatencyFaultEnable off"),
-            ("5.1.3", "selects like 5.1.1, sends like 5.1.3, and validates like 4.9.4"),
+            ("strict", "docs/rule.md"),
+            ("classic", "Java client 4.2.0"),
             ("round-robin", "a rival"),
             ("pause", '"troubles"'),
             ("random-12", '"troubles"'),
@@ -56,7 +43,7 @@ class Explain(Scratch):
             )
 
     def test_lists_each_requirement_that_a_case_names(self):
-        named = {case["requirement"] for case in self.listed("cases")} | {"ST-14", "SE-22"}
+        named = {case["requirement"] for case in self.listed("cases")} | {"ST-14", "SE-21"}
         self.assertLessEqual(named, {row["id"] for row in self.listed("requirements")})
 
     def test_says_how_to_replay_a_saved_story(self):

@@ -40,9 +40,9 @@ class Simulate(running.Scratch):
         code, out, _ = run(
             self.file("mine.json", SHORT),
             "--rule",
-            "5.5.0",
+            "modern",
             "--rule",
-            "5.5.0-off",
+            "modern-off",
             "--csv",
             summary,
             "--timeline",
@@ -51,7 +51,7 @@ class Simulate(running.Scratch):
         self.assertEqual(code, 0)
         self.assertIn("mine: a test\n3 brokers, 60 % load, 2 producers\n", out)
         self.assertEqual(
-            [line["client"] for line in self.lines("summary.csv")], ["5.5.0", "5.5.0-off"]
+            [line["client"] for line in self.lines("summary.csv")], ["modern", "modern-off"]
         )
         self.assertEqual(len(self.lines("seconds.csv")), 2 * 20)
 
@@ -66,8 +66,8 @@ class Simulate(running.Scratch):
             [
                 {
                     "name": "short",
-                    "rule": "5.5.0",
-                    "settings": {"latency_table": {"latency": [500], "isolation": [1000]}},
+                    "rule": "modern",
+                    "settings": {"latency_max": [500], "not_available_duration": [1000]},
                 },
                 {"name": "tolerant", "rule": "strict", "settings": {"tolerance": 200}},
             ],
@@ -79,7 +79,7 @@ class Simulate(running.Scratch):
     def test_fits_80_columns(self):
         clients = [
             f"--rule={name}"
-            for name in "strict round-robin kafka classic classic-off modern modern-off 4.9.8-off".split()
+            for name in "strict round-robin kafka classic classic-off modern modern-off".split()
         ]
         for arguments in ["storm-one", *clients], ["--random", "3", "--rule", "round-robin"]:
             code, out, _ = run(*arguments)
@@ -94,8 +94,8 @@ class Simulate(running.Scratch):
         self.assertRegex(
             out,
             (
-                r"\nkafka .*\n5.5.0-off .*\noracle +1.00 .*\n\nkafka fails more messages than"
-                r" 5.5.0-off"
+                r"\nkafka .*\nmodern-off .*\noracle +1.00 .*\n\nkafka fails more messages than"
+                r" modern-off"
             ),
         )
         self.assertEqual(
@@ -122,22 +122,22 @@ class Simulate(running.Scratch):
             [
                 {
                     "name": "x",
-                    "rule": "5.5.0",
-                    "settings": {"latency_table": {"latency": [5], "isolation": []}},
+                    "rule": "modern",
+                    "settings": {"latency_max": [5], "not_available_duration": []},
                 }
             ],
         )
         rival = self.file(
-            "rival.json", [{"name": "x", "rule": "kafka", "settings": {"detector": True}}]
+            "rival.json", [{"name": "x", "rule": "kafka", "settings": {"send_latency_fault_enable": False}}]
         )
-        detector = self.file(
-            "detector.json", [{"name": "x", "rule": "strict", "settings": {"detector": True}}]
+        switch = self.file(
+            "switch.json", [{"name": "x", "rule": "strict", "settings": {"send_latency_fault_enable": False}}]
         )
         zero = self.file(
             "zero.json", [{"name": "x", "rule": "strict", "settings": {"tolerance": 0}}]
         )
         java = self.file(
-            "java.json", [{"name": "x", "rule": "5.5.0", "settings": {"tolerance": 9}}]
+            "java.json", [{"name": "x", "rule": "modern", "settings": {"tolerance": 9}}]
         )
         mine = self.file("mine.json", SHORT)
         for arguments, complaint in [
@@ -146,11 +146,11 @@ class Simulate(running.Scratch):
             ((mine, "--rule", "5.5"), "5.5: no such rule"),
             (
                 (mine, "--clients", latency_table),
-                "latency_table.json: [0].settings.latency_table: ",
+                "latency_table.json: [0].settings.latency_max: ",
             ),
             ((mine, "--clients", rival), "rival.json: [0].settings: a rival has no settings"),
-            ((mine, "--clients", detector), "[0].settings: strict has only the setting tolerance"),
-            ((mine, "--clients", zero), "[0].settings.tolerance: must be from 1 to 1000000 ms"),
+            ((mine, "--clients", switch), "[0].settings: strict has only the setting tolerance"),
+            ((mine, "--clients", zero), "[0].settings.tolerance: is out of range; give 1 ms to 1000 s"),
             ((mine, "--clients", java), "[0].settings.tolerance: is a setting of strict only"),
             (("random-1x",), "random-1x: neither a file nor a scenario"),
             (("--random", "0"), "0 is not a number from 1 to 100000"),

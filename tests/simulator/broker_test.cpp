@@ -46,7 +46,6 @@ TEST(SimulatedBroker, AnswersBusyToMessagesThatWaitedTooLong) {
 TEST(SimulatedBroker, ReadsNothingDuringAPause) {
   BrokerFixture fixture({{.kind = TroubleKind::pause, .from = 1000, .to = 3000}});
   EXPECT_EQ(fixture.send(2 * kSecond).at, 3 * kSecond + 2000 + kRoundTrip / 2);
-  EXPECT_EQ(fixture.broker.heartbeat(2 * kSecond, 0).at, 3 * kSecond + kRoundTrip / 2);
 }
 
 TEST(SimulatedBroker, LosesQueuedMessagesInACrash) {
@@ -54,7 +53,6 @@ TEST(SimulatedBroker, LosesQueuedMessagesInACrash) {
   const BrokerReply lost = fixture.send(kSecond - 1000);
   EXPECT_EQ(lost.what, ObservationKind::closed_reused);
   EXPECT_EQ(fixture.send(2 * kSecond).what, ObservationKind::connect_refused);
-  EXPECT_EQ(fixture.broker.heartbeat(2 * kSecond, 0).what, ObservationKind::connect_refused);
   EXPECT_FALSE(fixture.broker.registered(2 * kSecond));
   EXPECT_EQ(fixture.send(3 * kSecond).what, ObservationKind::answer);
 }
@@ -70,7 +68,6 @@ TEST(SimulatedBroker, ANewMasterHasAnotherAddress) {
 TEST(SimulatedBroker, AnswersOnlyHeartbeatsWhileGrey) {
   BrokerFixture fixture({{.kind = TroubleKind::grey, .from = 1000}});
   EXPECT_EQ(fixture.send(2 * kSecond).at, kNever);
-  EXPECT_EQ(fixture.broker.heartbeat(2 * kSecond, 0).at, 2 * kSecond + kRoundTrip);
 }
 
 TEST(SimulatedBroker, RefusesWhatItCannotStore) {
@@ -100,7 +97,6 @@ TEST(SimulatedBroker, StoresButDoesNotAnswerWhileMute) {
   const BrokerReply reply = fixture.send(0);
   EXPECT_EQ(reply.stored_at, 2000 + kRoundTrip / 2);
   EXPECT_EQ(reply.at, 2 * kSecond + kRoundTrip / 2) << "only the crash ends the silence";
-  EXPECT_EQ(fixture.broker.heartbeat(0, 0).at, kRoundTrip);
   EXPECT_EQ(fixture.send(2 * kSecond - 1000).stored_at, kNever) << "the crash comes first";
 }
 
@@ -134,7 +130,6 @@ TEST(SimulatedBroker, AFlappingTroubleComesBackInEachPeriod) {
 TEST(SimulatedBroker, PausesThatFillEachOthersGapsEndWithTheScenario) {
   BrokerFixture fixture({{.kind = TroubleKind::pause, .period = 1000, .lasts = 600},
                          {.kind = TroubleKind::pause, .from = 500, .period = 1000, .lasts = 600}});
-  EXPECT_EQ(fixture.broker.heartbeat(0, 0).at, 60 * kSecond + kRoundTrip / 2);
 }
 
 TEST(SimulatedBroker, HasTheRoundTripAndTheSpreadOfItsScenario) {

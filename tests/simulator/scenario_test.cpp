@@ -56,7 +56,7 @@ TEST(Scenario, ReadsEveryMember) {
 
 TEST(Scenario, ReadsTheMembersAboutSendsTopicsAndFlapping) {
   const Scenario read = read_scenario(
-      R"({"about": "x", "spread": 50, "busy_cost": 30, "round_trip_us": 40, "mode": "async",
+      R"({"about": "x", "spread": 50, "busy_cost": 30, "round_trip_us": 40, "mode": "oneway",
         "timeout": 600,
     "retries": 1, "count_from": 7000, "topics": [{}, {"brokers": ["c"], "queues": 2,
       "mode": "oneway"}],
@@ -66,7 +66,7 @@ TEST(Scenario, ReadsTheMembersAboutSendsTopicsAndFlapping) {
                     .spread = 50,
                     .busy_cost = 30,
                     .round_trip_us = 40,
-                    .mode = core::Mode::async,
+                    .mode = core::Mode::oneway,
                     .timeout = 600,
                     .retries = 1,
                     .count_from = 7000};
@@ -150,16 +150,16 @@ TEST(RandomScenario, CoversSizesSendsAndTroubles) {
     EXPECT_NE(all.find(R"("kind":")" + kind), std::string::npos) << kind;
 }
 
-TEST(ClientConfig, JavaClosesAfterATimeoutFromRelease491) {
-  for (const char* name : {"4.9.2", "4.9.8", "5.0.0", "5.5.0-off"})
+TEST(ClientConfig, OnlyModernClosesAfterATimeout) {
+  for (const char* name : {"modern", "modern-off"})
     EXPECT_TRUE(client_named(name).closes_on_timeout()) << name;
-  for (const char* name : {"4.0.0", "4.9.0", "strict", "kafka"})
+  for (const char* name : {"classic", "strict", "kafka"})
     EXPECT_FALSE(client_named(name).closes_on_timeout()) << name;
 }
 
 TEST(ClientConfig, IsNamedAfterItsRule) {
-  EXPECT_TRUE(client_named("5.5.0").settings.latency_switch);
-  EXPECT_FALSE(client_named("5.5.0-off").settings.latency_switch);
+  EXPECT_TRUE(client_named("modern").settings.send_latency_fault_enable);
+  EXPECT_FALSE(client_named("modern-off").settings.send_latency_fault_enable);
   EXPECT_THROW(client_named("strict-off"), FormError);
   EXPECT_THROW(client_named("5.5"), FormError);
   EXPECT_THROW(client_named("kafka-off"), FormError);

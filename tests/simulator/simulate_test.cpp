@@ -27,7 +27,7 @@ std::string csv_of(const Scenario& scenario, const std::string& client, std::uin
 TEST(Simulation, IsDeterministicForASeed) {
   const Scenario scenario = scenario_with(
       {{.kind = TroubleKind::slow, .brokers = {"a"}, .from = 5000, .delay = 300, .one_in = 2}});
-  for (const std::string client : {"strict", "5.5.0", "4.9.3", "peak-ewma"}) {
+  for (const std::string client : {"strict", "modern", "classic", "peak-ewma"}) {
     EXPECT_EQ(csv_of(scenario, client, 1), csv_of(scenario, client, 1)) << client;
     EXPECT_NE(csv_of(scenario, client, 1), csv_of(scenario, client, 2)) << client;
   }
@@ -38,8 +38,9 @@ TEST(Simulation, DoesNotDependOnTheNumberOfThreads) {
   const auto csv = [&](std::size_t jobs) {
     std::ostringstream out;
     write_summaries(
-        out, play(scenarios, {client_named("strict"), client_named("5.5.0"), client_named("kafka")},
-                  {.jobs = jobs}));
+        out,
+        play(scenarios, {client_named("strict"), client_named("modern"), client_named("kafka")},
+             {.jobs = jobs}));
     return out.str();
   };
   EXPECT_EQ(csv(1), csv(4));
@@ -48,10 +49,9 @@ TEST(Simulation, DoesNotDependOnTheNumberOfThreads) {
 TEST(Simulation, EachMessageHasOneOutcomeWhateverHappens) {
   Scenario scenario = scenario_with(every_trouble());
   std::vector<std::string> clients = rival_names();
-  for (const core::Rule& rule : core::rules()) clients.emplace_back(rule.name);
-  const std::vector<Topic> of_each_mode{{},
-                                        {.brokers = {"a", "b"}, .mode = core::Mode::async},
-                                        {.brokers = {"b", "c"}, .mode = core::Mode::oneway}};
+  clients.insert(clients.end(), {"classic", "modern", "strict"});
+  const std::vector<Topic> of_each_mode{
+      {}, {.brokers = {"a", "b"}}, {.brokers = {"b", "c"}, .mode = core::Mode::oneway}};
   for (const std::vector<Topic>& topics : {scenario.topics, of_each_mode}) {
     scenario.topics = topics;
     for (const std::string& client : clients)
@@ -62,12 +62,12 @@ TEST(Simulation, EachMessageHasOneOutcomeWhateverHappens) {
 
 TEST(Simulation, EveryClientGetsTheSameLoad) {
   const auto strict = seconds_of(grey_broker(), "strict"),
-             java = seconds_of(grey_broker(), "4.0.0");
+             java = seconds_of(grey_broker(), "classic");
   for (std::size_t i = 0; i < strict.size(); ++i) EXPECT_EQ(strict[i].begun, java[i].begun);
 }
 
 TEST(Simulation, NothingFailsWithoutTrouble) {
-  for (const char* client : {"strict", "round-robin", "5.5.0", "5.5.0-off", "4.0.0"}) {
+  for (const char* client : {"strict", "round-robin", "modern", "modern-off", "classic"}) {
     const Summary summary = summary_of(scenario_with({}), client);
     EXPECT_EQ(summary.failed, 0) << client;
     EXPECT_EQ(summary.attempts, summary.messages) << client;
@@ -86,8 +86,8 @@ TEST(Simulation, IsolationTakesTheTrafficFromASlowBroker) {
     const Summary summary = summary_of(slow, client);
     return static_cast<double>(summary.by_broker[0]) / static_cast<double>(summary.attempts);
   };
-  EXPECT_NEAR(share("5.5.0-off"), 0.33, 0.02);
-  EXPECT_LT(share("5.5.0"), 0.15);
+  EXPECT_NEAR(share("modern-off"), 0.33, 0.02);
+  EXPECT_LT(share("modern"), 0.15);
   EXPECT_LT(share("strict"), 0.15);
 }
 
@@ -99,7 +99,7 @@ TEST(Simulation, StrictLooksAStaleRouteUpAtOnceAndJavaWaitsForTheNextPoll) {
   };
   EXPECT_EQ(sent_to_a("strict"), 0);
   EXPECT_EQ(sent_to_a("round-robin"), 0);
-  EXPECT_GT(sent_to_a("5.5.0-off"), 10);
+  EXPECT_GT(sent_to_a("modern-off"), 10);
 }
 
 TEST(Simulation, AThreadWaitsForEachSend) {
@@ -140,7 +140,7 @@ TEST(Simulation, ATopicGetsMessagesInProportionToItsBrokers) {
   scenario.brokers = 4;
   scenario.load = 30;
   scenario.topics = {{.brokers = {"a"}}, {.brokers = {"a", "b", "c"}, .queues = 1}};
-  for (const char* client : {"strict", "5.5.0", "round-robin"}) {
+  for (const char* client : {"strict", "modern", "round-robin"}) {
     const Summary summary = summary_of(scenario, client);
     EXPECT_EQ(summary.attempts, summary.messages) << client;
     EXPECT_NEAR(summary.per_message(summary.by_broker[0]), 0.5, 0.03) << client;
@@ -152,7 +152,7 @@ TEST(Simulation, AOnewayMessageFailsIfNoBrokerStoresIt) {
   Scenario scenario = scenario_with({{.kind = TroubleKind::grey, .brokers = {"a"}},
                                      {.kind = TroubleKind::mute, .brokers = {"b"}}});
   scenario.mode = core::Mode::oneway;
-  for (const char* client : {"strict", "5.5.0", "envoy"}) {
+  for (const char* client : {"strict", "modern", "envoy"}) {
     const Summary summary = summary_of(scenario, client);
     EXPECT_EQ(summary.failed, summary.by_broker[0]) << client;
     EXPECT_NEAR(summary.failed_percent(), 33, 3) << client;
@@ -216,31 +216,14 @@ TEST(Simulation, AfterATimeoutJavaRetriesTheOtherSendsOfTheConnection) {
   Scenario scenario = grey_broker();
   scenario.rate = 500;
   scenario.load = 20;
-  for (const char* name : {"4.9.8-off", "5.5.0-off"}) {
-    ClientConfig client = client_named(name);
-    const Summary closing = simulate(scenario, client, 1).summary();
-    client.close_on_timeout = false;
-    const Summary waiting = simulate(scenario, client, 1).summary();
-    EXPECT_NEAR(waiting.per_message(waiting.attempts), 1, 0.1)
-        << name << ": a timeout leaves no time for a retry";
-    EXPECT_GT(closing.per_message(closing.attempts), 1.1) << name;
-    EXPECT_LT(closing.failed, waiting.failed / 2) << name;
-  }
-}
-
-TEST(Simulation, AnAsyncSendOfJavaNoticesItsTimeoutLateAndClosesNothing) {
-  Scenario scenario = grey_broker();
-  scenario.load = 20;
-  scenario.mode = core::Mode::async;
-  ClientConfig capped = client_named("5.5.0-off");
-  capped.cap = 1000;
-  const Summary summary = simulate(scenario, capped, 1).summary();
-  EXPECT_EQ(summary.failed, summary.by_broker[0]);
-  EXPECT_NEAR(static_cast<double>(summary.p99), 5 * kSecond, 100 * kMillisecond)
-      << "from 1 to 2 s after the timeout";
-  scenario.troubles = {{.kind = TroubleKind::slow, .delay = 3500}};
-  EXPECT_EQ(simulate(scenario, capped, 1).summary().failed, 0)
-      << "an answer counts until the timeout is noticed";
+  ClientConfig client = client_named("modern-off");
+  const Summary closing = simulate(scenario, client, 1).summary();
+  client.close_on_timeout = false;
+  const Summary waiting = simulate(scenario, client, 1).summary();
+  EXPECT_NEAR(waiting.per_message(waiting.attempts), 1, 0.1)
+      << "a timeout leaves no time for a retry";
+  EXPECT_GT(closing.per_message(closing.attempts), 1.1);
+  EXPECT_LT(closing.failed, waiting.failed / 2);
 }
 
 }  // namespace

@@ -46,14 +46,14 @@ std::vector<std::string> row(const std::vector<simulator::SecondStats>& seconds,
 }
 
 void run_demo(const std::string& rule) {
-  const simulator::Statistics statistics =
-      simulator::simulate(slow_spell(), simulator::client_named(rule), 1);
+  const simulator::ClientConfig client = simulator::client_named(rule);
+  const simulator::Statistics statistics = simulator::simulate(slow_spell(), client, 1);
   std::vector<std::vector<std::string>> rows{
       {"from", "what happens", "to a", "to b", "to c", "slow", "failed"}};
   for (std::size_t from = 0; from < kEnd; from += kRowSeconds)
     rows.push_back(row(statistics.seconds(), from));
   std::cout << "One producer sends to three brokers, in simulated time.\n"
-            << support::table(rows, 2);
+            << simulator::switch_note({client}) << support::table(rows, 2);
 }
 
 }  // namespace
@@ -61,7 +61,10 @@ void run_demo(const std::string& rule) {
 void add_demo(CLI::App& app, int& /*exit_code*/) {
   CLI::App* command = app.add_subcommand("demo", "Watch traffic leave a slow broker and return");
   const auto rule = std::make_shared<std::string>("strict");
-  command->add_option("--rule", *rule, "see: sidestep list rules")
+  command
+      ->add_option(
+          "--rule", *rule,
+          "classic, modern or strict; classic-off and modern-off have the latency switch off")
       ->capture_default_str()
       ->type_name("NAME");
   command->callback([rule] { run_demo(*rule); });

@@ -9,11 +9,11 @@
 #include "cli/built_in.h"
 #include "cli/commands.h"
 #include "cli/options.h"
+#include "cli/rules.h"
 #include "cli/scenarios.h"
 #include "proptests/guarantees/judge.h"
 #include "proptests/strict/properties.h"
 #include "simulator/rivals.h"
-#include "support/rule_name.h"
 #include "support/text.h"
 
 namespace sidestep::cli {
@@ -61,27 +61,6 @@ std::string property_text(const proptests::Property& property) {
   return "Property " + CLI::detail::trim_copy(page.substr(begin, end - begin)) + "\n";
 }
 
-/// nullopt: no rule has this name. That is no error here, because it may be another kind of id.
-std::optional<support::NamedRule> find_named_rule(const std::string& name) {
-  try {
-    return support::parse_rule(name);
-  } catch (const FormError&) {
-    return std::nullopt;
-  }
-}
-
-std::string rule_text(const std::string& name, const support::NamedRule& named) {
-  const core::Rule& rule = named.rule;
-  if (rule.strict())
-    return name + ", the rule of this project, in edition " + std::to_string(core::kStrictEdition) +
-           ": an isolated broker is never chosen while an alternative exists.\nSee docs/rule.md.\n";
-  return name + ", a rule: what the Java client " + std::string(rule.name) +
-         " does with sendLatencyFaultEnable " + (named.latency_switch ? "on" : "off") +
-         ", defects included.\nIt selects like " + std::string(rule.selection_name()) +
-         ", sends like " + std::string(rule.send_name()) + ", and validates like " +
-         std::string(rule.validation->name) + ". See spec/releases/rows.md.\n";
-}
-
 /// The sections of spec/classic.md and spec/modern.md on a Java class or method, such as
 /// pickOneAtLeast or MQFaultStrategy.updateFaultItem(). A method may have several. A name without a
 /// section of its own, such as a field, gets the sections that mention it.
@@ -120,8 +99,8 @@ std::vector<std::string> texts_about(const std::string& id, std::uint64_t seed) 
   if (const std::optional<simulator::NamedScenario> named = find_scenario(id, seed))
     texts.push_back(id + ", a scenario of `sidestep simulate`: " + named->scenario.about + "\n" +
                     simulator::write_scenario(named->scenario) + "\n");
-  if (const std::optional<support::NamedRule> named = find_named_rule(id))
-    texts.push_back(rule_text(id, *named));
+  for (const auto& [name, about, page] : kRules)
+    if (name == id) texts.push_back(id + ", a rule: " + about + ". See " + page + ".\n");
   if (std::ranges::count(simulator::rival_names(), id) > 0)
     texts.push_back(id + ", a rival of strict in `sidestep simulate`. See docs/simulator.md.\n");
   return texts.empty() ? java_name_texts(id) : texts;

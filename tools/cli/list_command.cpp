@@ -10,6 +10,7 @@
 #include "cli/built_in.h"
 #include "cli/commands.h"
 #include "cli/options.h"
+#include "cli/rules.h"
 #include "cli/scenarios.h"
 #include "proptests/strict/properties.h"
 #include "simulator/rivals.h"
@@ -23,20 +24,13 @@ namespace {
 using TextTable = std::vector<std::vector<std::string>>;
 
 constexpr const char* kRulesNote = R"(
-A Java release is one row of each of three tables (spec/releases/rows.md). It runs with
-sendLatencyFaultEnable on; add -off for Java's default, as in 4.9.8-off. Reports
-call a rule by the name in the last column, if it has one.
-`sidestep simulate` also takes these rivals: )";
+`conform` also takes a Java release, such as 4.9.8; see spec/releases.md.
+`demo` and `simulate` also take classic-off and modern-off, which have the
+latency switch off, and these rivals: )";
 
 TextTable rules_table() {
-  TextTable rows{{"rule", "selection", "send_loop", "validation", "same_as"}};
-  std::vector<std::string_view> names = core::published_releases();
-  names.insert(names.end(), {"classic", "modern", "strict"});
-  for (const std::string_view name : names) {
-    const core::Rule& r = *core::find_rule(name);
-    rows.push_back({std::string(name), std::string(r.selection_name()), std::string(r.send_name()),
-                    std::string(r.validation->name), std::string(r.name == name ? "" : r.name)});
-  }
+  TextTable rows{{"rule", "about", "page"}};
+  for (const auto& [name, about, page] : kRules) rows.push_back({name, about, page});
   return rows;
 }
 

@@ -35,14 +35,14 @@ they count as their timeout.
 
 --rule also takes the rivals round-robin, kafka, envoy and peak-ewma: our simple versions of
 published algorithms, in the send loop of strict. The rival oracle knows the true state of every
-broker. The default is strict, round-robin, 5.5.0 and 5.5.0-off.
+broker. The default is strict, round-robin, modern and modern-off.
 
 --random plays the scenarios random-1, random-2 and so on of the seed, by default with strict and
-all rivals. It compares each rule with 5.5.0-off and with the oracle, and lists the scenarios that
+all rivals. It compares each rule with modern-off and with the oracle, and lists the scenarios that
 the first rule loses.
 
 Scenarios and clients of your own: docs/simulator.md.
-Examples: sidestep simulate pause grey --rule 5.5.0 --rule 5.5.0-off
+Examples: sidestep simulate pause grey --rule modern --rule modern-off
           sidestep simulate --random 300 --seed 7
           sidestep simulate random-12 --seed 7 --print)";
 
@@ -102,7 +102,7 @@ std::vector<NamedScenario> scenarios_of(const SimulateArguments& arguments) {
 }
 
 std::vector<std::string> default_clients(const SimulateArguments& arguments) {
-  if (arguments.random == 0) return {"strict", "round-robin", "5.5.0", "5.5.0-off"};
+  if (arguments.random == 0) return {"strict", "round-robin", "modern", "modern-off"};
   std::vector<std::string> names = simulator::rival_names();
   names.insert(names.begin(), {"strict", simulator::kJavaDefault});
   return names;

@@ -2,7 +2,7 @@
 #include <boost/json/src.hpp>
 #include <cstdlib>
 
-#include "core/executor/java_steps.h"
+#include "fault_strategy.h"
 #include "simulator/report.h"
 
 namespace json = boost::json;
@@ -34,6 +34,15 @@ json::value figures_of(const simulator::Statistics& statistics) {
           {"seconds", seconds}};
 }
 
+template <class Rule>
+json::object tables_of() {
+  const typename Rule::Pure rule;
+  const auto row = [&](const core::Millis* levels) {
+    return json::array(levels, levels + rule.levels);
+  };
+  return {{"latency", row(rule.latency_max)}, {"isolation", row(rule.not_available_duration)}};
+}
+
 }  // namespace
 
 extern "C" {
@@ -47,18 +56,9 @@ void __cxa_throw(void* thrown, void*, void*) { fail(static_cast<std::exception*>
 
 [[clang::export_name("allocate")]] void* allocate(std::size_t size) { return std::malloc(size); }
 
-/// `classic` and each Java release, with its two tables in ms.
+/// `classic` and `modern`, with their two tables in ms.
 [[clang::export_name("java_rules")]] const char* java_rules() {
-  std::vector<std::string_view> names = core::published_releases();
-  names.insert(names.begin(), "classic");
-  json::object rules;
-  for (const std::string_view name : names) {
-    const core::JavaLatencyTable table =
-        core::latency_table_java(core::find_rule(name)->selection->choices, {});
-    rules[name] = {{"latency", json::array(table.latency, table.latency + table.size)},
-                   {"isolation", json::array(table.isolation, table.isolation + table.size)}};
-  }
-  return answer(rules);
+  return answer({{"classic", tables_of<Classic>()}, {"modern", tables_of<Modern>()}});
 }
 
 /// Does what `sidestep simulate scenario.json --clients clients.json` does with these two texts.

@@ -30,8 +30,7 @@ function callSimulator(name, ...texts) {
   return new Promise((resolve) => (worker.onmessage = ({ data }) => resolve(data)));
 }
 
-const { classic, ...releases } = (await callSimulator("java_rules")).result;
-const javaRules = { classic, modern: Object.values(releases).at(-1), ...releases };
+const javaRules = (await callSimulator("java_rules")).result;
 
 /** A text that is no number stays a text, so that the simulator refuses it. */
 const number = (text, factor = 1) => (/^-?\d+(\.\d+)?$/.test(text) ? text * factor : text);
@@ -54,11 +53,11 @@ function client(side) {
   const rule = fields[side].value;
   if (!(rule in javaRules)) return { name: rule, rule };
   if (!fields[side + "_switch"].checked)
-    return { name: rule + "-off", rule, settings: { latency_switch: false } };
+    return { name: rule + "-off", rule, settings: { send_latency_fault_enable: false } };
   const [latency, isolation] = tableFields(side).map((field) =>
     field.value.split(/[\s,]+/).filter(Boolean).map((entry) => number(entry)),
   );
-  return { name: rule, rule, settings: { latency_table: { latency, isolation } } };
+  return { name: rule, rule, settings: { latency_max: latency, not_available_duration: isolation } };
 }
 
 const tableFields = (side) => [fields[side + "_latency"], fields[side + "_isolation"]];

@@ -46,13 +46,6 @@ BrokerReply SimulatedBroker::send(Time now, std::int32_t address, const BrokerRe
   return deliver(arrived, reply);
 }
 
-BrokerReply SimulatedBroker::heartbeat(Time now, std::int32_t address) const {
-  const Time arrived = now + network_delay();
-  if (!registered(arrived) || address != this->address(arrived))
-    return {arrived + network_delay(), core::ObservationKind::connect_refused};
-  return deliver(arrived, {resumes_at(arrived)});
-}
-
 Time SimulatedBroker::forecast(Time now) const {
   const Time arrived = now + network_delay();
   if (!registered(arrived) || silent(arrived)) return kNever;

@@ -36,8 +36,6 @@ class SimulatedBroker {
 
   /// A message that is sent at `now` to the broker's address number `address`.
   BrokerReply send(Time now, std::int32_t address, const BrokerRequest& request);
-  /// A heartbeat, or any other request that a grey broker answers too.
-  BrokerReply heartbeat(Time now, std::int32_t address) const;
   /// For the oracle: how long a message that is sent at `now` waits for its confirmation, on
   /// average. kNever: no confirmation comes.
   Time forecast(Time now) const;

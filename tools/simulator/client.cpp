@@ -2,46 +2,44 @@
 
 #include <algorithm>
 
-#include "core/executor.h"
 #include "simulator/rivals.h"
+#include "simulator/rule.h"
 #include "simulator/scenario_form.h"
 #include "support/json_document.h"
-#include "support/rule_name.h"
 #include "support/text.h"
 
 namespace sidestep::simulator {
 
 namespace {
 
-bool is_rival(const std::string& name) { return std::ranges::count(rival_names(), name) > 0; }
-
-std::string known_names() {
-  return "see: sidestep list rules. The rivals are " + support::join(rival_names(), ", ");
+void check_rule_name(const ClientConfig& client, const std::string& path) {
+  if (client.java() || client.rival() || client.rule == "strict") return;
+  reject(path, "no such rule; give classic, modern, strict, or a rival: " +
+                   support::join(rival_names(), ", "));
 }
 
-void check_settings(const core::Rule& rule, const core::Settings& settings,
-                    const std::string& path) {
-  core::Settings of_java = settings;
-  of_java.tolerance = core::kDefaultTolerance;
-  if (rule.strict() && of_java != core::Settings{})
+void check_settings(const ClientConfig& client, const std::string& path) {
+  const RuleSettings& settings = client.settings;
+  if (settings == RuleSettings{}) return;
+  if (client.rival()) reject(path, "a rival has no settings");
+  if (!client.java() && settings != RuleSettings{.tolerance = settings.tolerance})
     reject(path, "strict has only the setting tolerance");
-  if (!rule.strict() && of_java != settings)
+  if (client.java() && settings.tolerance != core::kDefaultTolerance)
     reject(path + ".tolerance", "is a setting of strict only");
-  if (!std::holds_alternative<core::Fault>(core::Executor(rule, settings).step(core::Inspect{})))
-    return;
-  if (rule.strict()) reject(path + ".tolerance", "must be from 1 to 1000000 ms");
-  reject(path + ".latency_table",
-         "needs as many isolations as latencies, all from 0 on, the latencies ascending");
+  try {
+    check_rule_settings(client);
+  } catch (const FaultStrategyError& error) {
+    throw FormError(path + "." + error.what());
+  }
 }
 
 void check_client(const ClientConfig& client, const std::string& path) {
-  if (client.rules() != nullptr) {
-    check_settings(*client.rules(), client.settings, path + ".settings");
-  } else if (!is_rival(client.rule)) {
-    reject(path + ".rule", "\"" + client.rule + "\" is no rule; " + known_names());
-  } else if (client.settings != core::Settings{}) {
-    reject(path + ".settings", "a rival has no settings");
-  }
+  check_rule_name(client, path + ".rule");
+  check_settings(client, path + ".settings");
+  if (client.attempt_timeout < 0 || client.attempt_timeout > 3'600'000)
+    reject(path + ".attempt_timeout", "must be from 0 to 3600000 ms");
+  if (client.attempt_timeout != 0 && client.rule == "classic")
+    reject(path + ".attempt_timeout", "does not exist in classic; remove it");
   if (client.timeout && (*client.timeout < 1 || *client.timeout > 3'600'000))
     reject(path + ".timeout", "must be from 1 to 3600000 ms");
   if (client.retries && (*client.retries < 0 || *client.retries > 100))
@@ -50,20 +48,27 @@ void check_client(const ClientConfig& client, const std::string& path) {
 
 }  // namespace
 
-/// Java closes from 4.9.1 on. That release has no row of its own, so 4.9.2 is the first one here.
-bool ClientConfig::closes_on_timeout() const {
-  return close_on_timeout.value_or(java() && rules() >= core::find_rule("4.9.2"));
-}
+bool ClientConfig::rival() const { return std::ranges::count(rival_names(), rule) > 0; }
 
 ClientConfig client_named(const std::string& name) {
   ClientConfig client;
   client.name = name;
   client.rule = name;
-  if (is_rival(name)) return client;
-  const support::NamedRule named = support::parse_rule(name);
-  client.rule = named.rule.name;
-  client.settings.latency_switch = named.latency_switch;
+  if (name == "classic-off" || name == "modern-off") {
+    client.rule = name.substr(0, name.find('-'));
+    client.settings.send_latency_fault_enable = false;
+  }
+  check_rule_name(client, name);
   return client;
+}
+
+std::string switch_note(const std::vector<ClientConfig>& clients) {
+  std::vector<std::string> names;
+  for (const ClientConfig& client : clients)
+    if (client.java() && client.settings.send_latency_fault_enable) names.push_back(client.name);
+  if (names.empty()) return "";
+  return "sendLatencyFaultEnable is on (Java's default is off) for: " + support::join(names, "; ") +
+         "\n";
 }
 
 std::vector<ClientConfig> read_clients(std::string_view text) {

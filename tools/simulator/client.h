@@ -7,31 +7,40 @@
 #include <string_view>
 #include <vector>
 
-#include "core/event.h"
-#include "core/rule.h"
+#include "core/common/terms.h"
 
 namespace sidestep::simulator {
 
+/// The settings of the public classes, in ms. Unlike there, the switch is on by default.
+struct RuleSettings {
+  bool send_latency_fault_enable = true;
+  std::optional<std::vector<std::int64_t>> latency_max{}, not_available_duration{};
+  std::int32_t tolerance = core::kDefaultTolerance;
+  bool operator==(const RuleSettings&) const = default;
+};
+
 struct ClientConfig {
   std::string name;
-  std::string rule;  ///< a rule of the core, or a rival
-  core::Settings settings;
-  std::optional<std::int64_t> timeout;  ///< ms; absent: as in the scenario
-  std::optional<std::int32_t> retries;  ///< absent: as in the scenario
-  std::int64_t cap = -1;  ///< the longest time of an attempt in ms; -1: the rule's default
+  std::string rule;  ///< classic, modern, strict, or a rival
+  RuleSettings settings;
+  std::optional<std::int64_t> timeout;   ///< ms; absent: as in the scenario
+  std::optional<std::int32_t> retries;   ///< absent: as in the scenario
+  std::int64_t attempt_timeout = 0;      ///< ms; 0: the rule's default
   std::optional<bool> close_on_timeout;  ///< absent: as in the rule
   bool operator==(const ClientConfig&) const = default;
 
-  /// nullptr for a rival.
-  const core::Rule* rules() const { return core::find_rule(rule); }
-  bool java() const { return rules() != nullptr && !rules()->strict(); }
+  bool java() const { return rule == "classic" || rule == "modern"; }
+  bool rival() const;
   /// Whether the timeout of a sync attempt closes the connection to its broker. Java:
   /// clientCloseSocketIfTimeout.
-  bool closes_on_timeout() const;
+  bool closes_on_timeout() const { return close_on_timeout.value_or(rule == "modern"); }
 };
 
-/// `name`: a rival such as `kafka`, or what support::parse_rule() takes. Throws FormError.
+/// `name`: a rule or a rival. `classic-off` and `modern-off` have the switch off. Throws FormError.
 ClientConfig client_named(const std::string& name);
+
+/// A line that says so if a client has Java's latency switch on. Otherwise empty.
+std::string switch_note(const std::vector<ClientConfig>& clients);
 
 /// Reads a JSON array of clients. Throws FormError naming the offending part.
 std::vector<ClientConfig> read_clients(std::string_view text);

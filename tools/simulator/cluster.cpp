@@ -11,20 +11,14 @@ SimulatedCluster::SimulatedCluster(const Scenario& scenario, std::uint64_t seed)
   }
 }
 
-std::optional<core::RouteData> SimulatedCluster::route(Time now, std::int32_t topic) const {
-  core::RouteData route;
-  route.queue_datas.emplace();
-  route.broker_datas.emplace();
+std::optional<Route> SimulatedCluster::route(Time now, std::int32_t topic) const {
+  Route route;
   for (const SimulatedBroker& broker : brokers_) {
     const std::int32_t queues = broker.queues(now, topic);
     if (queues == 0 || !broker.registered(now)) continue;
-    route.queue_datas->push_back({broker.name(), queues, queues,
-                                  broker.writable(now) ? kReadableAndWritable : kReadable, 0});
-    const std::string address = broker.name() + std::to_string(broker.address(now)) + ":10911";
-    route.broker_datas->push_back(
-        {broker.name(), std::map<std::int64_t, std::optional<std::string>>{{0, address}}});
+    route[broker.name()] = broker.writable(now) ? queues : 0;
   }
-  if (route.queue_datas->empty()) return std::nullopt;
+  if (route.empty()) return std::nullopt;
   return route;
 }
 

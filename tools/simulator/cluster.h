@@ -6,16 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "core/event.h"
 #include "simulator/broker.h"
+#include "strategy_types.h"
 
 namespace sidestep::simulator {
-
-/// The values of `perm` in a route.
-inline constexpr std::int32_t kReadable = 4, kReadableAndWritable = 6;
-
-/// The name of a topic. `topic`: its position in the scenario's topics.
-inline std::string topic_name(std::int32_t topic) { return "T" + std::to_string(topic); }
 
 class SimulatedCluster {
  public:
@@ -30,7 +24,7 @@ class SimulatedCluster {
   }
   std::int32_t size() const { return static_cast<std::int32_t>(brokers_.size()); }
   /// A topic's route; nullopt: no broker has the topic, so the name server does not know it.
-  std::optional<core::RouteData> route(Time now, std::int32_t topic) const;
+  std::optional<Route> route(Time now, std::int32_t topic) const;
   /// The topic of a new message. A topic is drawn in proportion to the number of its brokers.
   std::int32_t draw_topic(support::Random& random) const {
     return topics_.back() == 0 ? 0 : random.of(topics_);

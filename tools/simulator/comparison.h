@@ -11,7 +11,7 @@ namespace sidestep::simulator {
 
 /// The clients that each comparison needs.
 inline constexpr const char* kOracle = "oracle";
-inline constexpr const char* kJavaDefault = "5.5.0-off";
+inline constexpr const char* kJavaDefault = "modern-off";
 /// A smaller difference of failed messages is noise, in percentage points.
 inline constexpr double kNoise = 0.3;
 

@@ -9,7 +9,6 @@ namespace sidestep::simulator {
 namespace {
 
 constexpr Time kThreadsStartWithin = 10 * kMillisecond;
-constexpr Time kDetectInterval = 3 * kSecond, kDetectTimeout = 200 * kMillisecond;
 
 std::int64_t peak_load(const Scenario& scenario) {
   std::int64_t peak = scenario.load;
@@ -38,10 +37,6 @@ SimulatedProducer::SimulatedProducer(SimulationContext& context, std::uint32_t n
   const Scenario& scenario = context.scenario;
   support::SeededRandom start_times(context.seed, stream_of(RandomStream::start_times, number));
   routes_.start(start_times.between(0, kPollInterval));
-  // drawn for every client, so that all get the same load
-  const Time first_round = start_times.between(0, kSecond);
-  if (context.client.settings.detector)
-    context.tasks.add(first_round, {.kind = TaskKind::detect, .producer = number});
   for (std::size_t i = 0; i < scenario.troubles.size(); ++i) {
     const Trouble& trouble = scenario.troubles[i];
     if (trouble.every)
@@ -68,9 +63,8 @@ void SimulatedProducer::run_task(Time now, const Task& task) {
     }
     case TaskKind::answer: return sends_.answered(now, task);
     case TaskKind::timer: return sends_.timer(now, task);
-    case TaskKind::query_route: return routes_.poll(now, task.subject, task.generation);
-    case TaskKind::detect:
-    default: return detect(now);
+    case TaskKind::query_route:
+    default: return routes_.poll(now, task.subject, task.generation);
   }
 }
 
@@ -109,20 +103,6 @@ void SimulatedProducer::add_refused_message(Time at, std::int32_t trouble) {
   if (at < end * kMillisecond)
     context_->tasks.add(
         at, {.kind = TaskKind::refused_message, .producer = number_, .subject = trouble});
-}
-
-void SimulatedProducer::detect(Time now) {
-  context_->tasks.add(now + kDetectInterval, {.kind = TaskKind::detect, .producer = number_});
-  core::Detect round;
-  for (std::int32_t b = 0; b < context_->cluster.size(); ++b) {
-    if (!routes_.address(b)) continue;
-    const SimulatedBroker& broker = context_->cluster.broker(b);
-    const BrokerReply reply = broker.heartbeat(now, *routes_.address(b));
-    round.resolved.push_back(broker.name());
-    if (reply.what == core::ObservationKind::answer && reply.at - now <= kDetectTimeout)
-      round.alive.push_back(broker.name());
-  }
-  rule_->step(now, round);
 }
 
 }  // namespace sidestep::simulator

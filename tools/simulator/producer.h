@@ -26,8 +26,6 @@ class SimulatedProducer {
   void send_message(Time now);
   void add_message(Time now);
   void add_refused_message(Time at, std::int32_t trouble);
-  /// Makes a round of Java's detector, and schedules the next one.
-  void detect(Time now);
 
   SimulationContext* context_;
   std::uint32_t number_;

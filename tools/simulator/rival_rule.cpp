@@ -12,14 +12,20 @@ RivalRule::RivalRule(const SimulationContext& context, std::uint32_t producer)
       rival_(make_rival(context.client.rule, {context.scenario, context.cluster, random_})),
       items_(static_cast<std::size_t>(context.cluster.size())) {}
 
-core::Outcome RivalRule::step(Time now, const core::Event& event) {
-  if (const auto* seen = std::get_if<core::Observe>(&event))
-    return drive(now, send_of(seen->slot),
-                 core::send_observed(seen->what, seen->code, seen->attempt));
-  if (const auto* timer = std::get_if<core::Timer>(&event))
-    return drive(now, send_of(timer->slot), core::send_timer());
-  if (const auto* route = std::get_if<core::SetRoute>(&event)) return set_route(now, *route);
-  return begin(now, std::get<core::Begin>(event));
+Step RivalRule::report(Time now, std::int32_t slot, std::int32_t attempt, ObservationKind what,
+                       std::int32_t code) {
+  return drive(now, send_of(slot), core::send_observed(what, code, attempt));
+}
+
+Step RivalRule::timer(Time now, std::int32_t slot) {
+  return drive(now, send_of(slot), core::send_timer());
+}
+
+Step RivalRule::looked_up(Time now, std::int32_t slot, std::optional<RouteQueryFailure> failure) {
+  Send& send = send_of(slot);
+  if (failure) return drive(now, send, core::send_route_query_failed(*failure));
+  return drive(now, send,
+               core::send_looked_up(std::ranges::any_of(send.route->brokers, &Queues::count)));
 }
 
 RivalRule::Send& RivalRule::send_of(std::int32_t slot) {
@@ -28,8 +34,8 @@ RivalRule::Send& RivalRule::send_of(std::int32_t slot) {
 }
 
 /// Each turn starts at random, so that the producers do not move in step.
-RivalRule::Route& RivalRule::route_of(const std::string& topic) {
-  Route& route = routes_[topic];
+RivalRule::Turn& RivalRule::route_of(std::int32_t topic) {
+  Turn& route = routes_[topic];
   if (!route.brokers.empty()) return route;
   for (std::int32_t b = 0; b < context_->cluster.size(); ++b)
     route.brokers.push_back({0, static_cast<std::int32_t>(random_.below(INT32_MAX))});
@@ -37,54 +43,46 @@ RivalRule::Route& RivalRule::route_of(const std::string& topic) {
   return route;
 }
 
-core::Outcome RivalRule::set_route(Time now, const core::SetRoute& event) {
-  if (!event.route)
-    return drive(now, send_of(event.slot), core::send_route_query_failed(*event.failure));
-  std::vector<Queues>& brokers = route_of(event.topic).brokers;
+void RivalRule::set_route(std::int32_t topic, const Route& route) {
+  std::vector<Queues>& brokers = route_of(topic).brokers;
   for (Queues& queues : brokers) queues.count = 0;
-  for (const core::QueueData& data : *event.route->queue_datas)
-    if (data.perm == kReadableAndWritable)
-      brokers[static_cast<std::size_t>(broker_number(*data.broker_name))].count =
-          data.write_queue_nums;
-  if (!event.for_send) return core::Done{};
-  return drive(now, send_of(event.slot),
-               core::send_looked_up(std::ranges::any_of(brokers, &Queues::count)));
+  for (const auto& [name, count] : route)
+    brokers[static_cast<std::size_t>(broker_number(name))].count = count;
 }
 
-core::Outcome RivalRule::begin(Time now, const core::Begin& event) {
-  Send& send = send_of(event.slot);
+Step RivalRule::start(Time now, std::int32_t slot, std::int32_t topic, const SendOptions& options) {
+  Send& send = send_of(slot);
   send.state = {};
-  send.topic = *event.message.topic;
-  send.route = &route_of(send.topic);
+  send.route = &route_of(topic);
   send.attempts.clear();
   send.awaited_since.clear();
   core::SendRequest request;
-  request.mode = event.mode;
-  request.verdict.ok = true;
-  request.timeout = event.timeout;
-  request.retries = event.retries;
-  request.cap = event.cap;
+  request.mode = options.oneway ? core::Mode::oneway : core::Mode::sync;
+  request.timeout = detail::millis(options.timeout, "timeout");
+  request.retries = options.retries;
+  request.cap = detail::millis(options.attempt_timeout, "attempt_timeout");
   request.cached = std::ranges::any_of(send.route->brokers, &Queues::count) ? core::Cached::queues
                                                                             : core::Cached::empty;
   return drive(now, send, core::send_begin(request));
 }
 
-core::Outcome RivalRule::drive(Time now, Send& send, const core::SendEvent& event) {
+Step RivalRule::drive(Time now, Send& send, const core::SendEvent& event) {
   core::SendAction action = step_loop(now, send, event);
   if (action.kind == core::SendActionKind::select) action = select_and_step(now, send);
-  if (action.kind == core::SendActionKind::wait) return core::Waiting{action.limit, action.refresh};
-  if (action.kind == core::SendActionKind::route_query)
-    return core::RouteQuery{send.topic, action.from_template, action.limit};
+  Step step{.deadline = detail::time_of(send.state.timer_at)};
+  if (action.kind == core::SendActionKind::route_query) {
+    step.query = action.from_template ? Query::template_topic : Query::topic;
+    return step;
+  }
+  step.refresh_route = action.refresh;
+  if (action.kind == core::SendActionKind::finish) step.end = action.end;
   if (action.kind == core::SendActionKind::attempt) {
     const core::Queue queue = send.attempts.back().queue;
-    const std::string& broker =
-        context_->cluster.broker(static_cast<std::int32_t>(queue.broker)).name();
-    return core::Attempt{{broker, queue.id}, action.limit, send.state.attempts, action.refresh};
+    step.broker = context_->cluster.broker(static_cast<std::int32_t>(queue.broker)).name();
+    step.queue = {step.broker, queue.id};
+    step.attempt = send.state.attempts;
   }
-  core::Finished end;
-  end.ending = action.end.ending;
-  end.refresh = action.refresh;
-  return end;
+  return step;
 }
 
 core::SendAction RivalRule::step_loop(Time now, Send& send, const core::SendEvent& event) {
@@ -131,7 +129,7 @@ core::SendAction RivalRule::select_and_step(Time now, Send& send) {
 /// [ST-14] As in `strict`: the brokers that the send has not tried, or else the broker that it
 /// tried longest ago.
 void RivalRule::find_candidates(const Send& send) {
-  const Route& route = *send.route;
+  const Turn& route = *send.route;
   const std::size_t size = route.brokers.size();
   marks_.assign(size, {});
   std::int32_t number = 0, oldest = INT32_MAX;

@@ -7,7 +7,6 @@
 #include <cstdint>
 #include <map>
 #include <memory>
-#include <string>
 #include <vector>
 
 #include "core/strict/send.h"
@@ -21,8 +20,12 @@ class RivalRule final : public SimulatedRule {
   /// The context's client must be a rival.
   RivalRule(const SimulationContext& context, std::uint32_t producer);
 
-  /// Takes SetRoute, Begin, Timer, and Observe for a send.
-  core::Outcome step(Time now, const core::Event& event) override;
+  void set_route(std::int32_t topic, const Route& route) override;
+  Step start(Time now, std::int32_t slot, std::int32_t topic, const SendOptions& options) override;
+  Step report(Time now, std::int32_t slot, std::int32_t attempt, ObservationKind what,
+              std::int32_t code) override;
+  Step timer(Time now, std::int32_t slot) override;
+  Step looked_up(Time now, std::int32_t slot, std::optional<RouteQueryFailure> failure) override;
 
  private:
   /// What a topic has on one broker.
@@ -30,25 +33,22 @@ class RivalRule final : public SimulatedRule {
     std::int32_t count = 0;  ///< 0: the topic can't be written on this broker
     std::int32_t next = 0;
   };
-  struct Route {
+  struct Turn {
     std::vector<Queues> brokers;
     std::size_t turn = 0;  ///< the broker that comes next
   };
   struct Send {
     core::SendState state;
-    std::string topic;
-    Route* route = nullptr;
+    Turn* route = nullptr;
     std::vector<core::AttemptState> attempts;
     /// by attempt; kNever: the rival expects no answer to it, or no longer
     std::vector<Time> awaited_since;
   };
 
   Send& send_of(std::int32_t slot);
-  Route& route_of(const std::string& topic);
-  core::Outcome set_route(Time now, const core::SetRoute& event);
-  core::Outcome begin(Time now, const core::Begin& event);
+  Turn& route_of(std::int32_t topic);
   /// Steps the send loop until its next action needs the caller.
-  core::Outcome drive(Time now, Send& send, const core::SendEvent& event);
+  Step drive(Time now, Send& send, const core::SendEvent& event);
   /// Steps the send loop once, and shows the rival the attempts that begin and end.
   core::SendAction step_loop(Time now, Send& send, const core::SendEvent& event);
   core::SendAction select_and_step(Time now, Send& send);
@@ -59,7 +59,7 @@ class RivalRule final : public SimulatedRule {
   const SimulationContext* context_;
   support::SeededRandom random_;
   std::unique_ptr<Rival> rival_;
-  std::map<std::string, Route> routes_;  ///< by topic
+  std::map<std::int32_t, Turn> routes_;  ///< by topic
   std::vector<Send> sends_;              ///< by caller slot
   std::vector<core::FaultItem> items_;   ///< by broker
   core::Millis usual_wait_ = 0;          ///< [ST-36]

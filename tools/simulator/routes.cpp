@@ -1,7 +1,6 @@
 #include "simulator/routes.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace sidestep::simulator {
 
@@ -27,26 +26,23 @@ void SimulatedRoutes::start(Time first_poll) {
   }
 }
 
-std::optional<core::RouteData> SimulatedRoutes::query_route(Time now, std::int32_t topic) {
+bool SimulatedRoutes::query_route(Time now, std::int32_t topic) {
   route_queries(topic).asked_at = now;
   schedule(now + kPollInterval, topic);
-  std::optional<core::RouteData> route = cluster_->route(now, topic);
-  if (!route) return route;
+  const std::optional<Route> route = cluster_->route(now, topic);
+  if (!route) return false;
   for (std::int32_t b = 0; b < cluster_->size(); ++b) {
     const SimulatedBroker& broker = cluster_->broker(b);
     if (broker.queues(now, topic) == 0) continue;
     addresses_[static_cast<std::size_t>(b)] =
         broker.registered(now) ? std::optional(broker.address(now)) : std::nullopt;
   }
-  return route;
+  rule_->set_route(topic, *route);
+  return true;
 }
 
 void SimulatedRoutes::poll(Time now, std::int32_t topic, std::uint32_t generation) {
-  if (generation != route_queries(topic).generation) return;
-  core::SetRoute event;
-  event.topic = topic_name(topic);
-  event.route = query_route(now, topic);
-  if (event.route) rule_->step(now, std::move(event));
+  if (generation == route_queries(topic).generation) query_route(now, topic);
 }
 
 void SimulatedRoutes::refresh(Time now, std::int32_t topic) {

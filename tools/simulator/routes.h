@@ -21,9 +21,9 @@ class SimulatedRoutes {
 
   /// The producer knows the routes from the start, and asks again at `first_poll`.
   void start(Time first_poll);
-  /// Asks the name server now, and again after kPollInterval. If no broker has the topic, the known
-  /// addresses stay.
-  std::optional<core::RouteData> query_route(Time now, std::int32_t topic);
+  /// Asks the name server now, and again after kPollInterval. False: no broker has the topic,
+  /// and the known route and addresses stay.
+  bool query_route(Time now, std::int32_t topic);
   /// Makes a route query that was scheduled. Ignores it if another one was scheduled since then.
   void poll(Time now, std::int32_t topic, std::uint32_t generation);
   /// Schedules an early route query, at least a second after the previous one.

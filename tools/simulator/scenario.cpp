@@ -5,6 +5,7 @@
 #include <initializer_list>
 #include <limits>
 
+#include "core/common/codes.h"
 #include "simulator/scenario_form.h"
 #include "support/json_document.h"
 
@@ -69,6 +70,8 @@ void check_members(const Trouble& trouble, const std::string& path) {
     if (!value && is_among(trouble.kind, part.required_by)) reject(where, "is missing");
     if (value) check_range(where, *value, part.least, part.most);
   }
+  if (trouble.code >= core::kFlushDiskTimeout && trouble.code <= core::kFlushSlaveTimeout)
+    reject(path + ".code", "is a store status; give an error code");
   if (trouble.period.has_value() != trouble.lasts.has_value())
     reject(path, "needs both period and lasts, or neither");
   if (trouble.period) check_range(path + ".lasts", *trouble.lasts, 1, *trouble.period - 1);
@@ -111,6 +114,9 @@ void check_trouble(const Scenario& scenario, const Trouble& trouble, const std::
 void check_topic(const Scenario& scenario, const Topic& topic, const std::string& path) {
   check_brokers(scenario, topic.brokers, path + ".brokers");
   if (topic.queues) check_range(path + ".queues", *topic.queues, 1, kMaxQueues);
+  if (topic.mode.value_or(scenario.mode) == core::Mode::async)
+    reject(topic.mode ? path + ".mode" : "mode",
+           "async sends are not simulated; give sync or oneway");
   if (topic.mode.value_or(scenario.mode) == core::Mode::oneway && scenario.threads > 0)
     reject(topic.mode ? path + ".mode" : "mode",
            "threads can't wait for oneway sends; use load instead of threads");

@@ -84,6 +84,17 @@ struct Members<simulator::Scenario> {
 };
 
 template <>
+struct Members<simulator::RuleSettings> {
+  template <class V>
+  static void list(V& v) {
+    v.optional("send_latency_fault_enable", &simulator::RuleSettings::send_latency_fault_enable);
+    v.optional("latency_max", &simulator::RuleSettings::latency_max);
+    v.optional("not_available_duration", &simulator::RuleSettings::not_available_duration);
+    v.optional("tolerance", &simulator::RuleSettings::tolerance);
+  }
+};
+
+template <>
 struct Members<simulator::ClientConfig> {
   template <class V>
   static void list(V& v) {
@@ -92,7 +103,7 @@ struct Members<simulator::ClientConfig> {
     v.optional("settings", &simulator::ClientConfig::settings);
     v.optional("timeout", &simulator::ClientConfig::timeout);
     v.optional("retries", &simulator::ClientConfig::retries);
-    v.optional("cap", &simulator::ClientConfig::cap);
+    v.optional("attempt_timeout", &simulator::ClientConfig::attempt_timeout);
     v.optional("close_on_timeout", &simulator::ClientConfig::close_on_timeout);
   }
 };

@@ -1,10 +1,7 @@
 #include "simulator/sends.h"
 
 #include <algorithm>
-#include <stdexcept>
 #include <utility>
-
-#include "core/releases/send.h"
 
 namespace sidestep::simulator {
 
@@ -12,16 +9,14 @@ namespace {
 
 constexpr std::int32_t kThreads = 10;  ///< in the pool of a Java application, at least
 /// How late a timer wakes its send. Java's releases blame the next broker, too, if they see the
-/// timeout within its last millisecond [SL-24]: published clients did so after 18 of 100 timeouts
+/// timeout within its last millisecond [SL-22]: published clients did so after 18 of 100 timeouts
 /// (4.9.7) and after 44 (5.5.0).
 constexpr Time kTimerDelay = 700;
 /// A thread backs off after a failed send. Otherwise it would spin if sends fail at once.
 constexpr Time kRestAfterFailure = 10 * kMillisecond;
 
-/// [SL-27] When Java notices the timeout of an async request. A timer scans the requests once a
-/// second.
-Time noticed_by_scan(Time timeout) {
-  return ((timeout + core::kTimeoutScanDelay * kMillisecond) / kSecond + 1) * kSecond;
+Time deadline_of(const Step& step, Time now) {
+  return now + (step.deadline - rule_time(now)) / std::chrono::microseconds(1);
 }
 
 }  // namespace
@@ -33,18 +28,14 @@ SimulatedSends::SimulatedSends(SimulationContext& context, SimulatedRoutes& rout
       rule_(&rule),
       producer_(producer),
       java_(context.client.java()),
+      modern_(context.client.rule == "modern"),
       closes_on_timeout_(context.client.closes_on_timeout()) {
   const Scenario& scenario = context.scenario;
-  for (const Topic& topic : scenario.topics) {
-    core::Begin begin;
-    begin.message.topic = topic_name(static_cast<std::int32_t>(begin_.size()));
-    begin.message.body_size = 1;
-    begin.mode = topic.mode.value_or(scenario.mode);
-    begin.timeout = scenario.timeout;
-    begin.retries = scenario.retries;
-    begin.cap = context.client.cap;
-    begin_.emplace_back(begin);
-  }
+  options_ = {.timeout = std::chrono::milliseconds(scenario.timeout),
+              .retries = scenario.retries,
+              .blocking = java_,
+              .attempt_timeout = std::chrono::milliseconds(context.client.attempt_timeout),
+              .queries_routes = true};
   if (!java_ || scenario.threads > 0) return;
   sends_.resize(kThreads);
   for (std::int32_t slot = 0; slot < kThreads; ++slot) idle_.push_back(slot);
@@ -67,31 +58,30 @@ std::int32_t SimulatedSends::take_slot() {
 
 void SimulatedSends::begin(Time now, const Message& message) {
   const std::int32_t slot = take_slot();
-  core::Event& event = begin_[static_cast<std::size_t>(message.topic)];
-  auto& request = std::get<core::Begin>(event);
-  request.slot = slot;
+  const Topic& topic = context_->scenario.topics[static_cast<std::size_t>(message.topic)];
+  options_.oneway = topic.mode.value_or(context_->scenario.mode) == core::Mode::oneway;
   at(slot) = {.message = message,
-              .mode = request.mode,
+              .oneway = options_.oneway,
               .began = now,
               .answers = at(slot).answers,
               .timers = at(slot).timers};
   if (message.refusal == 0) context_->statistics.begun(now);
-  advance(now, slot, rule_->step(now, event));
+  advance(now, slot, rule_->start(now, slot, message.topic, options_));
 }
 
 void SimulatedSends::answered(Time now, const Task& task) {
   Send& send = at(task.subject);
   if (send.answers != task.generation) return;
   send.connection.reset();
-  advance(now, task.subject, observe(now, task.subject, task.attempt, task.what, task.code));
+  advance(now, task.subject, rule_->report(now, task.subject, task.attempt, task.what, task.code));
 }
 
 void SimulatedSends::timer(Time now, const Task& task) {
   Send& send = at(task.subject);
   if (send.timers != task.generation) return;
   const std::optional<std::int32_t> silent = std::exchange(send.connection, std::nullopt);
-  if (silent && closes_on_timeout_ && send.mode == core::Mode::sync) close_connection(now, *silent);
-  advance(now, task.subject, rule_->step(now, core::Timer{task.subject}));
+  if (silent && closes_on_timeout_) close_connection(now, *silent);
+  advance(now, task.subject, rule_->timer(now, task.subject));
 }
 
 /// Java: NettyRemotingAbstract.failFast. All releases report these requests as not sent, also those
@@ -102,57 +92,58 @@ void SimulatedSends::close_connection(Time now, std::int32_t broker) {
     at(slot).connection.reset();
     ++at(slot).answers;
     ++at(slot).timers;
-    add_answer(slot, 0, {now, core::ObservationKind::send_failed});
+    add_answer(slot, at(slot).attempt, {now, core::ObservationKind::send_failed});
   }
 }
 
-void SimulatedSends::advance(Time now, std::int32_t slot, core::Outcome outcome) {
+void SimulatedSends::advance(Time now, std::int32_t slot, Step step) {
   ++at(slot).timers;
   for (;;) {
-    if (const auto* next = std::get_if<core::Attempt>(&outcome)) {
-      auto ended = attempt(now, slot, *next);
-      if (!ended) return;
-      outcome = std::move(*ended);
-    } else if (const auto* route_query = std::get_if<core::RouteQuery>(&outcome)) {
-      outcome = query_route(now, slot, *route_query);
-    } else if (const auto* end = std::get_if<core::Finished>(&outcome)) {
-      return finish(now, slot, *end);
-    } else if (const auto* waiting = std::get_if<core::Waiting>(&outcome)) {
-      if (waiting->refresh) routes_->refresh(now, at(slot).message.topic);
-      // [ST-26]
-      return set_timer(
-          java_ ? std::max(at(slot).deadline, now) : now + waiting->limit * kMillisecond, slot);
+    if (step.refresh_route) routes_->refresh(now, at(slot).message.topic);
+    if (step.end) return finish(now, slot, step.stored());
+    if (step.queue) {
+      std::optional<Step> next = attempt(now, slot, step);
+      if (!next) return;
+      step = std::move(*next);
+    } else if (step.query != Query::none) {
+      step = query_route(now, slot, step.query);
     } else {
-      throw std::logic_error("the rule has no next step for a send");
+      return set_timer(deadline_of(step, now), slot);  // [ST-26]
     }
   }
 }
 
-std::optional<core::Outcome> SimulatedSends::attempt(Time now, std::int32_t slot,
-                                                     const core::Attempt& attempt) {
-  const std::int32_t broker = broker_number(attempt.queue.broker);
+std::optional<Step> SimulatedSends::attempt(Time now, std::int32_t slot, const Step& step) {
+  const auto ends_with = [&](ObservationKind what) {
+    return rule_->report(now, slot, step.attempt, what, 0);
+  };
+  const Time deadline = deadline_of(step, now);
+  if (deadline <= now) return ends_with(ObservationKind::no_time);  // [SL-22]
+  const std::int32_t broker = broker_number(step.broker);
   Send& send = at(slot);
+  send.attempt = step.attempt;
   if (send.message.refusal == 0) context_->statistics.attempt(now, broker);
-  if (attempt.refresh) routes_->refresh(now, send.message.topic);
   const std::optional<std::int32_t> address = routes_->address(broker);
-  if (!address) return observe(now, slot, attempt.attempt, core::ObservationKind::no_address);
-  const BrokerReply reply = transmit(now, send, broker, *address, attempt.queue.id);
-  const bool oneway = send.mode == core::Mode::oneway;
-  // [ST-22] otherwise a hand-over at the start changes nothing
-  if (reply.what != core::ObservationKind::connect_refused && (java_ || oneway)) {
-    core::Outcome handed_off =
-        observe(now, slot, attempt.attempt, core::ObservationKind::handed_off);
-    if (oneway) return handed_off;
-    send.connection = broker;
+  if (!address) return ends_with(ObservationKind::no_address);
+  const BrokerReply reply =
+      as_noticed(transmit(now, send, broker, *address, step.queue->queue_id), send.oneway);
+  if (reply.what != ObservationKind::connect_refused) {
+    if (send.oneway) return ends_with(ObservationKind::handed_off);
+    if (java_) send.connection = broker;
   }
-  send.deadline = now + attempt.limit * kMillisecond;
-  if (java_ && send.mode == core::Mode::async) send.deadline = noticed_by_scan(send.deadline);
-  // Java has no timer for a oneway send
-  const bool in_time = reply.at < send.deadline || (java_ && oneway);
+  const bool in_time = reply.at < deadline;
   // [ST-34] only Java ignores a late answer
-  if (in_time || (!java_ && reply.at != kNever)) add_answer(slot, attempt.attempt, reply);
-  if (!in_time) set_timer(send.deadline, slot);
+  if (in_time || (!java_ && reply.at != kNever)) add_answer(slot, step.attempt, reply);
+  if (!in_time) set_timer(deadline, slot);
   return std::nullopt;
+}
+
+BrokerReply SimulatedSends::as_noticed(BrokerReply reply, bool oneway) const {
+  // Java 4.2.0 misses that a connection was closed, and waits for the timeout.
+  if (java_ && !modern_ && reply.what == ObservationKind::closed_reused) reply.at = kNever;
+  // Java 5.5.1 connects in the background, so a oneway send misses a refused connection.
+  if (modern_ && oneway) reply.what = ObservationKind::handed_off;
+  return reply;
 }
 
 BrokerReply SimulatedSends::transmit(Time now, Send& send, std::int32_t broker,
@@ -166,42 +157,25 @@ BrokerReply SimulatedSends::transmit(Time now, Send& send, std::int32_t broker,
 }
 
 /// The name server answers at once. It has no route that could stand in for the topic's.
-core::Outcome SimulatedSends::query_route(Time now, std::int32_t slot,
-                                          const core::RouteQuery& route_query) {
-  const std::int32_t topic = at(slot).message.topic;
-  core::SetRoute event;
-  event.topic = topic_name(topic);
-  event.slot = slot;
-  event.for_send = true;
-  if (!route_query.from_template) event.route = routes_->query_route(now, topic);
-  if (!event.route) event.failure = core::RouteQueryFailure::unknown_topic;
-  return rule_->step(now, std::move(event));
+Step SimulatedSends::query_route(Time now, std::int32_t slot, Query query) {
+  if (query == Query::topic && routes_->query_route(now, at(slot).message.topic))
+    return rule_->looked_up(now, slot, std::nullopt);
+  return rule_->looked_up(now, slot, RouteQueryFailure::unknown_topic);
 }
 
 /// The caller of a oneway send learns nothing, so the results count what the broker does with the
 /// message.
-void SimulatedSends::finish(Time now, std::int32_t slot, const core::Finished& end) {
+void SimulatedSends::finish(Time now, std::int32_t slot, bool is_confirmed) {
   Send& send = at(slot);
   ++send.answers;
-  if (end.refresh) routes_->refresh(now, send.message.topic);
-  const bool oneway_stored = send.mode == core::Mode::oneway && send.copies > 0;
-  const bool stored = oneway_stored || end.ending == core::Ending::answered;
+  const bool oneway_stored = send.oneway && send.copies > 0;
+  const bool stored = oneway_stored || is_confirmed;
   if (send.message.refusal == 0)
     context_->statistics.ended(send.began, oneway_stored ? send.stored_at : now, stored);
   idle_.push_back(slot);
   const Time next = stored ? now : now + kRestAfterFailure;
   if (send.message.awaited && next < context_->scenario.end * kMillisecond)
     context_->tasks.add(next, {.kind = TaskKind::message, .producer = producer_});
-}
-
-core::Outcome SimulatedSends::observe(Time now, std::int32_t slot, std::int32_t attempt,
-                                      core::ObservationKind what, std::int32_t code) {
-  auto& event = std::get<core::Observe>(observe_);
-  event.slot = slot;
-  event.attempt = attempt;
-  event.what = what;
-  event.code = code;
-  return rule_->step(now, observe_);
 }
 
 void SimulatedSends::add_answer(std::int32_t slot, std::int32_t attempt, const BrokerReply& reply) {

@@ -35,11 +35,11 @@ class SimulatedSends {
  private:
   struct Send {
     Message message{};
-    core::Mode mode = core::Mode::sync;
+    bool oneway = false;
+    std::int32_t attempt = 0;  ///< the number of the latest one
     Time began = 0;
     std::int32_t copies = 0;  ///< how many of its attempts the brokers store
     Time stored_at = kNever;  ///< the first of these copies
-    Time deadline = 0;  ///< when the client notices that the limit of the latest attempt has passed
     /// Java: the broker on whose connection the send waits for an answer
     std::optional<std::int32_t> connection{};
     /// the generation of its answers; it grows when the send gives up all open attempts
@@ -51,18 +51,18 @@ class SimulatedSends {
   std::int32_t take_slot();
   Send& at(std::int32_t slot) { return sends_[static_cast<std::size_t>(slot)]; }
   /// Does what the rule asks for, until the send has to wait.
-  void advance(Time now, std::int32_t slot, core::Outcome outcome);
-  /// Starts an attempt. Returns the rule's next outcome if the attempt ended at once.
-  std::optional<core::Outcome> attempt(Time now, std::int32_t slot, const core::Attempt& attempt);
+  void advance(Time now, std::int32_t slot, Step step);
+  /// Starts an attempt. Returns the rule's next step if the attempt ended at once.
+  std::optional<Step> attempt(Time now, std::int32_t slot, const Step& step);
+  /// What the client's transport notices of a reply.
+  BrokerReply as_noticed(BrokerReply reply, bool oneway) const;
   /// Hands the message to a broker, and counts the copy if the broker stores it.
   BrokerReply transmit(Time now, Send& send, std::int32_t broker, std::int32_t address,
                        std::int32_t queue);
   /// The sends that wait on the connection fail at once. The broker still processes their requests.
   void close_connection(Time now, std::int32_t broker);
-  core::Outcome query_route(Time now, std::int32_t slot, const core::RouteQuery& route_query);
-  void finish(Time now, std::int32_t slot, const core::Finished& end);
-  core::Outcome observe(Time now, std::int32_t slot, std::int32_t attempt,
-                        core::ObservationKind what, std::int32_t code = 0);
+  Step query_route(Time now, std::int32_t slot, Query query);
+  void finish(Time now, std::int32_t slot, bool is_confirmed);
   void add_answer(std::int32_t slot, std::int32_t attempt, const BrokerReply& reply);
   void set_timer(Time due, std::int32_t slot);
 
@@ -70,10 +70,8 @@ class SimulatedSends {
   SimulatedRoutes* routes_;
   SimulatedRule* rule_;
   std::uint32_t producer_;
-  bool java_, closes_on_timeout_;
-  /// by topic: the event with the members that are the same for all sends
-  std::vector<core::Event> begin_;
-  core::Event observe_ = core::Observe{};
+  bool java_, modern_, closes_on_timeout_;
+  SendOptions options_;
   std::vector<Send> sends_;        ///< by caller slot, which stands for a thread of the application
   std::deque<std::int32_t> idle_;  ///< free slots; the slot that was used last is at the end
 };

@@ -14,7 +14,7 @@ using Time = std::int64_t;
 inline constexpr Time kMillisecond = 1000, kSecond = 1'000'000;
 inline constexpr Time kNever = INT64_MAX;
 
-enum class TaskKind : std::uint8_t { message, refused_message, answer, timer, query_route, detect };
+enum class TaskKind : std::uint8_t { message, refused_message, answer, timer, query_route };
 
 /// What a producer does at some moment. The comment of a member names the kinds of task that use
 /// the member.

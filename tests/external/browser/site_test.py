@@ -278,7 +278,7 @@ class Site(unittest.TestCase):
             lambda: tab.select_option("#trouble", "slow"),
             lambda: tab.select_option("#left", "modern"),
             lambda: tab.fill("#left_isolation", "0 0 500 500 500 500 500"),
-            lambda: tab.select_option("#right", "4.9.8"),
+            lambda: tab.select_option("#right", "classic"),
             lambda: tab.uncheck("#right_switch"),
         ):
             change()
