@@ -76,7 +76,7 @@ class LatencyFaultTolerance {
 
   /// [FT-9] Whether the broker is not isolated. A broker without a fault item is available.
   bool is_available(std::string_view broker_name, Time now) const {
-    const std::lock_guard lock(state_.mutex);
+    const detail::Lock lock(state_.mutex);
     const core::Millis time = state_.selection_time(detail::millis(now));
     const std::optional<core::BrokerId> broker = state_.names.find(broker_name);
     return !broker || state_.table().is_available(*broker, time);
@@ -85,13 +85,13 @@ class LatencyFaultTolerance {
   bool is_reachable(std::string_view broker_name) const
     requires std::same_as<Rule, Modern>
   {
-    const std::lock_guard lock(state_.mutex);
+    const detail::Lock lock(state_.mutex);
     const std::optional<core::BrokerId> broker = state_.names.find(broker_name);
     return !broker || state_.table().is_reachable(*broker);
   }
   /// nullopt: the broker has no fault item.
   std::optional<FaultItem> fault_item(std::string_view broker_name) const {
-    const std::lock_guard lock(state_.mutex);
+    const detail::Lock lock(state_.mutex);
     const std::optional<core::BrokerId> broker = state_.names.find(broker_name);
     if (!broker) return std::nullopt;
     const typename Rule::Item& item = state_.table().fault_item_table[*broker];
@@ -104,7 +104,7 @@ class LatencyFaultTolerance {
 
   /// Removes the fault item, which ends an isolation. As in Java, a new route removes no item.
   void remove(std::string_view broker_name) {
-    const std::lock_guard lock(state_.mutex);
+    const detail::Lock lock(state_.mutex);
     if (const auto broker = state_.names.find(broker_name)) state_.table().remove(*broker);
   }
 
@@ -112,7 +112,7 @@ class LatencyFaultTolerance {
   /// fault item [FT-25]. nullopt: there is none.
   std::optional<std::string> pick_one_at_least(
       Time now, [[maybe_unused]] const ThreadKey& thread = ThreadKey::current()) {
-    const std::lock_guard lock(state_.mutex);
+    const detail::Lock lock(state_.mutex);
     [[maybe_unused]] const core::Millis time = state_.selection_time(detail::millis(now));
     core::BrokerId broker = core::kNoBroker;
     if constexpr (detail::kIsClassic<Rule>) {
@@ -135,7 +135,7 @@ class LatencyFaultTolerance {
     detail::require(!broker_name.empty(), "broker_name", "is empty; give the broker's name");
     const core::Millis latency = detail::latency_millis(current_latency);
     const core::Millis time = detail::millis(now);
-    const std::lock_guard lock(state_.mutex);
+    const detail::Lock lock(state_.mutex);
     const core::BrokerId broker = state_.prepare_update(broker_name, time);
     if constexpr (detail::kIsClassic<Rule>)
       pure.update_fault_item(broker, latency, isolation, time);
@@ -164,25 +164,25 @@ class TopicPublishInfo {
   void set_queues(QueueList queues) {
     detail::check_queues(queues);
     auto info = std::make_shared<Info>(state(), std::move(queues));
-    const std::lock_guard lock(state().mutex);  // unlocks before `info` is destroyed
+    const detail::Lock lock(state().mutex);  // unlocks before `info` is destroyed
     if (info->route != topic_->info->route) topic_->info.swap(info);
   }
 
   /// Whether the list has a queue. If not, a selection throws, and a Send ends with an error.
   bool ok() const {
-    const std::lock_guard lock(state().mutex);
+    const detail::Lock lock(state().mutex);
     return !topic_->info->list.empty();
   }
   /// Sorted by broker name and queue id [QL-9], until Classic overwrites an entry [SE-12].
   std::vector<MessageQueue> message_queue_list() const {
-    const std::lock_guard lock(state().mutex);
+    const detail::Lock lock(state().mutex);
     std::vector<MessageQueue> list;
     for (const core::Queue queue : topic_->info->list) list.push_back(topic_->info->named(queue));
     return list;
   }
   /// [SE-21] In spite of Java's name, the broker's number of queues; -1 if the route lacks it.
   std::int32_t get_queue_id_by_broker(std::string_view broker_name) const {
-    const std::lock_guard lock(state().mutex);
+    const detail::Lock lock(state().mutex);
     const QueueList& route = topic_->info->route;
     const auto queues = std::ranges::count(route.queues, broker_name, &MessageQueue::broker_name);
     if (queues == 0 && std::ranges::count(route.brokers, broker_name) == 0) return -1;
@@ -192,11 +192,11 @@ class TopicPublishInfo {
   /// [IX-2] [IX-6] The thread's counter. After a value v of 0 or more, the next queue in turn has
   /// the position (v + 1) mod the size of the list, until v + 1 overflows.
   std::int32_t send_which_queue(const ThreadKey& thread = ThreadKey::current()) const {
-    const std::lock_guard lock(state().mutex);
+    const detail::Lock lock(state().mutex);
     return topic_->info->counter_of(thread);
   }
   void set_send_which_queue(std::int32_t value, const ThreadKey& thread = ThreadKey::current()) {
-    const std::lock_guard lock(state().mutex);
+    const detail::Lock lock(state().mutex);
     topic_->info->counter_of(thread) = value;
   }
 
@@ -225,7 +225,7 @@ class TopicPublishInfo {
   }
   /// `choose` calls the pure strategy, and returns a position.
   MessageQueue select(const ThreadKey& thread, auto choose) {
-    const std::lock_guard lock(state().mutex);
+    const detail::Lock lock(state().mutex);
     Info& info = *topic_->info;
     detail::require(!info.list.empty(), "topic", "has no queue; ask ok() first, or use a Send");
     const std::int32_t position = info.with_counter(info.counter_of(thread), choose);
@@ -307,7 +307,7 @@ class MQFaultStrategy {
                               std::string_view last_broker_name, Time now) {
     const core::Millis time = detail::millis(now);
     detail::RouteVersion<Rule> info(*state_, detail::queues_on(broker_names));
-    const std::lock_guard lock(state_->mutex);
+    const detail::Lock lock(state_->mutex);
     if (!index.value) index.value = state_->random();
     const std::int32_t position = info.with_counter(
         *index.value, [&] { return choose(last_broker_name, false, time, ThreadKey::current()); });
@@ -334,16 +334,16 @@ class MQFaultStrategy {
 
   /// [FT-1] The isolation that the two tables give for a latency.
   std::chrono::milliseconds compute_not_available_duration(Duration current_latency) const {
-    const std::lock_guard lock(state_->mutex);
+    const detail::Lock lock(state_->mutex);
     const core::Millis latency = detail::latency_millis(current_latency);
     return std::chrono::milliseconds(state_->pure.compute_not_available_duration(latency));
   }
   Levels latency_max() const {
-    const std::lock_guard lock(state_->mutex);
+    const detail::Lock lock(state_->mutex);
     return {state_->pure.latency_max, state_->pure.latency_max + state_->pure.levels};
   }
   Levels not_available_duration() const {
-    const std::lock_guard lock(state_->mutex);
+    const detail::Lock lock(state_->mutex);
     const core::Millis* durations = state_->pure.not_available_duration;
     return {durations, durations + state_->pure.levels};
   }
@@ -353,12 +353,12 @@ class MQFaultStrategy {
   }
 
   bool is_send_latency_fault_enable() const {
-    const std::lock_guard lock(state_->mutex);
+    const detail::Lock lock(state_->mutex);
     return state_->pure.send_latency_fault_enable;
   }
   /// [FT-5] The fault table stays while the switch is off, and counts again once it is on.
   void set_send_latency_fault_enable(bool on) {
-    const std::lock_guard lock(state_->mutex);
+    const detail::Lock lock(state_->mutex);
     state_->pure.send_latency_fault_enable = on;
   }
 
@@ -377,7 +377,7 @@ class MQFaultStrategy {
     detail::require(latencies.size() == durations.size(), given,
                     "has another length than the other table; give both the same length");
     detail::require(std::ranges::is_sorted(latencies), "latency_max", "descends; sort it");
-    const std::lock_guard lock(state_->mutex);
+    const detail::Lock lock(state_->mutex);
     state_->set_latency_tables(in_millis(latencies, "latency_max"),
                                in_millis(durations, "not_available_duration"));
   }
@@ -436,7 +436,7 @@ class Send {
   Step start(Time now) {
     detail::require(!started_, "send", "has started already; make a new Send for each message");
     const core::Millis time = detail::millis(now);
-    const std::lock_guard lock(state().mutex);
+    const detail::Lock lock(state().mutex);
     started_ = true;
     progress().begin_timestamp_first = time;
     if (!options_.queue) return try_to_find_topic_publish_info(time);
@@ -456,7 +456,7 @@ class Send {
       progress().end_only_attempt(what, code);
       return finish(progress().ending, progress().code);
     }
-    const std::lock_guard lock(state().mutex);
+    const detail::Lock lock(state().mutex);
     state().prepare_update(state().names.name(progress().mq.broker), time);
     pure_.strategy = state().pure;
     pure_.report(what, code, time);
@@ -474,7 +474,7 @@ class Send {
   Step looked_up(Time now, std::optional<RouteQueryFailure> failure = {}) {
     const core::Millis time = checked_time(now);
     if (end_ || query_ == Query::none) return timer(now);
-    const std::lock_guard lock(state().mutex);
+    const detail::Lock lock(state().mutex);
     return try_to_find_topic_publish_info(time, failure);
   }
 

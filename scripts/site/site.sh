@@ -26,7 +26,7 @@ build_wasm() {
 build_playground() {
   local source sources=()
   build_wasm stepper tools/playground/stepper.cpp proptests/guarantees/{calls,judge}.cpp src/support/text.cpp
-  for source in tools/playground/playground.cpp $(find src/core src/support/json -name '*.cpp' | sort) src/support/{json_document,rule_name,text}.cpp tools/simulator/*.cpp; do
+  for source in tools/playground/playground.cpp src/support/json/*.cpp src/support/{json_document,text}.cpp tools/simulator/*.cpp; do
     [ "$source" = tools/simulator/play.cpp ] || sources+=("$source")  # that file needs threads
   done
   build_wasm simulator "${sources[@]}"

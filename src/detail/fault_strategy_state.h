@@ -22,12 +22,13 @@ inline constexpr bool kIsClassic =
 
 #if defined(__wasi__) && !defined(_REENTRANT)
 /// WebAssembly without threads has no std::mutex, and needs none.
-struct Mutex {
-  void lock() {}
-  void unlock() {}
+struct Mutex {};
+struct Lock {
+  explicit Lock(Mutex&) {}
 };
 #else
 using Mutex = std::mutex;
+using Lock = std::lock_guard<Mutex>;
 #endif
 
 using LotSource = std::function<std::uint32_t(std::string_view broker_name)>;
@@ -165,14 +166,14 @@ class RouteVersion {
  public:
   RouteVersion(SharedState<Rule>& state, QueueList queues)
       : route(std::move(queues)), state_(state) {
-    const std::lock_guard lock(state.mutex);
+    const Lock lock(state.mutex);
     for (const auto& [name, id] : route.queues) list.push_back({state.hold(name), id});
     write_queue_nums_.resize(state.names.size());
     for (const core::Queue queue : list) ++write_queue_nums_[queue.broker];
   }
   RouteVersion(RouteVersion&&) = delete;
   ~RouteVersion() {
-    const std::lock_guard lock(state_.mutex);
+    const Lock lock(state_.mutex);
     for (const MessageQueue& queue : route.queues)
       state_.names.release(*state_.names.find(queue.broker_name));
   }

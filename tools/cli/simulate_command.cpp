@@ -144,6 +144,7 @@ void run_simulate(const SimulateArguments& arguments) {
   const std::vector<simulator::PlayedScenario> played =
       simulator::play(scenarios, clients_of(arguments), options);
   if (arguments.random > 0) {
+    for (const auto& run : played.front().runs) std::cout << simulator::switch_note(run.client);
     std::cout << simulator::comparison_report(simulator::compare(played));
   } else {
     for (const simulator::PlayedScenario& one : played)

@@ -62,13 +62,9 @@ ClientConfig client_named(const std::string& name) {
   return client;
 }
 
-std::string switch_note(const std::vector<ClientConfig>& clients) {
-  std::vector<std::string> names;
-  for (const ClientConfig& client : clients)
-    if (client.java() && client.settings.send_latency_fault_enable) names.push_back(client.name);
-  if (names.empty()) return "";
-  return "sendLatencyFaultEnable is on (Java's default is off) for: " + support::join(names, "; ") +
-         "\n";
+std::string switch_note(const ClientConfig& client) {
+  if (!client.java() || !client.settings.send_latency_fault_enable) return "";
+  return client.name + ": sendLatencyFaultEnable is on (Java's default: off)\n";
 }
 
 std::vector<ClientConfig> read_clients(std::string_view text) {

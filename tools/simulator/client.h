@@ -39,8 +39,8 @@ struct ClientConfig {
 /// `name`: a rule or a rival. `classic-off` and `modern-off` have the switch off. Throws FormError.
 ClientConfig client_named(const std::string& name);
 
-/// A line that says so if a client has Java's latency switch on. Otherwise empty.
-std::string switch_note(const std::vector<ClientConfig>& clients);
+/// A line that says so if the client has Java's latency switch on. Otherwise empty.
+std::string switch_note(const ClientConfig& client);
 
 /// Reads a JSON array of clients. Throws FormError naming the offending part.
 std::vector<ClientConfig> read_clients(std::string_view text);

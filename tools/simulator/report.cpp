@@ -129,6 +129,7 @@ std::string scenario_report(const PlayedScenario& played) {
   const std::size_t brokers = std::min(kShownBrokers, static_cast<std::size_t>(scenario.brokers));
   std::string report = wrapped(played.name + ": " + scenario.about) +
                        counted(scenario.brokers, "broker") + ", " + senders(scenario) + "\n";
+  for (const SimulationRun& run : played.runs) report += switch_note(run.client);
   // Each client has a column. Those that do not fit go to a further table.
   for (auto run = played.runs.begin(); run != played.runs.end();) {
     std::vector<std::vector<std::string>> rows;
