@@ -66,13 +66,7 @@ nav:
       - spec/validation.md
       - spec/producer.md
       - docs/wire-format.md
-      - Java releases:
-          - spec/releases/rows.md
-          - spec/releases/selection.md
-          - spec/releases/counter.md
-          - spec/releases/fault-table.md
-          - spec/releases/detector.md
-          - spec/releases/send-loop.md
+      - spec/releases.md
           - spec/reports.md
       - CHANGELOG.md
   - How it is checked:

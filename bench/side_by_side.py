@@ -70,9 +70,7 @@ def print_growth(ours):
 
 def print_version(ours, version, rule, java):
     print(f"\nJava client {version} (rule {rule}), ns per call")
-    print(
-        f"{'':50} {'Java':>9} {rule:>11} {'strict':>9} {'Java/rule':>11} {'Java/strict':>11}"
-    )
+    print(f"{'':50} {'Java':>9} {rule:>11} {'strict':>9} {'Java/rule':>11} {'Java/strict':>11}")
     for world, ns in java.items():
         same, strict = ours.get((rule, world)), ours.get(("strict", world))
         print(

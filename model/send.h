@@ -43,7 +43,7 @@ class Send {
     if (options.queue)
       attempt = {1, *options.queue, start_, options.timeout};  // [SL-12]
     else if (topic.queues.empty())
-      end = {Ending::client_error, 10005};  // [SL-17]
+      end = {Ending::client_error, 10005};  // [SL-18]
     else
       next_attempt(strategy, topic);
   }

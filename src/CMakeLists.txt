@@ -1,9 +1,36 @@
 # What a user links. Dependencies point one way: core <- support <- protocol <- producer.
-add_subdirectory(core)
-# These headers need no compiled code. The target of the core gives users their folder and C++20.
-sidestep_public_headers(core fault_strategy.h send_types.h strategy_types.h strict.h
-  detail/broker_names.h detail/strict_state.h detail/turn_table.h detail/utf16.h
-  publish_info.h route_data.h thread_key.h detail/fault_strategy_state.h validation.h)
+
+# The core and its public classes are only headers.
+sidestep_library(core)
+sidestep_public_headers(core
+  fault_strategy.h
+  publish_info.h
+  route_data.h
+  send_types.h
+  strategy_types.h
+  strict.h
+  thread_key.h
+  validation.h
+  core/classic.h
+  core/classic_send.h
+  core/java_common.h
+  core/java_send.h
+  core/modern.h
+  core/modern_send.h
+  core/common/codes.h
+  core/common/endings.h
+  core/common/send_events.h
+  core/common/terms.h
+  core/common/types.h
+  core/strict/fault_table.h
+  core/strict/retry.h
+  core/strict/select.h
+  core/strict/send.h
+  detail/broker_names.h
+  detail/fault_strategy_state.h
+  detail/strict_state.h
+  detail/turn_table.h
+  detail/utf16.h)
 if(SIDESTEP_PRODUCER OR SIDESTEP_TESTS OR SIDESTEP_FUZZING_ENGINE)
   add_subdirectory(support)
 endif()

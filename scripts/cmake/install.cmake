@@ -1,7 +1,6 @@
-# Installs the libraries for find_package(sidestep), the command `sidestep` and the vectors.
+# Installs the libraries for find_package(sidestep), and the command `sidestep`.
 include(CMakePackageConfigHelpers)
 set(package_dir ${CMAKE_INSTALL_LIBDIR}/cmake/sidestep)
-set(vectors_dir ${CMAKE_INSTALL_DATADIR}/sidestep/vectors)
 
 # Each library has its own export, so that a user of the core needs no Boost.
 set(libraries core)
@@ -16,7 +15,7 @@ endforeach()
 
 configure_package_config_file(scripts/cmake/sidestepConfig.cmake.in
   ${PROJECT_BINARY_DIR}/sidestepConfig.cmake
-  INSTALL_DESTINATION ${package_dir} PATH_VARS vectors_dir)
+  INSTALL_DESTINATION ${package_dir})
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/sidestepConfigVersion.cmake
   COMPATIBILITY SameMinorVersion)
 install(FILES ${PROJECT_BINARY_DIR}/sidestepConfig.cmake
@@ -37,7 +36,6 @@ if(SIDESTEP_PRODUCER)
   install(FILES ${PROJECT_BINARY_DIR}/sidestep.pc DESTINATION ${CMAKE_INSTALL_LIBDIR}/pkgconfig)
 endif()
 
-install(DIRECTORY spec/vectors/ DESTINATION ${vectors_dir} FILES_MATCHING PATTERN "*.json")
 install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR})
 if(TARGET sidestep)
   install(TARGETS sidestep RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT program)

@@ -15,17 +15,21 @@ function(sidestep_optimize_for_tests level)
 endfunction()
 
 # sidestep_library(NAME FILE…): a library that other projects use as sidestep::NAME.
-# BUILD_SHARED_LIBS makes it a shared one.
+# BUILD_SHARED_LIBS makes it a shared one. Without files it is the core, which all others link.
 function(sidestep_library name)
   set(target sidestep_${name})
-  add_library(${target} ${ARGN})
+  if(ARGN)
+    add_library(${target} ${ARGN})
+    set_target_properties(${target} PROPERTIES POSITION_INDEPENDENT_CODE ON INSTALL_RPATH $ORIGIN
+      VERSION ${PROJECT_VERSION} SOVERSION ${PROJECT_VERSION_MAJOR}.${PROJECT_VERSION_MINOR})
+    target_link_libraries(${target} PRIVATE $<BUILD_INTERFACE:sidestep_warnings>)
+  else()
+    add_library(${target} INTERFACE)
+    target_compile_features(${target} INTERFACE cxx_std_20)
+    target_include_directories(${target} INTERFACE $<BUILD_INTERFACE:${SIDESTEP_INCLUDE}>)
+  endif()
   add_library(sidestep::${name} ALIAS ${target})
-  set_target_properties(${target} PROPERTIES EXPORT_NAME ${name} POSITION_INDEPENDENT_CODE ON
-    VERSION ${PROJECT_VERSION} SOVERSION ${PROJECT_VERSION_MAJOR}.${PROJECT_VERSION_MINOR}
-    INSTALL_RPATH $ORIGIN WINDOWS_EXPORT_ALL_SYMBOLS ON)
-  target_compile_features(${target} PUBLIC cxx_std_20)
-  target_include_directories(${target} INTERFACE $<BUILD_INTERFACE:${SIDESTEP_INCLUDE}>)
-  target_link_libraries(${target} PRIVATE $<BUILD_INTERFACE:sidestep_warnings>)
+  set_target_properties(${target} PROPERTIES EXPORT_NAME ${name})
 
   # The target all_verify_interface_header_sets compiles each public header alone.
   add_library(${target}_headers INTERFACE)

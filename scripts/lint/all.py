@@ -1,5 +1,4 @@
 """Runs every check of this folder that needs no build."""
-import addresses
 import arrows
 import citations
 import house
@@ -7,7 +6,7 @@ import tree
 import version
 
 if __name__ == "__main__":
-    checks = (addresses, arrows, citations, house, version)
+    checks = (arrows, citations, house, version)
     tree.main(
         "house rules",
         lambda root: [complaint for one in checks for complaint in one.check(root)],

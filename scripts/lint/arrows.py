@@ -11,19 +11,14 @@ import tree
 
 INCLUDE = re.compile(r'^\s*#\s*include\s+(?:"([^"]+)"|<([^>]+)>)', re.MULTILINE)
 
-# The headers of src/core that need no standard library. They include <cstdint>, <cstddef> and each
-# other.
-INNERMOST = re.compile(
-    r"src/core/(?:classic|modern|\w+_send|java_common|common/\w+|strict/\w+|releases/\w+)\.h"
-)
+# The core needs no standard library. Its headers include <cstdint>, <cstddef> and each other.
+INNERMOST = re.compile(r"src/core/.*")
 INNERMOST_STANDARD = {"cstdint", "cstddef"}
 
-# A folder of the core -> the folders that it may include. So the rule can change without a change
-# in src/core/releases.
+# A folder of the core -> the folders that it may include.
 IN_THE_CORE = {
     "src/core/common/": ("src/core/common/",),
     "src/core/strict/": ("src/core/common/", "src/core/strict/"),
-    "src/core/releases/": ("src/core/common/", "src/core/releases/"),
 }
 
 # The files of the reference and of the library below it, and all that they may use besides. The
@@ -48,7 +43,6 @@ LIBRARY = (*SUPPORT, "src/protocol", "src/producer")
 ALLOWED = {
     "src/core": (RULES, ()),
     "src/support": (SUPPORT, ("boost/json",)),
-    "spec/format": ((*SUPPORT, "spec/format"), ("boost/json",)),
     "src/protocol": ((*SUPPORT, "src/protocol"), ("boost/", "zlib.h")),
     "src/producer": (
         LIBRARY,
@@ -82,7 +76,7 @@ ALLOWED = {
         ),
     ),
     "tools/simulator": ((*SUPPORT, "tools/simulator"), ("boost/json/",)),
-    "tools/cli": ((*LIBRARY, "spec/format", "proptests", "tools"), ("boost/", "CLI/")),
+    "tools/cli": ((*LIBRARY, "proptests", "tools"), ("boost/", "CLI/")),
     "model": (("model", *RULES), ()),
 }
 

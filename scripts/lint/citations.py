@@ -2,10 +2,9 @@
 citation means a requirement.
 
 A requirement is a line `- **SE-7** MUST …`. It is cited as `[SE-7]`, alone or in a list `[SE-7,
-SE-8]`; a case of a vector file cites by its member `requirements`. Any other mention of an id must
+SE-8]`. Any other mention of an id must
 mean a requirement too.
 """
-import json
 import re
 
 import tree
@@ -16,8 +15,6 @@ REQUIREMENT = re.compile(rf"^- \*\*((?:{PREFIXES})-\d+)\*\*", re.MULTILINE)
 CITATION = re.compile(rf"\[((?:{PREFIXES})-\d+(?:, (?:{PREFIXES})-\d+)*)\]")
 CODE = (
     "src/",
-    "spec/cases/",
-    "spec/format/",
     "model/",
     "proptests/",
     "fuzz/",
@@ -54,12 +51,8 @@ def home_of(name):
     )
 
 
-def cited_by_vectors(content):
-    return {name for case in json.loads(content)["cases"] for name in case["requirements"]}
-
-
 def is_checked(file):
-    return file.endswith(TEXT) and (file.startswith(CODE) or file.startswith("spec/vectors/"))
+    return file.endswith(TEXT) and file.startswith(CODE)
 
 
 def check(root):
@@ -69,15 +62,7 @@ def check(root):
         if not is_checked(file):
             continue
         content = tree.text(root, file)
-        if (
-            file.startswith("spec/vectors/")
-            and file.endswith(".json")
-            and not file.endswith("/schema.json")
-        ):
-            mentions = cited_by_vectors(content)
-            in_tests |= mentions
-        else:
-            mentions = set(ID.findall(content))
+        mentions = set(ID.findall(content))
         in_code |= {name for name in cited(content) if file.startswith(home_of(name))}
         if file.startswith(("tests/", "proptests/")):
             in_tests |= cited(content)
@@ -90,7 +75,6 @@ def check(root):
         for name in sorted(known.keys() - in_code)
     ]
     complaints += [
-        f"{known[name]}: {name} is not cited by a test or a vector"
-        for name in sorted(known.keys() - in_tests)
+        f"{known[name]}: {name} is not cited by a test" for name in sorted(known.keys() - in_tests)
     ]
     return complaints

@@ -28,7 +28,7 @@ class Sidestep(ConanFile):
         )[1]
 
     def export_sources(self):
-        for pattern in ("CMakeLists.txt", "LICENSE", "scripts/cmake/*", "src/*", "spec/vectors/*"):
+        for pattern in ("CMakeLists.txt", "LICENSE", "scripts/cmake/*", "src/*"):
             copy(self, pattern, self._root(), self.export_sources_folder)
 
     def layout(self):

@@ -92,14 +92,17 @@ OURS = Client("async", "strict")  # a sync send of our producer only waits for a
 
 
 def simulated(sidestep, folder, scenario, client):
+    """None for a client that the simulator does not have."""
+    if client != OURS and (client.rule, client.mode) != ("5.5.0", "sync"):
+        return None
     paths = [os.path.join(folder, name) for name in ("scenario.json", "clients.json")]
     form = {
         "name": "client",
-        "rule": client.rule,
-        "settings": {"latency_switch": client.switch},
-        "cap": client.cap,
+        "rule": "strict" if client == OURS else "modern",
+        "settings": {"send_latency_fault_enable": client.switch},
+        "attempt_timeout": max(client.cap, 0),
     }
-    for path, content in zip(paths, (scenario | {"mode": client.mode}, [form])):
+    for path, content in zip(paths, (scenario, [form])):
         with open(path, "w", encoding="utf-8") as stream:
             json.dump(content, stream)
     runs = [
@@ -289,6 +292,8 @@ def differ(a, b, least):
 
 
 def cell(measured, predicted):
+    if predicted is None:
+        return f"{measured.failed:.1f} · {measured.mean:.0f}"
     mark = (
         " **≠**"
         if differ(measured.failed, predicted.failed, 1) or differ(measured.mean, predicted.mean, 50)

@@ -48,7 +48,7 @@ struct FaultItem {
 /// The fault table, which all topics share. A broker's `name` is a number, 0 .. brokers-1.
 struct LatencyFaultTolerance {
   FaultItem* fault_item_table = nullptr;  ///< by broker
-  /// By broker. Among equal items the lower lot comes first. Java shuffles before each pick.
+  /// [FT-22] By broker, in place of Java's shuffle: among equal items the lower lot comes first.
   const std::uint32_t* lots = nullptr;
   BrokerId brokers = 0;
   ThreadLocalIndex which_item_worst;
@@ -167,7 +167,7 @@ struct MQFaultStrategy {
 
     // [SE-11] Defect: a broker that was never tried has no fault item, so it can't be picked.
     const BrokerId not_best_broker = latency_fault_tolerance.pick_one_at_least(now);
-    if (not_best_broker == kNoBroker) return tp_info.select_one_message_queue();
+    if (not_best_broker == kNoBroker) return tp_info.select_one_message_queue();  // [SE-16]
     const std::int32_t write_queue_nums = tp_info.get_queue_id_by_broker(not_best_broker);
     if (write_queue_nums > 0) {
       const std::int32_t pos = tp_info.select_one_message_queue();

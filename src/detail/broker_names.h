@@ -2,9 +2,7 @@
 #pragma once
 
 #include <algorithm>
-#include <iterator>
 #include <map>
-#include <numeric>
 #include <optional>
 #include <set>
 #include <string>
@@ -33,6 +31,16 @@ class BrokerNames {
     return true;
   }
 
+  /// The number of a name; nullopt for a new name.
+  std::optional<BrokerId> find(std::string_view name) const {
+    const auto known = ids_.find(name);
+    return known == ids_.end() ? std::nullopt : std::optional(known->second);
+  }
+  const std::string& name(BrokerId id) const { return names_[id]; }
+  /// All numbers are smaller than this.
+  std::size_t size() const { return names_.size(); }
+
+ private:
   /// The number of a name. A new name gets the smallest free number.
   BrokerId id(std::string_view name) {
     if (const std::optional<BrokerId> known = find(name)) return *known;
@@ -43,34 +51,11 @@ class BrokerNames {
     names_[id] = name;
     return ids_[names_[id]] = id;
   }
-  /// The number of a name; nullopt for a new name.
-  std::optional<BrokerId> find(std::string_view name) const {
-    const auto known = ids_.find(name);
-    return known == ids_.end() ? std::nullopt : std::optional(known->second);
-  }
-  const std::string& name(BrokerId id) const { return names_[id]; }
-  /// All numbers are smaller than this.
-  std::size_t size() const { return names_.size(); }
 
-  /// Whether the number of names has doubled since the last keep(). Releasing names only then
-  /// keeps the cost for each name constant.
-  bool has_doubled() const { return ids_.size() >= 2 * kept_; }
-  /// Forgets the names whose element is false. Their numbers are free again.
-  void keep(const std::vector<bool>& used) {
-    const auto is_free = [&used](BrokerId id) { return !used[id]; };
-    std::erase_if(ids_, [&](const auto& entry) { return is_free(entry.second); });
-    std::vector<BrokerId> all(names_.size());
-    std::iota(all.begin(), all.end(), BrokerId{0});
-    std::ranges::copy_if(all, std::inserter(free_, free_.end()), is_free);
-    kept_ = ids_.size();
-  }
-
- private:
   std::map<std::string, BrokerId, std::less<>> ids_;
   std::vector<std::string> names_;   ///< by number; a free number may have an old name
   std::vector<std::int64_t> holds_;  ///< by number
   std::set<BrokerId> free_{0};       ///< the free numbers, and the first one after all others
-  std::size_t kept_ = 0;             ///< the number of names after the last keep()
 };
 
 }  // namespace sidestep::detail

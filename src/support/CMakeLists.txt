@@ -6,6 +6,5 @@ sidestep_library(support
   json/parse.cpp
   json/printable.cpp
   json_document.cpp
-  rule_name.cpp
   text.cpp)
 target_link_libraries(sidestep_support PUBLIC sidestep_core Boost::json)

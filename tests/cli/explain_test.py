@@ -16,7 +16,9 @@ class Explain(Scratch):
 
     def test_lists_the_rules(self):
         self.assertRegex(run("list")[1], r"\nclassic +the Java client 4.2.0")
-        self.assertEqual([row["rule"] for row in self.listed("rules")], ["classic", "modern", "strict"])
+        self.assertEqual(
+            [row["rule"] for row in self.listed("rules")], ["classic", "modern", "strict"]
+        )
 
     def test_explains_each_kind_of_id(self):
         for subject, words in [

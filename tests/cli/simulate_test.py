@@ -128,10 +128,12 @@ class Simulate(running.Scratch):
             ],
         )
         rival = self.file(
-            "rival.json", [{"name": "x", "rule": "kafka", "settings": {"send_latency_fault_enable": False}}]
+            "rival.json",
+            [{"name": "x", "rule": "kafka", "settings": {"send_latency_fault_enable": False}}],
         )
         switch = self.file(
-            "switch.json", [{"name": "x", "rule": "strict", "settings": {"send_latency_fault_enable": False}}]
+            "switch.json",
+            [{"name": "x", "rule": "strict", "settings": {"send_latency_fault_enable": False}}],
         )
         zero = self.file(
             "zero.json", [{"name": "x", "rule": "strict", "settings": {"tolerance": 0}}]
@@ -144,13 +146,13 @@ class Simulate(running.Scratch):
             ((wrong,), "wrong.json: laod: unknown member"),
             (("no-such",), "no-such: neither a file nor a scenario; see: sidestep list scenarios"),
             ((mine, "--rule", "5.5"), "5.5: no such rule"),
-            (
-                (mine, "--clients", latency_table),
-                "latency_table.json: [0].settings.latency_max: ",
-            ),
+            ((mine, "--clients", latency_table), "latency_table.json: [0].settings.latency_max: "),
             ((mine, "--clients", rival), "rival.json: [0].settings: a rival has no settings"),
             ((mine, "--clients", switch), "[0].settings: strict has only the setting tolerance"),
-            ((mine, "--clients", zero), "[0].settings.tolerance: is out of range; give 1 ms to 1000 s"),
+            (
+                (mine, "--clients", zero),
+                "[0].settings.tolerance: is out of range; give 1 ms to 1000 s",
+            ),
             ((mine, "--clients", java), "[0].settings.tolerance: is a setting of strict only"),
             (("random-1x",), "random-1x: neither a file nor a scenario"),
             (("--random", "0"), "0 is not a number from 1 to 100000"),

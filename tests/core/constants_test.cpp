@@ -9,17 +9,12 @@
 #include <regex>
 #include <sstream>
 
-#include "core/common/codes.h"
-#include "core/common/validate.h"
-#include "core/releases/fault_table.h"
-#include "core/releases/send.h"
-#include "core/releases/validation_rows.h"
-#include "core/routes/queue_list.h"
-#include "core/routes/route.h"
-#include "core/rule.h"
+#include "core/classic_send.h"
+#include "core/modern_send.h"
 #include "core/strict/fault_table.h"
 #include "core/strict/select.h"
 #include "core/strict/send.h"
+#include "publish_info.h"
 
 namespace sidestep::core {
 namespace {
@@ -32,10 +27,7 @@ Numbers joined(std::initializer_list<Numbers> parts) {
   return all;
 }
 
-Numbers steps(const auto& latency_table) {
-  return joined({{latency_table.latency, latency_table.latency + latency_table.size},
-                 {latency_table.isolation, latency_table.isolation + latency_table.size}});
-}
+Numbers row(const Millis* levels) { return {levels, levels + java::kLevels}; }
 
 /// The broker's error codes for which this holds.
 template <class Holds>
@@ -48,17 +40,19 @@ Numbers codes(Holds holds) {
 
 /// Each requirement with the numbers of the code that its text has, in this order.
 const std::map<std::string, Numbers> kInCode{
-    {"DT-4", {kDetectInterval}},
-    {"FT-2", joined({steps(kJavaLongLatencyTable), {kJavaLongLatencyTable.error_latency}})},
-    {"FT-3", joined({steps(kJavaShortLatencyTable), {kJavaShortLatencyTable.error_latency}})},
+    {"FT-2", joined({row(classic::kLatencyMax),
+                     row(classic::kNotAvailableDuration),
+                     {classic::kErrorLatency}})},
+    {"FT-3",
+     joined(
+         {row(modern::kLatencyMax), row(modern::kNotAvailableDuration), {modern::kErrorLatency}})},
     {"FT-18", {kTimeEnd}},
     {"QL-10", {kWritable}},
     {"QL-14", {kMaxQueues}},
-    {"SL-27", {kTimeoutScanDelay}},
-    {"SL-30", codes([](std::int32_t code) {
-       return java_retries(code, {.retry_busy = false, .retry_go_away = false});
+    {"SL-30", codes(java::is_always_retried)},
+    {"SL-31", codes([](std::int32_t code) {
+       return modern::is_retry_response_code(code) && !java::is_always_retried(code);
      })},
-    {"SL-42", {kPreviousBrokerLatency}},
     {"ST-1", {kMaxCost}},
     {"ST-4", {kPenalty, kMostDeclines}},
     {"ST-7", {much_more_than(1, 0), kBusyMemory}},
@@ -85,9 +79,6 @@ const std::map<std::string, Numbers> kInCode{
     {"ST-33", {kGoAway, kLeastTime}},
     {"ST-35", {kClientConnectFailed, kClientTimeout, kClientBrokerNotExist}},
     {"ST-36", {kMaxCost}},
-    {"VA-4",
-     {std::end(kValidationRows)[-1].choices.topic_length, kValidationRows[0].choices.topic_length}},
-    {"VA-13", {kTopicIllegal, kMessageIllegal}},
 };
 
 /// The numbers of a text, without versions (5.1.4), requirements (ST-18) and reports (#1921).
@@ -115,16 +106,6 @@ std::map<std::string, std::string> requirements() {
   return texts;
 }
 
-/// The number in the first heading of an edition; 0 without such a heading. New editions stand
-/// above old ones.
-std::int64_t newest_edition(std::istream& changelog) {
-  static const std::regex kEdition(R"(`strict`, edition (\d+))");
-  std::smatch match;
-  for (std::string line; std::getline(changelog, line);)
-    if (std::regex_search(line, match, kEdition)) return std::stoll(match[1]);
-  return 0;
-}
-
 /// Empty if the text has these numbers one after the other.
 std::string mismatch(const std::string& id, const std::string& text, const Numbers& in_code) {
   const Numbers in_text = numbers_in(text);
@@ -143,21 +124,6 @@ TEST(Constants, AreTheNumbersOfTheRequirements) {
     ASSERT_TRUE(texts.contains(id)) << id;
     EXPECT_EQ(mismatch(id, texts.at(id), in_code), "");
   }
-}
-
-TEST(Constants, AChangedTextOrConstantIsReported) {
-  const std::string text = " from 5.1.4 a round starts 2000 ms later (ST-18), see #7812.";
-  EXPECT_EQ(mismatch("DT-4", text, {2000}), "");
-  EXPECT_EQ(mismatch("DT-4", text, {2001}), "DT-4: the text has 2000, the code has 2001");
-  EXPECT_EQ(mismatch("DT-4", " 2500 ms later", {2000}),
-            "DT-4: the text has 2500, the code has 2000");
-}
-
-TEST(Constants, TheChangelogDescribesTheEditionOfStrict) {
-  std::ifstream changelog(std::filesystem::path(SPEC_PAGES).parent_path() / "CHANGELOG.md");
-  EXPECT_EQ(newest_edition(changelog), kStrictEdition);
-  std::istringstream other("# Changes\n## `strict`, edition 9\n## `strict`, edition 8\n");
-  EXPECT_EQ(newest_edition(other), 9);
 }
 
 }  // namespace

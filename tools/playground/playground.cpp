@@ -54,6 +54,9 @@ extern "C" {
 void* __cxa_allocate_exception(std::size_t size) { return std::malloc(size); }
 void __cxa_throw(void* thrown, void*, void*) { fail(static_cast<std::exception*>(thrown)->what()); }
 
+// The module has one thread, which never exits.
+int __cxa_thread_atexit(void (*)(void*), void*, void*) { return 0; }
+
 [[clang::export_name("allocate")]] void* allocate(std::size_t size) { return std::malloc(size); }
 
 /// `classic` and `modern`, with their two tables in ms.

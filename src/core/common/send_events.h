@@ -1,5 +1,5 @@
 // The events of a send loop, and the parts of its actions.
-// Spec: spec/strict/send.md, spec/releases/send-loop.md.
+// Spec: spec/strict/send.md.
 //
 // The send loop does no I/O: it receives events and returns actions, and its caller carries them
 // out. The caller also numbers the brokers, and keeps the queue list, the cursor and the marks of
@@ -8,7 +8,7 @@
 // -kTimeEnd and kTimeEnd.
 #pragma once
 
-#include "validate.h"
+#include "terms.h"
 
 namespace sidestep::core {
 
@@ -16,10 +16,17 @@ namespace sidestep::core {
 /// or a list with queues.
 enum class Cached : std::uint8_t { nothing, empty, queues };
 
+/// Whether the message is valid.
+struct Verdict {
+  bool ok = true;
+  FaultKind kind = FaultKind::null;
+  std::int32_t code = 0;
+};
+
 struct SendRequest {
   Mode mode = Mode::sync;
   ServiceState service = ServiceState::running;
-  Verdict verdict;              ///< the result of validate()
+  Verdict verdict;
   Millis timeout = 3000;        ///< [ST-18] for the whole send
   std::int32_t retries = 2;     ///< further attempts, of those that may reach a broker
   bool retry_not_ok = false;    ///< [ST-27] try again after a store status other than OK

@@ -1,4 +1,4 @@
-# Makes every_header.cpp, which includes each installed header. For each of them the user has a header with the same name, such as `core/event.h`,
+# Makes every_header.cpp, which includes each installed header. For each of them the user has a header with the same name, such as `core/classic.h`,
 # and no header of sidestep may include it.
 get_target_property(installed sidestep::core INTERFACE_INCLUDE_DIRECTORIES)
 file(GLOB_RECURSE headers RELATIVE ${installed}/sidestep ${installed}/sidestep/*.h)

@@ -334,5 +334,31 @@ TEST_F(StrictHedging, TheUsualWaitIs1000SecondsAtMost) {
   }
 }
 
+// [ST-15] [ST-23] A hedge is given up early, so its broker still seems fast. Only a first attempt
+// shows that this broker is slow, too.
+TEST_F(StrictHedging, EndsAfterAllBrokersHaveTurnedSlow) {
+  const auto attempts_of_a_send = [&](Millis latency) {
+    Send send(*strategy, "T", {.blocking = false});
+    Step step = send.start(time());
+    now += latency;
+    while (step.deadline < time()) step = send.timer(step.deadline);
+    return send.report(1, answer, 0, time()).end.value().attempts;
+  };
+  for (const int count : {2, 3, 5}) {
+    for (const Millis latency : {1050, 1500, 2900}) {
+      for (int cursor = 0; cursor < count; ++cursor) {
+        SCOPED_TRACE(testing::Message()
+                     << count << " brokers, " << latency << " ms, cursor " << cursor);
+        reset(brokers(count, 4));
+        set_cursor(cursor);
+        for (int i = 0; i < count; ++i) ASSERT_EQ(attempts_of_a_send(1), 1);
+        ASSERT_GT(attempts_of_a_send(latency), 1) << "the other brokers seem much faster";
+        for (int i = 1; i < 2 * count; ++i) attempts_of_a_send(latency);
+        for (int i = 0; i < 30; ++i) EXPECT_EQ(attempts_of_a_send(latency), 1);
+      }
+    }
+  }
+}
+
 }  // namespace
 }  // namespace sidestep::strict

@@ -211,5 +211,66 @@ TEST_F(StrictSelection, ARetryAtAnUnansweredBrokerLeavesTheCursor) {
   EXPECT_EQ(selections(3), "b0 a1 b1");
 }
 
+/// A list of up to five brokers. Each digit of `code`, in base 6, is the number of queues of one
+/// broker.
+std::vector<core::Queue> list_of(unsigned code) {
+  std::vector<core::Queue> list;
+  for (core::BrokerId broker = 0; code > 0; ++broker, code /= 6) {
+    for (std::int32_t id = 0; id < static_cast<std::int32_t>(code % 6); ++id)
+      list.push_back({broker, id});
+  }
+  return list;
+}
+
+TEST_F(StrictSelection, FindsTheSameQueueOfABrokerAsASearch) {  // [ST-12] [ST-14]
+  for (unsigned code = 1; code < 6 * 6 * 6 * 6 * 6; ++code) {
+    detail::TurnTable table;
+    table.build(list_of(code));
+    const core::Turn turn = table.view();
+    for (std::uint32_t cursor = 0; cursor < turn.size; ++cursor) {
+      for (std::uint32_t seat = 0; seat < turn.seats; ++seat) {
+        std::uint32_t steps = 0;
+        while (turn.entries[(cursor + steps) % turn.size].seat != seat) ++steps;
+        ASSERT_EQ(distance_to(turn, cursor, turn.brokers[seat]), steps)
+            << code << " " << cursor << " " << seat;
+      }
+    }
+  }
+}
+
+TEST_F(StrictSelection, IsAConstantExpression) {
+  constexpr std::uint32_t place = [] {
+    const core::TurnEntry entries[] = {{0, 0, 0}, {1, 0, 1}};
+    const std::uint32_t places[] = {0, 1};
+    const core::TurnBroker brokers[] = {{0, 1, &places[0]}, {1, 1, &places[1]}};
+    const core::FaultItem items[] = {record_result({}, core::AttemptResult::refused, 0, 0), {}};
+    const core::Mark marks[2];
+    return core::select_strict(
+               {{entries, 2, brokers, 2}, items, marks, false, {}, core::kDefaultTolerance}, 0)
+        .place;
+  }();
+  static_assert(place == 1);
+}
+
+// [ST-13]
+TEST_F(StrictSelection, Report_ClientGoSelector_FreshProducersSpread) {
+  std::map<std::string, int> counts;
+  for (std::int32_t number = -4000; number < 4000; ++number) {
+    strategy.emplace(Settings{.random = [number] { return number; }});
+    strategy->set_route("T", brokers(2, 4));
+    ++counts[select()];
+  }
+  EXPECT_EQ(counts.size(), 8U);
+  for (const auto& [queue, count] : counts) EXPECT_EQ(count, 1000) << queue;
+}
+
+// [ST-15]
+TEST_F(StrictSelection, RetriesFavourNoQueue) {
+  reset(brokers(2, 3));
+  std::map<std::string, int> counts;
+  for (int i = 0; i < 600; ++i) ++counts[select("a")];
+  EXPECT_EQ(counts, (std::map<std::string, int>{{"b0", 200}, {"b1", 200}, {"b2", 200}}));
+}
+
 }  // namespace
 }  // namespace sidestep::strict
