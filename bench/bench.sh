@@ -10,7 +10,7 @@ time_java() {
 # time_include HEADER…: prints the processor time that the compiler needs for these headers: the shortest of five runs.
 time_include() {
   local TIMEFORMAT='%U %S'
-  for _ in 1 2 3 4 5; do time g++ -std=c++20 -O2 -Ibuild/release/include -xc++ -c -o /dev/null - < <(printf '#include <%s>\n' "$@"); done 2>&1 \
+  for _ in 1 2 3 4 5; do time g++ -std=c++20 -O2 -Isrc -xc++ -c -o /dev/null - < <(printf '#include <%s>\n' "$@"); done 2>&1 \
     | awk -v headers="$*" '!/^[0-9., ]+$/ { print; next }
         NR == 1 || $1 + $2 < least { least = $1 + $2 } END { printf "%.2f s to include %s\n", least, headers }'
 }

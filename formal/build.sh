@@ -64,7 +64,7 @@ rule=$1
 mkdir -p "$3"
 cd "$3"
 fresh_copy "$formal"/{common,"$rule"}/*.v "$formal/$rule"/compare/*.v
-python3 -B "$formal/common/translate.py" "$root/src" "$rule" >Source.v
+python3 -B "$formal/common/translate.py" "$root/src/sidestep" "$rule" >Source.v
 
 if [ "$2" = prove ]; then
   claims=(Theorems.v Examples.v)

@@ -34,7 +34,7 @@ fuzz_coverage() {
     objects+=(-object "$out/${name}_fuzz")
   done
   "$(llvm_tool llvm-profdata)" merge -o $out/all.profdata $out/*.profraw
-  for folder in src/*/; do
+  for folder in src/sidestep/*/; do
     "$(llvm_tool llvm-cov)" report -instr-profile=$out/all.profdata "${objects[@]:1}" -sources "$folder" 2>/dev/null \
       | awk -v folder="$folder" '/^TOTAL/ { print folder, "the corpora reach", $10, "of the lines and", $13, "of the branches" }'
   done

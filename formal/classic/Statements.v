@@ -1,4 +1,4 @@
-(* What is claimed about src/core/classic.h, for lists and tables of any size. Names.v has the short names. *)
+(* What is claimed about src/sidestep/core/classic.h, for lists and tables of any size. Names.v has the short names. *)
 From Sidestep Require Export SendRuns.
 
 Notation select := MQFaultStrategy_select_one_message_queue.

@@ -1,4 +1,4 @@
-"""Plants faults in a copy of src/core/classic.h. Each makes one theorem false.
+"""Plants faults in a copy of src/sidestep/core/classic.h. Each makes one theorem false.
 
 usage: refute.py FOLDER
 """

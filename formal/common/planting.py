@@ -1,4 +1,4 @@
-"""Plants a fault in a copy of src/core, and lets Coq show that a theorem is then false.
+"""Plants a fault in a copy of src/sidestep/core, and lets Coq show that a theorem is then false.
 
 So no repair of the proofs could let this fault pass. The scripts `refute.py` have the faults.
 """
@@ -61,13 +61,14 @@ def prepare(folder, *names):
 
 
 def translate(folder, rule, header, old, new):
-    """Runs the translator on a copy of src/core whose `header` has `new` in place of `old`."""
+    """Runs the translator on a copy of src/sidestep/core whose `header` has `new` in place of `old`."""
     shutil.rmtree(folder / "core", ignore_errors=True)
-    shutil.copytree(ROOT / "src/core", folder / "core")
+    shutil.copytree(ROOT / "src/sidestep/core", folder / "core")
     path = folder / "core" / header
     if path.read_text().count(old) != 1:
         sys.exit(
-            f"planting.py: src/core/{header} must have this text once, to plant a fault: {old}"
+            f"planting.py: src/sidestep/core/{header} must have this text once, to plant a fault:"
+            f" {old}"
         )
     path.write_text(path.read_text().replace(old, new))
     command = [sys.executable, "-B", COMMON / "translate.py", folder, rule]

@@ -1,4 +1,4 @@
-(* The seven guarantees for src/core/modern.h. Read Invariant.v first: it defines histories and "isolated". *)
+(* The seven guarantees for src/sidestep/core/modern.h. Read Invariant.v first: it defines histories and "isolated". *)
 From Sidestep Require Export Invariant.
 
 (* The newest update of the broker says that it is not reachable. With the switch off, updates do not count. *)

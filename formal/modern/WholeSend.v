@@ -1,4 +1,4 @@
-(* What is claimed about the send loop of src/core/modern_send.h. Read Invariant.v and formal/common/SendRuns.v first. *)
+(* What is claimed about the send loop of src/sidestep/core/modern_send.h. Read Invariant.v and formal/common/SendRuns.v first. *)
 From Sidestep Require Export Statements SendRuns.
 
 Notation next_attempt := Send_next_attempt.

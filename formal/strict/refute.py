@@ -1,4 +1,4 @@
-"""Plants faults in a copy of src/core, and checks that the proofs can't accept them.
+"""Plants faults in a copy of src/sidestep/core, and checks that the proofs can't accept them.
 
 usage: refute.py FOLDER WRONG_RULES
 

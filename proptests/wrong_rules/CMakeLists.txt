@@ -4,11 +4,11 @@ target_link_libraries(sidestep_plant PRIVATE sidestep_support sidestep_warnings)
 
 # The copies of the headers are outputs, too. Otherwise a change of one needs a second build.
 set(changed ${PROJECT_BINARY_DIR}/wrong_rules)
-file(GLOB_RECURSE headers RELATIVE ${PROJECT_SOURCE_DIR}/src CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/*.h)
+file(GLOB_RECURSE headers RELATIVE ${PROJECT_SOURCE_DIR}/src/sidestep CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/sidestep/*.h)
 list(TRANSFORM headers PREPEND ${changed}/ OUTPUT_VARIABLE copies)
-list(TRANSFORM headers PREPEND ${PROJECT_SOURCE_DIR}/src/)
+list(TRANSFORM headers PREPEND ${PROJECT_SOURCE_DIR}/src/sidestep/)
 add_custom_command(OUTPUT ${changed}/planted BYPRODUCTS ${copies}
-  COMMAND sidestep_plant ${CMAKE_CURRENT_SOURCE_DIR}/wrong_rules.json ${PROJECT_SOURCE_DIR}/src ${changed}
+  COMMAND sidestep_plant ${CMAKE_CURRENT_SOURCE_DIR}/wrong_rules.json ${PROJECT_SOURCE_DIR}/src/sidestep ${changed}
   DEPENDS sidestep_plant wrong_rules.json ${headers} VERBATIM)
 
 # Only the driver includes the rule, so only it is compiled with the copy.

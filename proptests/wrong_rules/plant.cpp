@@ -1,8 +1,9 @@
 // Plants the rules of wrong_rules.json in a copy of the library, each with a switch.
 // usage: sidestep_plant LIST SOURCE TARGET
 //
-// SOURCE is the folder src. The members of a wrong rule are:
-// - `file`, `old`, `new`: in this file of src/core/strict, the expression `new` replaces `old`
+// SOURCE is the folder src/sidestep. The members of a wrong rule are:
+// - `file`, `old`, `new`: in this file of src/sidestep/core/strict, the expression `new` replaces
+// `old`
 // - `followed_by`: the text after `old`, if the file has `old` more than once
 // - `property`: the property that the wrong rule breaks
 // - `refuted`: Coq shows that the theorem of this property is false for the wrong rule

@@ -1,10 +1,6 @@
-# Users include <sidestep/producer/producer.h>. In the build tree, a header of this name forwards to
-# the one in src. The headers include each other by relative paths, so that they never find a user's
-# header of the same name.
-set(SIDESTEP_INCLUDE ${PROJECT_BINARY_DIR}/include)
-if(IS_SYMLINK ${SIDESTEP_INCLUDE}/sidestep)
-  file(REMOVE ${SIDESTEP_INCLUDE}/sidestep)  # version 0.1 linked to src, which we must not overwrite
-endif()
+# Users include <sidestep/producer/producer.h>. The public headers include each other by relative
+# paths, so that they never find a user's header of the same name.
+set(SIDESTEP_INCLUDE ${PROJECT_SOURCE_DIR}/src)
 
 # sidestep_optimize_for_tests(LEVEL): the later targets of this folder are tests or their tools. They
 # take longer to optimize than to run, and link the libraries that are released.
@@ -43,14 +39,12 @@ endfunction()
 function(sidestep_public_headers name)
   foreach(header IN LISTS ARGN)
     set(source ${CMAKE_CURRENT_SOURCE_DIR}/${header})
-    file(RELATIVE_PATH path ${PROJECT_SOURCE_DIR}/src ${source})
-    set(forwarder ${SIDESTEP_INCLUDE}/sidestep/${path})
-    file(CONFIGURE OUTPUT ${forwarder} CONTENT "#include \"@source@\"\n" @ONLY)
+    file(RELATIVE_PATH path ${SIDESTEP_INCLUDE} ${source})
     target_sources(sidestep_${name}_headers INTERFACE FILE_SET HEADERS
-      BASE_DIRS ${SIDESTEP_INCLUDE} FILES ${forwarder})
+      BASE_DIRS ${SIDESTEP_INCLUDE} FILES ${source})
     if(SIDESTEP_INSTALL)
       cmake_path(GET path PARENT_PATH folder)
-      install(FILES ${source} DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/sidestep/${folder})
+      install(FILES ${source} DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/${folder})
     endif()
   endforeach()
 endfunction()

@@ -12,39 +12,45 @@ import tree
 INCLUDE = re.compile(r'^\s*#\s*include\s+(?:"([^"]+)"|<([^>]+)>)', re.MULTILINE)
 
 # The core needs no standard library. Its headers include <cstdint>, <cstddef> and each other.
-INNERMOST = re.compile(r"src/core/.*")
+INNERMOST = re.compile(r"src/sidestep/core/.*")
 INNERMOST_STANDARD = {"cstdint", "cstddef"}
 
 # A folder of the core -> the folders that it may include.
 IN_THE_CORE = {
-    "src/core/common/": ("src/core/common/",),
-    "src/core/strict/": ("src/core/common/", "src/core/strict/"),
+    "src/sidestep/core/common/": ("src/sidestep/core/common/",),
+    "src/sidestep/core/strict/": ("src/sidestep/core/common/", "src/sidestep/core/strict/"),
 }
 
 # The files of the reference and of the library below it, and all that they may use besides. The
 # shrinker needs POSIX, but only a build with libFuzzer has it.
 REFERENCE = re.compile(
-    r"src/(?!protocol/|producer/).*|(?:spec|model|proptests|tests/core)/.*"
+    r"src/sidestep/(?!protocol/|producer/).*|(?:spec|model|proptests|tests/core)/.*"
     r"|fuzz/(?!outer/|shrink_main).*"
 )
 REFERENCE_INCLUDES = ("boost/json", "gtest/", "rapidcheck")
 REFERENCE_LINKS = {"Boost::json", "GTest::gtest", "GTest::gtest_main", "rapidcheck"}
 
 # What the models may read of the library: types, never a rule.
-MODEL_MAY_READ = re.compile(r"src/(?:strategy_types|core/common/(?:endings|types|terms))\.h")
+MODEL_MAY_READ = re.compile(
+    r"src/sidestep/(?:strategy_types|core/common/(?:endings|types|terms))\.h"
+)
 
 # Folder -> (folders of ours, libraries) that it may include, the C++ standard library aside. No
 # entry: anything.
 HEADERS = "fault_strategy publish_info route_data send_types strategy_types strict"
 HEADERS += " thread_key validation"
-RULES = ("src/core", "src/detail", *(f"src/{header}" for header in HEADERS.split()))
-SUPPORT = (*RULES, "src/support")
-LIBRARY = (*SUPPORT, "src/protocol", "src/producer")
+RULES = (
+    "src/sidestep/core",
+    "src/sidestep/detail",
+    *(f"src/sidestep/{header}" for header in HEADERS.split()),
+)
+SUPPORT = (*RULES, "src/sidestep/support")
+LIBRARY = (*SUPPORT, "src/sidestep/protocol", "src/sidestep/producer")
 ALLOWED = {
-    "src/core": (RULES, ()),
-    "src/support": (SUPPORT, ("boost/json",)),
-    "src/protocol": ((*SUPPORT, "src/protocol"), ("boost/", "zlib.h")),
-    "src/producer": (
+    "src/sidestep/core": (RULES, ()),
+    "src/sidestep/support": (SUPPORT, ("boost/json",)),
+    "src/sidestep/protocol": ((*SUPPORT, "src/sidestep/protocol"), ("boost/", "zlib.h")),
+    "src/sidestep/producer": (
         LIBRARY,
         (
             "boost/",
@@ -87,13 +93,13 @@ def is_standard(name):
 
 def is_allowed_in_the_reference(name):
     if name.startswith("sidestep/"):
-        return REFERENCE.fullmatch(name.replace("sidestep", "src", 1)) is not None
+        return REFERENCE.fullmatch("src/" + name) is not None
     return is_standard(name) or name.startswith(REFERENCE_INCLUDES)
 
 
 def locate(root, includer, name):
     """The project file that a quoted include means, or None."""
-    for base in (os.path.dirname(includer), "src", "tools", "."):
+    for base in (os.path.dirname(includer), "src/sidestep", "tools", "."):
         path = os.path.normpath(os.path.join(base, name))
         if os.path.isfile(os.path.join(root, path)):
             return path
@@ -125,7 +131,9 @@ def check_own(root, file, name):
     if REFERENCE.fullmatch(file) and not REFERENCE.fullmatch(target):
         return [f"{file}: the reference may not include {target}"]
     if not target.startswith(IN_THE_CORE.get(os.path.dirname(file) + "/", "")):
-        return [f"{file}: may not include {target}; what all rules share is in src/core/common"]
+        return [
+            f"{file}: may not include {target}; what all rules share is in src/sidestep/core/common"
+        ]
     if INNERMOST.fullmatch(file) and not INNERMOST.fullmatch(target):
         return [f"{file}: an innermost header includes {target}"]
     # A folder may have a header of its own name beside it.

@@ -46,9 +46,11 @@ def cited(content):
 def home_of(name):
     """Where a requirement is implemented: the producer's in the producer, those of the check in the
     check, the guarantees in their judge, the rule's in the core."""
-    return {"PR": "src/producer/", "DL": "tools/check/", "GU": "proptests/guarantees/"}.get(
-        name[:2], "src/"
-    )
+    return {
+        "PR": "src/sidestep/producer/",
+        "DL": "tools/check/",
+        "GU": "proptests/guarantees/",
+    }.get(name[:2], "src/")
 
 
 def is_checked(file):

@@ -1,4 +1,4 @@
-# Tests of src/protocol, including frames recorded from real clients and servers.
+# Tests of src/sidestep/protocol, including frames recorded from real clients and servers.
 
 add_executable(protocol_test
   answers_test.cpp

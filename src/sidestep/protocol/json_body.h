@@ -1,4 +1,4 @@
-// Reads the JSON bodies of commands with src/support/json/form.h. Private to this library.
+// Reads the JSON bodies of commands with src/sidestep/support/json/form.h. Private to this library.
 #pragma once
 
 #include <string_view>

@@ -1,4 +1,4 @@
-// Adds queues and enumerators to the types that src/support/json/form.h reads and writes.
+// Adds queues and enumerators to the types that src/sidestep/support/json/form.h reads and writes.
 #pragma once
 
 #include "strategy_types.h"

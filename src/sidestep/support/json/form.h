@@ -1,5 +1,6 @@
 // The JSON form of each type. A struct lists its members once, in Members<T>; the reader, the
-// writer and the test of the schema use that list. Shared by src/protocol and tools/conform.
+// writer and the test of the schema use that list. Shared by src/sidestep/protocol and
+// tools/conform.
 #pragma once
 
 #include <boost/json/array.hpp>

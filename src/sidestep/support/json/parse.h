@@ -1,4 +1,5 @@
-// Parses JSON documents and names the place of an error. Shared by src/protocol and tools/conform.
+// Parses JSON documents and names the place of an error. Shared by src/sidestep/protocol and
+// tools/conform.
 #pragma once
 
 #include <boost/json/value.hpp>
