@@ -134,6 +134,9 @@ extern "C" {
 void* __cxa_allocate_exception(std::size_t) { std::abort(); }
 void __cxa_throw(void*, void*, void*) { std::abort(); }
 
+// The module has one thread, which never exits.
+int __cxa_thread_atexit(void (*)(void*), void*, void*) { return 0; }
+
 /// Starts anew, at the time 0 and with an empty fault table.
 [[clang::export_name("start")]] void stepper_start(bool is_modern, bool latency_switch) {
   if (is_modern)
