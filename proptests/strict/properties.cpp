@@ -565,6 +565,8 @@ Finding fails_for_a_reason(const SendMoment& m) {
 Finding no_double_share(const SendMoment& m) {
   if (!m.chooses() || !m.is_first() || m.send.topic->previous_round == 0) return {};
   const TopicNotes& topic = *m.send.topic;
+  // The theorem is about entries of the list, and an attempt does not show which of two it took.
+  if (std::ranges::count(topic.list.queues, m.does<Attempt>()->queue) > 1) return {};
   for (const ListedBroker& listed : topic.brokers) {
     const ListedBroker::QueueNotes& queue = listed.queues.front();
     const std::int64_t owed_since = listed.owed_since[static_cast<std::size_t>(Right::as_fast)];
