@@ -1,4 +1,4 @@
-(* What the caller of the rule does, written by hand after src/sidestep/core/executor/sends.cpp and turn_table.h. *)
+(* What the caller of the rule does, written by hand after strict::Send and detail::TurnTable. *)
 From Sidestep Require Import Machine Source.
 
 Definition within from x to := (from <=? x) && (x <? to).
