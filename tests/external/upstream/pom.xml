@@ -7,7 +7,7 @@
   <artifactId>upstream</artifactId>
   <version>1</version>
   <properties>
-    <rocketmq.version>5.5.0</rocketmq.version>
+    <rocketmq.version>5.5.1</rocketmq.version>
     <out>${project.basedir}/../../../build/upstream/${rocketmq.version}</out>
     <maven.compiler.source>8</maven.compiler.source>
     <maven.compiler.target>8</maven.compiler.target>

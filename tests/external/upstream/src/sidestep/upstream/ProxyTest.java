@@ -4,6 +4,8 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.rocketmq.proxy.service.route.AddressableMessageQueue;
@@ -14,8 +16,8 @@ import org.junit.Rule;
 import org.junit.Test;
 
 /**
- * The test asserts what a user may expect, so it fails while the proxy has the defect.
- * docs/java-bugs.md has the report.
+ * Each test asserts what a user may expect, so it fails while the proxy has the defect.
+ * docs/java-bugs.md has the reports.
  */
 public final class ProxyTest {
     /** What the proxy adds for a broker that is not available. */
@@ -29,10 +31,7 @@ public final class ProxyTest {
     public void secondThreadDoesNotHideTheHealthyBroker() {
         cluster.addToRoute("isolated", "127.0.0.1:1");
         cluster.addToRoute("healthy", "127.0.0.1:2");
-        MessageQueuePenalizer<AddressableMessageQueue> penalizer = this::penaltyOf;
-        selector = new MessageQueueView(
-                Cluster.TOPIC, cluster.route, Collections.singletonList(penalizer))
-                           .getWriteSelector();
+        selector = newSelector();
 
         // The counter starts at random. After this selection it points at the isolated broker.
         assertEquals("the choice of a single thread", "healthy", select());
@@ -42,6 +41,29 @@ public final class ProxyTest {
         assertTrue("the second thread did not run", !interleave.get());
         assertTrue("the proxy chose the broker " + chosen + " beside a healthy one",
                 chosen.equals("healthy"));
+    }
+
+    @Test(timeout = Cluster.TIMEOUT)
+    public void queuesTakeTurnsWhileTheOnlyBrokerIsIsolated() {
+        final int queues = 8;
+        cluster.addToRoute("isolated", "127.0.0.1:1");
+        cluster.route.getQueueDatas().get(0).setWriteQueueNums(queues);
+        selector = newSelector();
+        assertEquals("the queues of the route", queues, selector.getQueues().size());
+
+        Set<Integer> used = new HashSet<>();
+        for (int i = 0; i < 100 * queues; i++) {
+            used.add(selector.selectOneByPipeline(false).getQueueId());
+        }
+        assertTrue("the proxy used " + used.size() + " of " + queues + " queues",
+                used.size() == queues);
+    }
+
+    private MessageQueueSelector newSelector() {
+        MessageQueuePenalizer<AddressableMessageQueue> penalizer = this::penaltyOf;
+        MessageQueueView view = new MessageQueueView(
+                Cluster.TOPIC, cluster.route, Collections.singletonList(penalizer));
+        return view.getWriteSelector();
     }
 
     private String select() {
