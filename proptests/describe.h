@@ -26,9 +26,9 @@ inline const char* name_of(core::ObservationKind what) {
 }
 
 inline const char* name_of(core::Ending ending) {
-  constexpr std::array kNames{"answered",       "handed_over",  "client_error", "broker_error",
-                              "remoting_error", "call_timeout", "interrupted",  "cancelled",
-                              "invalid",        "not_running",  "unchecked"};
+  constexpr std::array kNames{"answered",     "handed_over",    "client_error",
+                              "broker_error", "remoting_error", "call_timeout",
+                              "interrupted",  "cancelled",      "unchecked"};
   static_assert(kNames.size() - 1 == static_cast<std::size_t>(core::Ending::unchecked));
   return kNames.at(static_cast<std::size_t>(ending));
 }

@@ -30,23 +30,23 @@ Definition table_ok (t : FaultTable.t) (known : Z -> broker) counted usual :=
     (0 <= counted < i64_end /\ FaultTable.usual_wait t = usual /\ 0 <= usual <= 1000000) /\
   forall b, item_ok counted (get (FaultTable.items t) b) (known b).
 
-(* The rule's attempt x agrees with the outsider's attempt a. `cap` is the per-attempt timeout. *)
-Definition same_attempt cap i (x : A.t) (a : attempt) :=
+(* The rule's attempt x agrees with the outsider's attempt a. r is the request, and `cap` the per-attempt timeout. *)
+Definition same_attempt r cap i (x : A.t) (a : attempt) :=
   Queue.broker (A.queue x) = target a /\ A.since x = since a /\ A.open x = is_open a /\ A.stalled x = stalled a /\
     A.returns x = returns a /\
   negb (A.repeats x =? 0) = is_resend a /\ 0 <= target a < brokers_ /\ is_time (since a) /\ 0 <= A.limit x <= cap /\
-  A.limit x = own_time cap i a /\
+  A.limit x = own_time r cap i a /\
   Queue.id (A.queue x) = queue_id a /\
   (A.refused x = true -> has_refused a = true).
 
 (* All n attempts agree with the notes, and `open` counts the open ones. *)
-Definition same_attempts cap open n (made : Z -> A.t) (noted : Z -> attempt) :=
-  open = how_many n (fun i => is_open (noted i)) /\ forall i, 0 <= i < n -> same_attempt cap i (made i) (noted i).
+Definition same_attempts r cap open n (made : Z -> A.t) (noted : Z -> attempt) :=
+  open = how_many n (fun i => is_open (noted i)) /\ forall i, 0 <= i < n -> same_attempt r cap i (made i) (noted i).
 
 (* The request and the attempts of a send agree with the notes. *)
 Definition send_ok (st : S.t) made (s : send) :=
   S.request st = request s /\ S.attempts st = count (log s) /\ 0 <= count (log s) < i32_end /\
-    same_attempts (S.attempt_timeout st) (S.open st) (count (log s)) made (attempts s).
+    same_attempts (S.request st) (S.attempt_timeout st) (S.open st) (count (log s)) made (attempts s).
 
 (* The send and the fault table agree with the outsider's notes, at this time. *)
 Definition tracks time (this : StrictSend.t) (n : notes) :=
@@ -56,10 +56,10 @@ Definition tracks time (this : StrictSend.t) (n : notes) :=
 End WithSizes.
 
 (* The attempts still agree with the notes after one attempt has changed in both. *)
-Lemma one_attempt_changes brokers_ cap open n made noted i open' made' noted' :
-  same_attempts brokers_ cap open n made noted -> 0 <= i < n -> (forall j, j <> i -> made' j = made j /\ noted' j = noted j) ->
-  same_attempt brokers_ cap i (made' i) (noted' i) -> open' = open + Z.b2z (is_open (noted' i)) - Z.b2z (is_open (noted i)) ->
-    same_attempts brokers_ cap open' n made' noted'.
+Lemma one_attempt_changes brokers_ r cap open n made noted i open' made' noted' :
+  same_attempts brokers_ r cap open n made noted -> 0 <= i < n -> (forall j, j <> i -> made' j = made j /\ noted' j = noted j) ->
+  same_attempt brokers_ r cap i (made' i) (noted' i) -> open' = open + Z.b2z (is_open (noted' i)) - Z.b2z (is_open (noted i)) ->
+    same_attempts brokers_ r cap open' n made' noted'.
 Proof.
   intros [-> All] I Others One ->. split.
   - rewrite (how_many_changes n (fun i => is_open (noted i)) (fun i => is_open (noted' i)) i); [cbn; arithmetic|lia|]. intros j _ J.
@@ -68,10 +68,10 @@ Proof.
 Qed.
 
 (* The attempts still agree with the notes after each has changed in both, if none has opened or closed. *)
-Lemma each_attempt_changes brokers_ cap open n made noted made' noted' : 0 <= n -> same_attempts brokers_ cap open n made noted ->
-  (forall i, 0 <= i < n -> same_attempt brokers_ cap i (made i) (noted i) -> same_attempt brokers_ cap i (made' i) (noted' i) /\
+Lemma each_attempt_changes brokers_ r cap open n made noted made' noted' : 0 <= n -> same_attempts brokers_ r cap open n made noted ->
+  (forall i, 0 <= i < n -> same_attempt brokers_ r cap i (made i) (noted i) -> same_attempt brokers_ r cap i (made' i) (noted' i) /\
     is_open (noted' i) = is_open (noted i)) ->
-  same_attempts brokers_ cap open n made' noted'.
+  same_attempts brokers_ r cap open n made' noted'.
 Proof.
   intros N [-> All] Each. split; [|intros; apply Each; auto].
   rewrite (how_many_changes n (fun i => is_open (noted i)) (fun i => is_open (noted' i)) n); [cbn; arithmetic|lia|]. intros.
@@ -86,13 +86,13 @@ Ltac open_send Tracks :=
     pose proof Tracks as (Clock & Time & Room & Fits & Table & Request & Made & Count & Attempts); cbn in
       Clock, Room, Table, Request, Made, Attempts;
     subst clock asked made;
-    lazymatch type of Attempts with same_attempts _ _ _ ?n _ ?noted =>
+    lazymatch type of Attempts with same_attempts _ _ _ _ ?n _ ?noted =>
       pose proof (how_many_range n (fun i => is_open (noted i)) (proj1 Count)) as [Open SomeOpen]; rewrite <- (proj1 Attempts) in
         Open, SomeOpen
     end
   end.
 Ltac open_attempt i :=
-  lazymatch goal with Attempts : same_attempts _ _ _ _ _ _ |- _ =>
+  lazymatch goal with Attempts : same_attempts _ _ _ _ _ _ _ |- _ =>
     destruct (proj2 Attempts i ltac:(lia)) as (Target & Since & IsOpen & Held & Returns & Repeats & Exists & SinceTime & Limit & FirstLimit)
   end.
 Ltac others := let j := fresh "j" in let Other := fresh in intros j Other; cbn; unfold update; now rewrite (proj2 (Z.eqb_neq _ _) Other).
@@ -171,8 +171,8 @@ Proof.
   specialize (Classifies a time _ eq_refl). destruct table as [items counted tol usual]. pose proof Table as (Size & _ & Counted & _ & Items).
   cbn in Size, Counted, Items. subst counted.
   destruct (record_attempt_ok _ _ _ _ (Items (target a)) SinceTime) as [StartSafe Begun].
-  assert (Shut : forall x, same_attempt brokers_ cap i x (closed a (is_refusal what code)) ->
-    same_attempts brokers_ cap (open - 1) (count (log (the_send n)))
+  assert (Shut : forall x, same_attempt brokers_ (request (the_send n)) cap i x (closed a (is_refusal what code)) ->
+    same_attempts brokers_ (request (the_send n)) cap (open - 1) (count (log (the_send n)))
                    (update (get attempts_) i x) (update (attempts (the_send n)) i (closed a (is_refusal what code)))).
   { intros. eapply one_attempt_changes; [exact Attempts|exact I|others|now simplify|simplify; fold a; rewrite Opened; cbn; lia]. }
   apply aside in Repeats, FirstLimit. clear IsOpen Opened.
@@ -286,7 +286,7 @@ Lemma start_spec this n counting x resent :
   gives (StrictSend_start (StrictSend.set_table this counting) x) (fun '(action, next) =>
     SendAction.kind action = SendActionKind.attempt /\
     (0 < SendAction.limit action <= time_left s time /\
-     SendAction.limit action <= Z.min (S.attempt_timeout st) (if count (log s) =? 0 then time_left s time
+     SendAction.limit action <= Z.min (S.attempt_timeout st) (if (count (log s) =? 0) || allows_whole_timeout (request s) then time_left s time
                                                  else Z.quot (3 * time_left s time) 4)) /\
       last_queue next = A.queue x /\
       follows next after /\

@@ -9,7 +9,7 @@ Lemma zero_last a : Z.max 0 a = Z.max a 0. Proof. apply Z.max_comm. Qed.
 #[global] Hint Rewrite min_value max_value zero_last : values.
 #[global] Hint Resolve min_safe max_safe : safe.
 #[global] Arguments passed_since /. #[global] Arguments waited /. #[global] Arguments never /. #[global] Arguments within /.
-#[global] Arguments send_at m /. #[global] Arguments is_valid m /. #[global] Arguments does m kind /. #[global] Arguments time_left s now /.
+#[global] Arguments send_at m /. #[global] Arguments does m kind /. #[global] Arguments time_left s now /.
 #[global] Arguments is_oneway s /. #[global] Arguments is_named s /. #[global] Arguments is_first m /.
 #[global] Arguments no_connection what /. #[global] Arguments has_declined b /. #[global] Arguments was_busy_at now b /.
-#[global] Arguments measure m /. #[global] Arguments own_limit m /.
+#[global] Arguments measure m /. #[global] Arguments own_limit m /. #[global] Arguments allows_whole_timeout r /.

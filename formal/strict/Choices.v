@@ -142,15 +142,10 @@ Lemma no_worse_trans a b c : no_worse a b -> no_worse b c -> no_worse a c. Proof
 Lemma no_worse_refl a : no_worse a a. Proof. unfold no_worse. lia. Qed.
 
 Definition is_candidate n s := 0 <= s < n /\ excluded (id_at s) = false.
-Definition is_alternative s := Rank.tried (rank s) = 0 /\ Rank.health (rank s) <> Health.isolated.
 (* `best` is the best rank among the candidates of the first n seats, if `found` says that there is a candidate. *)
 Definition is_best n (found : bool) best :=
   if found then (exists s, is_candidate n s /\ best = rank s) /\ forall s, is_candidate n s -> no_worse best (rank s)
     else forall s, ~ is_candidate n s.
-(* d is the distance to the nearest alternative among the first n seats, or the size of the turn. *)
-Definition is_nearest n d :=
-  (forall s, is_candidate n s -> is_alternative s -> d <= Rank.distance (rank s)) /\
-  (d = size \/ exists s, is_candidate n s /\ is_alternative s /\ d = Rank.distance (rank s)).
 
 Lemma one_more n s : 0 <= n -> is_candidate (n + 1) s <-> is_candidate n s \/ s = n /\ excluded (id_at n) = false.
 Proof. unfold is_candidate. destruct (Z.eq_dec s n) as [->|]; lia. Qed.
@@ -168,16 +163,6 @@ Proof.
   intros N Best Candidate Better. cbn. setoid_rewrite (one_more n _ N). split; [eauto|]. intros s [S|[-> _]]; [|apply no_worse_refl].
   destruct found; [apply no_worse_trans with best; [auto|now apply Best]|destruct (Best s S)].
 Qed.
-Lemma nearest_follows n d e :
-  0 <= n -> is_nearest n d ->
-  (excluded (id_at n) = false /\ is_alternative n /\ e = Rank.distance (rank n) /\ e <= d \/
-   e = d /\ (excluded (id_at n) = false -> is_alternative n -> d <= Rank.distance (rank n))) -> is_nearest (n + 1) e.
-Proof.
-  intros N [Below Found] New. unfold is_nearest. setoid_rewrite (one_more n _ N). destruct New as [(? & ? & ? & ?)|[-> ?]]; split; eauto 7.
-  - intros s [S|[-> _]] A; [specialize (Below s S A)|]; lia.
-  - intros s [|[-> ?]]; auto.
-  - destruct Found as [|(s & ? & ?)]; eauto.
-Qed.
 
 (* Without a candidate, nothing is chosen. Otherwise the chosen broker is no worse than any untried candidate,
    and the cursor passes over no queue of an alternative. *)
@@ -194,14 +179,13 @@ Definition is_choice choice :=
         (V.is_retry view = false -> steps size (Choice.next_cursor choice) place = size - 1))).
 
 (* The queue of the best rank is such a choice, if the cursor stays or moves as ST-15 allows. *)
-Lemma best_is_choice best nearest :
-  is_best (Turn.seats turn) true best -> is_nearest (Turn.seats turn) nearest ->
+Lemma best_is_choice best :
+  is_best (Turn.seats turn) true best ->
   0 <= Rank.distance best < size /\ forall place next, 0 <= place < size -> steps size cursor place = Rank.distance best ->
-    ((nearest < Rank.distance best \/ V.is_retry view = true) /\ next = cursor \/
-     Rank.distance best <= nearest /\ next = if place + 1 <? size then place + 1 else 0) ->
+    next = (if V.is_retry view then cursor else if place + 1 <? size then place + 1 else 0) ->
     is_choice (Choice.make place next).
 Proof.
-  intros [(s & [S _] & ->) Best] [Nearest Found]. destruct (rank_spec s S) as (_ & ((p & P & Seat & Distance) & _) & Tried & Health).
+  intros [(s & [S _] & ->) Best]. destruct (rank_spec s S) as (_ & ((p & P & Seat & Distance) & _) & Tried & Health).
   fold (rank s) in *.
   split; [clear - Distance P Cursor; unfold steps in *; arithmetic|]. intros place next Place Steps Next.
   assert (place = p) as -> by (clear - Distance Steps P Place Cursor; unfold steps in *; arithmetic). clear Steps Place.
@@ -210,16 +194,10 @@ Proof.
   all: fold (rank (seat_at turn q)) in *; specialize (Least q Q eq_refl); pose proof (Best _ (conj R H0)) as Better; unfold no_worse in
     Better.
   all: pose proof (has_marks Ok (id_at s)) as [Marks _]; unfold works in *.
-  1-3: clear Next Found Distance Least; lia.
-  all: assert (nearest <= Rank.distance (rank (seat_at turn q))) as Near
-    by (apply Nearest; [now split|unfold is_alternative; clear - Tried' Health' H1 H2; lia]).
-  all: assert (V.is_retry view = false -> Rank.distance (rank s) <= nearest) as First.
-  1, 3: intros Retry; destruct Found as [->|(r & C & [A A'] & ->)];
-    [clear - Distance P Cursor; unfold steps in *; arithmetic|].
-  1, 2: pose proof (Best r C) as Better'; destruct (rank_spec r (proj1 C)) as (_ & _ & _ & Health'').
-  1, 2: fold (rank r) in *; clear - Retry A A' Better' Health Health'' Marks Tried.
-  1, 2: unfold no_worse, works in *; lia.
-  all: clear - First Near Least Next Distance P Q Cursor H3; unfold steps in *; arithmetic.
+  1-3: clear Next Distance Least; lia.
+  all: assert (V.is_retry view = false -> Rank.distance (rank s) <= Rank.distance (rank (seat_at turn q))) as First
+    by (clear - Better Health Health' Marks Tried Tried' H1 H2; lia).
+  all: clear - First Least Next Distance P Q Cursor H3; unfold steps in *; arithmetic.
 Qed.
 
 (* select_strict() makes such a choice. *)
@@ -235,20 +213,17 @@ Proof.
     splits; try lia; try (apply cheap_is_not_isolated; unfold broker_of, broker_in; lia); replace (V.is_retry view) with false by lia;
       clear Branch Untried Range T; unfold steps; arithmetic.
   - clear Branch Range. fold threshold.
-    apply gives_for with (I := fun n '(found, best, nearest) => is_best n found best /\ is_nearest n nearest); [lia| | |].
-    + unfold is_best, is_nearest, is_candidate. splits; auto; lia.
-    + intros s [[found best] nearest] Seat [Best Nearest]. pose proof (of_seat (has_turn Ok) s Seat) as (? & _).
+    apply gives_for with (I := fun n '(found, best) => is_best n found best); [lia| | |].
+    + unfold is_best, is_candidate. splits; auto; lia.
+    + intros s [found best] Seat Best. pose proof (of_seat (has_turn Ok) s Seat) as (? & _).
       pose proof (proj1 (rank_spec s Seat)).
       destruct (is_better_spec (rank s) best) as [? Better]. execute; fold (rank s) in *.
-      all: split; [|apply nearest_follows with nearest; auto; unfold is_alternative; lia].
       all: destruct found, (value (is_better (rank s) best)); try discriminate.
       all: solve [apply best_stays; try assumption; [lia|now rewrite Branch] | eapply best_changes; try eassumption; [lia|easy]].
-    + intros [[found best] nearest] [Best Nearest]. destruct found; [|execute; now left].
-      destruct (best_is_choice best nearest Best Nearest) as [Distance Choice].
+    + intros [found best] Best. destruct found; [|execute; now left].
+      destruct (best_is_choice best Best) as [Distance Choice].
       assert (Place : 0 <= Z.rem (cursor + Rank.distance best) size < size) by (apply Z.rem_bound_pos; lia).
-      destruct (of_place (has_turn Ok) _ Place) as (Seat & _). destruct (of_seat (has_turn Ok) _ Seat) as (Chosen & _).
-      execute. clear Seat Chosen. generalize (FaultItem.last (item (id_at (seat_at turn (Z.rem (cursor + Rank.distance best) size))))).
-      intros last. rewrite (rem_wraps (_ + 1)) by lia. apply Choice; [exact Place|rewrite rem_wraps by lia; unfold steps|]; arithmetic.
+      execute. rewrite (rem_wraps (_ + 1)) by lia. apply Choice; [exact Place|rewrite rem_wraps by lia; unfold steps|]; arithmetic.
 Qed.
 End FromACursor.
 End InAView.

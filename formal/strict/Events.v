@@ -48,29 +48,20 @@ Definition ends_early m := fits m = true /\ is_hand_over (event m) = false /\ st
 (* In this case, finish() with a failure is a right step. *)
 Lemma finish_early m this ending code : tracks brokers_ (tolerance m) room (now m) this (noted m) -> ends_early m ->
   Ending.handed_over < ending ->
-  gives (StrictSend_finish this ending code) (fun '(action, next) => forall other, SendAction.kind other = SendAction.kind action ->
-    SendEnd.ending (SendAction.end_ other) = SendEnd.ending (SendAction.end_ action) -> steps_well m (other, next)).
+  gives (StrictSend_finish this ending code) (steps_well m).
 Proof.
   intros Tracks (Fits & Event & Status & Count & Stuck) Ending. eapply gives_then; [exact (finish_spec _ _ _ _ Tracks)|].
-  intros [action next] (Kind & Ends & _ & Phase & Next) other ? ?. left.
-  apply finishes_well; [exact Fits|congruence|exact Phase|now rewrite H0, Ends|rewrite Status, Event; lia|right; right; unfold some_attempt;
+  intros [action next] (Kind & Ends & _ & Phase & Next). left.
+  apply finishes_well; [exact Fits|congruence|exact Phase|now rewrite Ends|rewrite Status, Event; lia|right; right; unfold some_attempt;
     now rewrite Count].
 Qed.
-Ltac end_early Tracks :=
-  try lazymatch goal with |- gives (StrictSend_finish_with_fault _ _ _ _) _ => enter; execute end;
-  lazymatch goal with |- gives (StrictSend_finish _ _ _) ?Q => lazymatch Q with context [Sends.steps_well ?m] =>
-    eapply gives_then; [apply (finish_early m); [exact Tracks|unfold ends_early, can_try_another_broker,
-      has_reason_to_fail, finds_no_route; cbn; splits; try assumption;
-      try reflexivity; lia|lia]|];
-    let Well := fresh in intros [? ?] Well; execute; apply Well; reflexivity
-  end end.
 
 (* begin() takes a right step for a new send whose request is in range. *)
 Lemma begin_spec attempts_ table e n : let r := SendEvent.request e in
   SendEvent.kind e = SendEventKind.begin -> has_room n -> is_time time -> size_of attempts_ = room ->
     table_ok brokers_ tolerance_ table (brokers n) (selections n) (usual_wait n) ->
   request (the_send n) = r -> began (the_send n) = time -> log (the_send n) = [] ->
-  - time_end < SendRequest.timeout r < time_end /\ SendRequest.cap r < time_end /\ -2147483648 <= SendRequest.retries r < i32_end /\
+  - time_end < SendRequest.timeout r < time_end /\ SendRequest.cap r < time_end /\ 0 <= SendRequest.retries r < i32_end /\
   (SendRequest.explicit_queue r = true -> 0 <= Queue.broker (SendRequest.queue r) < brokers_) ->
   gives (StrictSend_begin (StrictSend.make S.default attempts_ table time) r) (steps_well (hears e n)).
 Proof.
@@ -87,7 +78,7 @@ Proof.
     assert (records st (send_at moment)) as Records by (unfold Sends.records, numbers, stories, attempt_timeout_of; simplify; rewrite <- ?Attempts; splits;
       auto; arithmetic)
   end end.
-  execute; try end_early Tracks; [apply next_spec|apply query_route_spec];
+  execute; [apply next_spec|apply query_route_spec];
     [calm|exact Tracks|exact Records|now left|calm|exact Tracks|exact Records|cbn; lia].
 Qed.
 
@@ -99,7 +90,9 @@ Proof.
   intros Kind Room' Tracks Records Waits. hear. open_send Tracks. clear SomeOpen. open_records Records. cbn in Waits. enter. execute.
   - pose proof Stories as (Status & Unsafe & Looking & _). cbn in Status, Unsafe, Looking. specialize (Looking ltac:(lia)).
     replace (unsafe =? 0) with true in Status by lia. clear Unsafe. enter.
-    execute; try end_early Tracks. apply query_route_spec; [calm|exact Tracks|keep_records Stories|cbn; lia].
+    execute; [apply query_route_spec; [calm|exact Tracks|keep_records Stories|cbn; lia]|..].
+    all: apply finish_early; [exact Tracks| |lia].
+    all: unfold ends_early, can_try_another_broker, has_reason_to_fail, finds_no_route; cbn; splits; try assumption; try reflexivity; lia.
   - apply set_each with (change := fun x => A.set_refused x false); [apply Count|cbn; intros; now execute|]. intros others Size Each.
     execute.
     apply next_spec; [calm| |keep_records Stories|now left]. unfold tracks, send_ok. cbn in *.
@@ -113,7 +106,7 @@ Qed.
 Lemma attempt_changes st attempts_ table n i x noted :
   follows (StrictSend.make st attempts_ table time) n -> 0 <= i < count (log (the_send n)) ->
     (forall j, j <> i -> noted j = attempts (the_send n) j) ->
-  same_attempt brokers_ (S.attempt_timeout st) i x (noted i) -> is_open (noted i) = is_open (attempts (the_send n) i) ->
+  same_attempt brokers_ (S.request st) (S.attempt_timeout st) i x (noted i) -> is_open (noted i) = is_open (attempts (the_send n) i) ->
   follows (StrictSend.make st (put attempts_ i x) table time) (on_send (with_attempts noted) n).
 Proof.
   intros (? & ? & ? & ? & ? & ? & ? & ? & Attempts) I Others Same Open. repeat (split; [assumption|]).

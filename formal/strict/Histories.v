@@ -322,7 +322,7 @@ Proof.
     apply (select_and_step_spec m); [assumption..|apply notes_delay|exact Turn|exact Due].
 Qed.
 
-(* A valid send with time but without cached queues begins with a route query. *)
+(* A send with time but without a named queue or cached queues begins with a route query. *)
 Lemma begin_looks_up brokers_ w (c : caller) t time e attempts_ : caller_ok brokers_ c ->
   looks_up_first (moment_of w c t time e
     (value (drive (StrictSend.make (state_of c) attempts_ (table_of w) time) (turn_of t) (cursor_of t) e))) = true.

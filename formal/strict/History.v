@@ -31,7 +31,7 @@ Definition is_well_formed w x :=
   | Event id _ time e =>
     let r := SendEvent.request e in
     within 0 time (2^61) && within 0 (SendEvent.kind e) 5 && negb (SendEvent.kind e =? SendEventKind.selected) &&
-    within (1 - 2^61) (SendRequest.timeout r) (2^61) && (SendRequest.cap r <? 2^61) && within (-2^31) (SendRequest.retries r) (2^31) &&
+    within (1 - 2^61) (SendRequest.timeout r) (2^61) && (SendRequest.cap r <? 2^61) && within 0 (SendRequest.retries r) (2^31) &&
     (SendRequest.explicit_queue r ==> within 0 (Queue.broker (SendRequest.queue r)) brokers) &&
     (SendState.attempts (state_of (callers w id)) <? 2^31 - 1) && (counted w <? 2^63 - 1)
   end.

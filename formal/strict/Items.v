@@ -32,7 +32,7 @@ Definition fits_last (r : result) l latest :=
   | Busy => l = R.busy
   | Failed => failing l = true
   | GivenUp _ => l = R.unanswered
-  | Unknown => l <> R.stored
+  | Unknown => l <> R.stored /\ l <> R.unsafe
   end.
 
 (* The members `last`, `cost` and `latest` agree with the two latest results that the outsider has noted. *)

@@ -126,12 +126,14 @@ Definition no_double_share :=
 
 (* ---- 7 ---- *)
 
-Definition allowed r := if (SendRequest.mode r =? Mode.oneway) || (SendRequest.retries r <? 0) then 1 else 1 + SendRequest.retries r.
+Definition allowed r := if SendRequest.mode r =? Mode.oneway then 1 else 1 + SendRequest.retries r.
 Definition attempt_timeout_of r := Z.max 10 (if SendRequest.cap r >? 0 then SendRequest.cap r else Z.quot (SendRequest.timeout r) (allowed r)).
 Let cap := attempt_timeout_of (request s).
-(* The hedging delay of attempt number i. `cap` is the per-attempt timeout. *)
-Definition own_time cap i a :=
-  Z.min cap (if i =? 0 then time_at_start a else Z.quot (3 * time_at_start a) 4).
+(* The user allows one attempt the whole timeout, as a blocking transport does by default. *)
+Definition allows_whole_timeout r := SendRequest.cap r >=? SendRequest.timeout r.
+(* The hedging delay of attempt number i of the request r. `cap` is the per-attempt timeout. *)
+Definition own_time r cap i a :=
+  Z.min cap (if (i =? 0) || allows_whole_timeout r then time_at_start a else Z.quot (3 * time_at_start a) 4).
 (* The attempts that may have reached a broker. *)
 Fixpoint reached log :=
   match log with
@@ -162,7 +164,7 @@ Definition has_waited :=
   let wait i := passed_since (since (attempts s i)) (now m) in
   some_attempt s is_open ==> any (count (log s)) (fun i =>
     is_open (attempts s i) &&
-    (own_time cap i (attempts s i) <=? wait i) &&
+    (own_time (request s) cap i (attempts s i) <=? wait i) &&
     all (count (log s)) (fun j => is_open (attempts s j) ==> (wait i <=? wait j))).
 
 (* An attempt is a resend to the same broker, or it is within the allowed number and after the hedging delay.
@@ -232,11 +234,9 @@ Fixpoint doubts_route log :=
   end.
 
 Definition fails := does m SendActionKind.finish && negb (ends_as Ending.answered || ends_as Ending.handed_over || aborts (event m)).
-Definition is_valid :=
-  (SendRequest.service (request s) =? ServiceState.running) && Verdict.ok (SendRequest.verdict (request s)) && negb (is_named s).
-(* A valid send has a route, an untried broker, an attempt left, at least 10 ms left, and no final error. *)
+(* A send that names no queue has a route, an untried broker, an attempt left, at least 10 ms left, and no final error. *)
 Definition can_try_another_broker :=
-  is_valid && ((SendRequest.cached (request s) =? Cached.queues) || was_routed (log s)) && negb (had_final_error (is_named s) (log s)) &&
+  negb (is_named s) && ((SendRequest.cached (request s) =? Cached.queues) || was_routed (log s)) && negb (had_final_error (is_named s) (log s)) &&
   (reached (log s) <? allowed (request s)) && (time_left s (now m) >=? 10) && has_untried_broker m.
 (* The test holds for the delay of each untried broker that is known to work, and is about as fast as the fastest. *)
 Definition beside_prompt_broker test :=
@@ -246,9 +246,19 @@ Definition others_are_new := every_broker (fun b => has_tried s b || is_new (bro
 Definition is_fresh b :=
   negb (tried_at b =? never) && (now m - tried_at b <? 2 * cap) && negb (was_busy_at (now m) b).
 Definition others_are_fresh := every_broker (fun b => has_tried s b || is_fresh (broker b)).
+(* An open attempt has waited as long as its broker's latest confirmation took, give or take `margin`. A status other than OK adds 500 ms. *)
+Definition expects_response margin := some_attempt s (fun a =>
+  let wait := passed_since (since a) (now m) in
+  let is_near least most := (least - margin <=? wait) && (wait <=? most + margin) in
+  is_open a && match last (broker (target a)) with
+               | Stored least most => is_near least most
+               | Unsafe least most => is_near (least + 500) (most + 500)
+               | _ => false
+               end).
 (* How long a send may wait beside a prompt broker with this delay. *)
 Definition wait_limit_beside delay :=
-  Z.max (if others_are_fresh then Z.min cap (3 * measure) else 3 * measure) (4 * delay + 3 * tolerance m).
+  let hedges_early := others_are_fresh && negb (expects_response (2 * delay + tolerance m)) in
+  Z.max (if hedges_early then Z.min cap (3 * measure) else 3 * measure) (4 * delay + 3 * tolerance m).
 (* A send may wait once it has tried all brokers, during a route query, or during the hedging delay of an open attempt.
    After this delay it may wait in short steps, until the attempt's wait exceeds `wait_limit` and is unusual for this producer. *)
 Definition has_reason_to_wait wait_limit :=
@@ -257,17 +267,17 @@ Definition has_reason_to_wait wait_limit :=
     let a := attempts s i in
     let wait := passed_since (since a) (now m) in
     is_open a &&
-    ((wait + limit <=? own_time cap i a) ||
+    ((wait + limit <=? own_time (request s) cap i a) ||
      ((wait <=? Z.max wait_limit (2 * usual_wait (noted m) + tolerance m)) &&
       (limit <=? Z.max 10 (Z.quot measure 10))))).
 
-(* A valid send with time but without cached queues begins with a route query. *)
+(* A send with time but without a named queue or cached queues begins with a route query. *)
 Definition looks_up_first :=
-  fits m && (SendEvent.kind (event m) =? SendEventKind.begin) && is_valid && negb (SendRequest.cached (request s) =? Cached.queues) &&
+  fits m && (SendEvent.kind (event m) =? SendEventKind.begin) && negb (is_named s) && negb (SendRequest.cached (request s) =? Cached.queues) &&
   (SendRequest.timeout (request s) >=? 10) ==> does m SendActionKind.route_query.
 (* The hedging delay of an attempt that starts now. *)
 Definition own_limit :=
-  Z.min cap (if is_first then time_left s (now m) else Z.quot (3 * time_left s (now m)) 4).
+  Z.min cap (if is_first || allows_whole_timeout (request s) then time_left s (now m) else Z.quot (3 * time_left s (now m)) 4).
 (* A send with an open attempt fails only at its timeout. While it can try another broker, it does not fail,
    chooses only untried brokers, and needs a reason for each route query and each wait. *)
 Definition keeps_trying :=
@@ -301,8 +311,6 @@ Definition finds_no_route :=
   negb (SendEvent.route_query (event m) =? RouteQueryResult.queues).
 (* The reasons for which a send may fail, apart from a cancellation or an interruption. *)
 Definition has_reason_to_fail :=
-  negb (SendRequest.service (request s) =? ServiceState.running) ||
-  negb (Verdict.ok (SendRequest.verdict (request s))) ||
   (time_left s (now m) <? 10) ||
   (reached (log s) >=? allowed (request s)) ||
   had_final_error (is_named s) (log s) ||
@@ -330,10 +338,10 @@ Definition chosen_queue_exists :=
 
 (* ---- 10 ---- *)
 
-(* The send is valid, not oneway, and has cached queues on at most three brokers, with an attempt for each broker.
+(* The send names no queue, is not oneway, and has cached queues on at most three brokers, with an attempt for each broker.
    Its timeout is at least 3 s, the per-attempt timeout at most 3/4 of that, and the tolerance at most 25 ms. *)
 Definition has_usual_settings (first_list : Turn.t) :=
-  is_valid && negb (is_oneway s) &&
+  negb (is_named s) && negb (is_oneway s) &&
   (SendRequest.cached (request s) =? Cached.queues) &&
   (Turn.seats first_list <=? Z.min 3 (allowed (request s))) &&
   (3000 <=? SendRequest.timeout (request s)) &&

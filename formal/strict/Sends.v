@@ -2,7 +2,7 @@
 From Sidestep Require Import Basics Items Turns Choices Rights Attempts.
 
 #[global] Arguments allowed : simpl never. #[global] Arguments attempt_timeout_of : simpl never.
-Lemma allowed_range r : -2147483648 <= SendRequest.retries r < i32_end -> 1 <= allowed r <= i32_end. Proof. unfold allowed. arithmetic. Qed.
+Lemma allowed_range r : 0 <= SendRequest.retries r < i32_end -> 1 <= allowed r <= i32_end. Proof. unfold allowed. arithmetic. Qed.
 
 (* ---- What the state of a send says about its log ---- *)
 
@@ -61,7 +61,7 @@ Notation longest_wait m wait_limit := (Z.max wait_limit (2 * usual_wait (noted m
 Definition may_wait m limit := forall wait_limit, is_wait_limit m wait_limit -> let s := send_at m in
   had_tried_all (log s) = true \/ now m + limit <= looks_up_until (log s) \/
   exists i, 0 <= i < count (log s) /\ is_open (attempts s i) = true /\ let wait := passed_since (since (attempts s i)) (now m) in
-    (wait + limit <= own_time (attempt_timeout_of (request s)) i (attempts s i) \/
+    (wait + limit <= own_time (request s) (attempt_timeout_of (request s)) i (attempts s i) \/
      wait <= longest_wait m wait_limit /\ limit <= Z.max 10 (Z.quot (measure m) 10)).
 Definition after_wait m := if has_untried_broker m then send_at m else note WaitsWithAllTried (send_at m).
 
@@ -104,6 +104,14 @@ Lemma seems_to_hang_spec count item wait_limit time :
   gives (seems_to_hang item wait_limit time) (fun hangs => hangs = true -> ~ R.stored <= FaultItem.last item <= R.unsafe).
 Proof. unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since item) time). enter. execute. simplify. lia. Qed.
 #[global] Arguments seems_to_hang : simpl never.
+
+(* is_response_due() holds only if the wait is within the other broker's expected cost of the latest confirmation. *)
+Lemma response_due_spec count awaited other wait time :
+  in_range count awaited -> in_range count other -> is_time time -> is_time wait ->
+  gives (is_response_due awaited other wait time) (fun due => due = true ->
+    R.stored <= FaultItem.last awaited <= R.unsafe /\ Z.abs (wait - FaultItem.latest awaited) <= expected other time).
+Proof. unfold in_range. intros. enter. execute. simplify. lia. Qed.
+#[global] Arguments is_response_due : simpl never. #[global] Arguments expects_response : simpl never.
 
 (* The three properties that forbid needless waits and needless hedged requests. *)
 Definition wastes_nothing m := any_stored_message_counts m && no_needless_copy m && hopeless_send_ends m.
@@ -181,7 +189,7 @@ Ltac judge := unfold acts_well, copies, keeps_trying, named_queue_is_kept, fails
 Lemma can_try_means m st : records st (send_at m) -> can_try_another_broker m = true ->
   is_named (send_at m) = false /\ has_untried_broker m = true /\ S.is_final st = false /\ 0 < S.attempts_left st /\ 10 <= time_left_at m /\
   ~ SendPhase.looking_up <= S.phase st <= SendPhase.looking_up_template.
-Proof. intros [(_ & _ & _ & Left & _) (_ & _ & Looking & Final & _)]. unfold can_try_another_broker, is_valid. rewrite !andb_true_iff. lia.
+Proof. intros [(_ & _ & _ & Left & _) (_ & _ & Looking & Final & _)]. unfold can_try_another_broker. rewrite !andb_true_iff. lia.
 Qed.
 
 (* The send can't go on, for a reason that the properties accept. *)
@@ -435,7 +443,7 @@ Lemma newest_is m this : follows m this (noted m) -> let s := send_at m in let x
   (0 < S.open (state this) -> safe (StrictSend_newest_open this)) /\
   exists i, S.open (state this) <= 0 \/ 0 <= i < count (log s) /\ is_open (attempts s i) = true /\ A.since x = since (attempts s i) /\
     is_time (A.since x) /\
-            0 <= A.limit x <= S.attempt_timeout (state this) /\ A.limit x = own_time (S.attempt_timeout (state this)) i (attempts s i) /\
+            0 <= A.limit x <= S.attempt_timeout (state this) /\ A.limit x = own_time (S.request (state this)) (S.attempt_timeout (state this)) i (attempts s i) /\
             kept_aside (is_newest s (now m) (count (log s)) i).
 Proof.
   intros Tracks. split; [intros; now apply (newest_open_spec _ _ Tracks)|].
@@ -447,7 +455,7 @@ Proof.
 Qed.
 
 (* is_worth_hedging() holds only if a hedged request may help.
-   It is false only while the wait is usual, or the broker does not seem much faster. *)
+   It is false only while the wait is usual, the broker does not seem much faster, or a response is due before the wait is long. *)
 Lemma worth_hedging_spec m this broker :
   is_calm m -> can_start m this -> 0 <= broker < brokers_ -> 0 < S.open (state this) ->
   gives (StrictSend_is_worth_hedging this broker) (fun is_worth => exists i,
@@ -456,7 +464,8 @@ Lemma worth_hedging_spec m this broker :
     let item := get (FaultTable.items (StrictSend.table this)) broker in
     0 <= i < count (log (send_at m)) /\ is_open a = true /\ is_time (since a) /\
     (is_worth = false ->
-     wait <= 2 * usual_wait (noted m) + tolerance m \/ ~ seems_much_faster item wait (measure m) (now m) (tolerance m)) /\
+     (wait <= 2 * usual_wait (noted m) + tolerance m \/ ~ seems_much_faster item wait (measure m) (now m) (tolerance m)) \/
+     wait < 3 * measure m /\ forall margin, expected item (now m) <= margin -> expects_response m margin = true) /\
     (is_worth = true -> is_needed_at m broker = true)).
 Proof.
   intros [_ Limits] (Tracks & Records & _ & _ & Ready) Broker Some.
@@ -466,10 +475,17 @@ Proof.
   open_send Tracks. clear Attempts SomeOpen. open_records Records.
   destruct Table as (Size & Tolerance & _ & (_ & Usual) & Items). destruct (Items broker) as [Range _].
   cbn in Ready, Limits. enter. set (x := value (StrictSend_newest_open _)) in *. clearbody x.
-  execute; [eapply seems_to_hang_spec; [apply Items|simplify; lia..]
-           |eapply much_faster_safe; [exact Range|simplify; lia..]|].
+  execute; [eapply response_due_spec; [apply Items|exact Range|simplify; lia..]|
+           |eapply seems_to_hang_spec; [apply Items|simplify; lia..]
+           |eapply much_faster_safe; [exact Range|simplify; lia..]|clear Branch].
+  { exists i. cbv zeta. do 3 (split; [assumption|]). split; [intros _; right|discriminate].
+    apply andb_prop in Branch as [Due Early]. split; [cbn; clear - Early Cap Since; lia|]. intros margin Margin.
+    destruct (Items (Queue.broker (A.queue x))) as (Other & _ & _ & _ & Last & _).
+    eapply response_due_spec in Due; [|exact Other|exact Range|exact Time|clear - Time Since SinceTime; lia].
+    apply any_true. exists i. split; [exact I|]. cbn [send_at]. rewrite Opened, <- Target, <- Since.
+    clear - Due Last Margin. destruct (last _); cbn in *; lia. }
   exists i. cbv zeta. do 3 (split; [assumption|]). cbn [send_at]. rewrite <- Since. split.
-  - intros [Short|Slow]%andb_false_iff; [left; cbn; clear - Short Usual Tolerance; lia|right].
+  - intros [Short|Slow]%andb_false_iff; left; [left; cbn; clear - Short Usual Tolerance; lia|right].
     intros Faster. revert Slow. simplify. rewrite Tolerance, Cap. now rewrite much_faster_value.
   - intros [Unusual Faster]%andb_prop. apply any_true. exists i. split; [exact I|]. cbn [send_at]. destruct Shortest as [Shortest].
     rewrite Opened, (proj2 (all_true _ _)), andb_true_r by (intros j J; specialize (Shortest j J); clear - Shortest; lia).
@@ -504,9 +520,17 @@ Proof.
     specialize (Zero Untried). destruct Worth as (_ & i & I & Opened & Since & Worth & _); [lia|].
     exists i. do 2 (split; [assumption|]). clear - Worth Branch WaitLimit New Fresh Store Quick Zero I Since Time.
     apply andb_prop, proj2, negb_true_iff in Branch. specialize (Worth Branch). clear Branch.
+    destruct Worth as [Worth|[Early Due]]; cycle 1.
+    { clear New Fresh Store. destruct WaitLimit as [->|[(delay & Prompt & ->)|[[_ ->]|[_ ->]]]].
+      2: unfold wait_limit_beside; rewrite Due, andb_false_r by (apply (Quick delay Prompt); clear - I; lia).
+      all: unfold wait_limit_beside_all; clear - Early Since Time; cbn in *; lia. }
     destruct WaitLimit as [->|[(delay & Prompt & ->)|[[Others ->]|[Others ->]]]]; cbn in *; [clear Store; lia|clear Store|clear Store|].
-    - specialize (Quick delay Prompt). unfold wait_limit_beside. cbn. clear New.
-      destruct (others_are_fresh m); lia.
+    - destruct (Quick delay Prompt) as [Stored Fast]; [clear - I; lia|]. destruct Worth as [Usual|Slow]; [clear - Usual; lia|].
+      apply Z.nlt_ge. unfold wait_limit_beside. cbn. rewrite !Z.max_lub_lt_iff. intros [[Long Longer] _].
+      apply Slow. left. split; [exact Stored|]. split; [clear - Fast Longer; lia|].
+      destruct (others_are_fresh m && _) eqn:Early in Long; [|left; clear - Long; lia].
+      destruct (Fresh Zero (proj1 (andb_prop _ _ Early))) as (Tried & Calm & Recent).
+      apply Z.min_lt_iff in Long as [Long|Long]; [right; do 2 (split; [assumption|])|left]; clear - Long Recent; lia.
     - specialize (New Zero Others). clear Quick Fresh. lia.
     - specialize (Store Zero Others). unfold wait_limit_beside_all. cbn. clear Quick Fresh New. lia. }
   assert (Needed : kept_aside (some_attempt (send_at m) is_open = true -> is_needed_at m (Queue.broker queue) = true)).
@@ -548,7 +572,7 @@ Proof. unfold has_waited. now intros ->. Qed.
 (* `has_waited` holds once the hedging delay of the newest open attempt is over. *)
 Lemma newest_has_waited m i : let s := send_at m in
   is_newest s (now m) (count (log s)) i ->
-  own_time (attempt_timeout_of (request s)) i (attempts s i) <= passed_since (since (attempts s i)) (now m) ->
+  own_time (request s) (attempt_timeout_of (request s)) i (attempts s i) <= passed_since (since (attempts s i)) (now m) ->
   has_waited m = true.
 Proof.
   intros s (I & Opened & Shortest) Waited. apply orb_true_iff. right. apply any_true. exists i.

@@ -22,7 +22,7 @@ Proof. by_induction. Qed.
 Theorem return_ : always Properties.return_.
 Proof. by_induction. Qed.
 
-(* Property 4. While a valid send has a route, time, attempts, an untried broker and only transient errors, it does not give up.
+(* Property 4. While a send that names no queue has a route, time, attempts, an untried broker and only transient errors, it does not give up.
    It then chooses only untried brokers, and waits only for a reason that Properties.v lists. *)
 Theorem delivery : always Properties.delivery.
 Proof. by_induction. Qed.

@@ -135,6 +135,10 @@ Ltac open_promise :=
   apply andb_prop in Punctual as [Punctual Starts]; cbn in Punctual; rewrite all_true in Starts;
   apply andb_prop in Listed as [Stays Listed].
 
+(* With the usual settings, later hedging delays shrink. *)
+Lemma delays_shrink : allows_whole_timeout (request s) = false.
+Proof. open_promise. clear - Settings. unfold attempt_timeout_of in Settings. cbn. arithmetic. Qed.
+
 (* A send that does not fail ends only as stored. *)
 Lemma is_stored_unless_it_fails : fails m = false -> ends_only_as_stored m = true.
 Proof.
@@ -211,7 +215,8 @@ Proof.
   unfold has_reason_to_wait in Reason. cbn in Reason. rewrite !orb_true_iff, any_true in Reason.
   destruct Reason as [|(i & I & Reason)]; [lia|]. specialize (Starts i I). apply andb_prop, proj2 in Reason.
   assert (tolerance m <= 25 /\ began s <= now m) as Small by lia.
-  clear - Reason Starts WaitLimit Usual First Second I Two Small Ranges Limit. unfold own_time, reserve in *. cbn in *.
+  unfold own_time in Reason. rewrite delays_shrink, orb_false_r in Reason.
+  clear - Reason Starts WaitLimit Usual First Second I Two Small Ranges Limit. unfold reserve in *. cbn in *.
   assert (i = 0 \/ i = 1) as [->| ->] by lia; cbn in Reason; by_cases; Z.quot_rem_to_equations; lia.
 Qed.
 
@@ -239,6 +244,7 @@ Proof.
   assert (3000 <= SendRequest.timeout (request s) /\ 4 * attempt_timeout_of (request s) <= 3 * SendRequest.timeout (request s) /\
           began s <= now m) as Usual by lia.
   pose proof (proj1 (any_false _ _) Untried 0) as Differs. destruct Others as (_ & First & _).
+  unfold own_limit, send_at in Limit. rewrite delays_shrink, orb_false_r in Limit.
   clear - Count Keeps Usual Limit Another Differs First Ranges Began. right. unfold tried_others, keeps_time, reserve in *.
   cbn in *. destruct Count as [Count|Count]; rewrite Count in *; unfold update; cbn in *.
   all: split; [splits; try tauto; try lia; apply First; lia|clear First Another Differs].

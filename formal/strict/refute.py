@@ -94,10 +94,9 @@ def turn_of(owners):
     )
 
 
-def request_of(mode, service, ok, timeout, retries, retry_not_ok, cap, named, broker, id, cached):
+def request_of(mode, timeout, retries, retry_not_ok, cap, named, broker, id, cached):
     return (
-        f"(SendRequest.make {mode} {service} (Verdict.set_ok Verdict.default ({ok} =? 1))"
-        f" {timeout} {retries} ({retry_not_ok} =? 1) {cap} ({named} =? 1) (Queue.make"
+        f"(SendRequest.make {mode} {timeout} {retries} ({retry_not_ok} =? 1) {cap} ({named} =? 1) (Queue.make"
         f" {broker} {id}) {cached})"
     )
 

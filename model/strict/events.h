@@ -42,8 +42,6 @@ struct Forget {
 struct Begin {
   std::int32_t slot = 0;
   std::string topic{};
-  bool is_running = true;  ///< the producer
-  bool is_valid = true;    ///< the message
   bool oneway = false;
   Millis timeout = 3000;
   std::int32_t retries = 2;

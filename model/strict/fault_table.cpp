@@ -111,8 +111,8 @@ void record_result(Producer& producer, const std::string& broker, Result result,
     case Result::refused: item.cost = item.latest = latency + kPenalty; break;
     case Result::rejected: break;
     case Result::unanswered:
-      item.latest = std::max(item.latest, ended_silence);
-      item.cost = std::max(item.cost, ended_silence);
+      item.cost = std::min(item.cost + ended_silence, kLongestSpan);
+      item.latest = std::max(item.latest, item.cost);
       break;
     case Result::declined:
     case Result::neutral: return;

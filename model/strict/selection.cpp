@@ -95,7 +95,6 @@ std::optional<Choice> select(Producer& producer, Topic& topic,
 
   std::optional<Rank> best;
   std::optional<Choice> choice;
-  bool passed_alternative = false;
   for (std::int64_t step = 0; step < length; ++step) {
     const std::int64_t place = mod(*topic.cursor + step, length);
     const MessageQueue& queue = turn[static_cast<std::size_t>(place)].queue;
@@ -104,15 +103,10 @@ std::optional<Choice> select(Producer& producer, Topic& topic,
     const Rank rank = rank_of(producer, broker, tried, threshold);
     if (!best || rank < *best) {
       best = rank;
-      const bool retries_unanswered =
-          !tried.empty() && item_of(producer, broker).last == Result::unanswered;
       // [ST-15]
-      const std::int64_t next_place =
-          mod(passed_alternative || retries_unanswered ? *topic.cursor : place + 1, length);
+      const std::int64_t next_place = mod(tried.empty() ? place + 1 : *topic.cursor, length);
       choice = Choice{queue, broker, static_cast<std::int32_t>(next_place)};
     }
-    if (!contains(tried, broker) && std::get<Standing>(rank) != Standing::isolated)
-      passed_alternative = true;
   }
   return choice;
 }

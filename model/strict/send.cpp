@@ -84,6 +84,7 @@ void close_attempt(Producer& producer, Send& send, std::size_t number, Result re
 
 // ---- Actions ----
 
+/// [ST-16]
 Action finish(Producer& producer, const Send& send, Ending ending, std::int32_t code) {
   const Finished finished{ending, code, send.made(), send.refresh || send.refresh_at_end};
   producer.sends.erase(producer.sends.find(send.begin.slot));
@@ -124,7 +125,8 @@ Action wait_for(const Producer& producer, Send& send, std::int64_t ms) {
 Action attempt_at(Producer& producer, Send& send, const MessageQueue& queue,
                   const std::string& broker) {
   // [ST-21]
-  const std::int64_t share = send.made() == 0 ? left(producer, send) : 3 * left(producer, send) / 4;
+  const bool shrinks = send.made() > 0 && send.begin.cap < send.begin.timeout;
+  const std::int64_t share = shrinks ? 3 * left(producer, send) / 4 : left(producer, send);
   const std::int64_t limit =
       set_timer(producer, send, std::min(attempt_timeout_of(send.begin), share));
   if (!send.begin.oneway) record_start(producer, broker, producer.now);  // [ST-25]
@@ -169,7 +171,7 @@ Action query_fresh_route(Producer& producer, Send& send) {
 
 /// [ST-32]
 Action back_off(Producer& producer, Send& send) {
-  if (send.begin.retries <= 0) return fail(producer, send);
+  if (send.begin.retries == 0) return fail(producer, send);
   send.last_back_off = std::clamp<std::int64_t>(2 * send.last_back_off, 100, 1000);
   send.attempts_before_back_off = send.attempts.size();
   return wait_for(producer, send,
@@ -184,10 +186,19 @@ Action select_again_later(Producer& producer, Send& send) {
 
 // ---- The steps after an event ----
 
+const std::string& broker_of(const Send& send, const AttemptState& attempt) {
+  return send.brokers[static_cast<std::size_t>(&attempt - send.attempts.data())];
+}
+
+/// [ST-23]
+bool is_due(const FaultItem& awaited, std::int64_t wait, std::int64_t margin) {
+  if (awaited.last != Result::stored && awaited.last != Result::unsafe) return false;
+  return awaited.latest - margin <= wait && wait <= awaited.latest + margin;
+}
+
 /// [ST-23]
 bool hangs(const Producer& producer, const Send& send, const AttemptState& attempt) {
-  const auto index = static_cast<std::size_t>(&attempt - send.attempts.data());
-  const std::string& broker = send.brokers[index];
+  const std::string& broker = broker_of(send, attempt);
   const std::optional<Result> last = item_of(producer, broker).last;
   if (last == Result::stored || last == Result::unsafe) return false;
   return expected_cost(producer, broker) >=
@@ -208,7 +219,9 @@ bool is_much_faster(const Producer& producer, const Send& send, const std::strin
   const bool is_late =
       wait >= 3 * attempt_timeout_of(send.begin) || wait >= 3 * left(producer, send);
   const bool is_spared = was_busy(producer, broker) && !hangs(producer, send, open);
-  if (!is_late) return was_quick && was_attempted_within(2 * wait) && !is_spared;
+  const bool due =
+      is_due(item_of(producer, broker_of(send, open)), wait, expected_cost(producer, broker));
+  if (!is_late) return was_quick && was_attempted_within(2 * wait) && !is_spared && !due;
   const bool is_known = item.last == Result::stored || item.last == Result::unsafe ||
                         item.silent_since || was_attempted_within(wait);
   return was_quick || !is_known;
@@ -332,9 +345,6 @@ void follow_named_queue(Producer& producer, Send& send) {
 }  // namespace
 
 Action start(Producer& producer, Send& send) {
-  // [ST-16]
-  if (!send.begin.is_running) return finish(producer, send, Ending::not_running, 0);
-  if (!send.begin.is_valid) return finish(producer, send, Ending::invalid, 0);
   follow_named_queue(producer, send);
   if (send.named() || has_list(producer, send)) return continue_send(producer, send);  // [ST-17]
   return query_first_route(producer, send, SendPhase::route);

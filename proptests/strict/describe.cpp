@@ -24,8 +24,7 @@ struct Describer {
                 " ms, retries ", e.retries,
                 e.cap > 0 ? text(", attempt_timeout ", e.cap, " ms") : "",
                 e.queue ? text(", queue ", *e.queue) : "", e.oneway ? ", oneway" : "",
-                e.retry_not_ok ? ", retry_not_ok" : "", e.is_valid ? "" : ", invalid message",
-                e.is_running ? "" : ", after the shutdown");
+                e.retry_not_ok ? ", retry_not_ok" : "");
   }
   std::string operator()(const Report& e) const {
     return text("send ", e.slot, ", ",

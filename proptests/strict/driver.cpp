@@ -39,8 +39,6 @@ struct Driver::Caller {
                                               .oneway = event.oneway,
                                               .retry_not_ok = event.retry_not_ok,
                                               .queries_routes = true});
-    if (!event.is_running) send->state_.request.service = core::ServiceState::shut_down;
-    send->state_.request.verdict.ok = event.is_valid;
     note_isolated(*send);
     take(event.slot, send->start(now));
   }

@@ -218,18 +218,9 @@ bool doubts_route(const SendNotes& s) {
                      });
 }
 
-/// The producer must take this send. The rule's own verdict is not asked, or else a rule could
-/// refuse every message. Validation has its own requirements, in spec/validation.md.
-bool is_acceptable(const SendMoment& m) {
-  return m.send.request.is_running && m.send.request.is_valid;
-}
-
-/// The rule must find a queue for this send.
-bool is_valid_send(const SendMoment& m) { return is_acceptable(m) && !m.send.request.queue; }
-
 bool can_try_another_broker(const SendMoment& m) {
   const SendNotes& s = m.send;
-  return is_valid_send(m) && s.had_queues && !had_final_error(s) &&
+  return !s.request.queue && s.had_queues && !had_final_error(s) &&
          reached_attempts(s) < allowed_attempts(s) && s.time_left(m.now) >= 10 &&
          s.has_untried_broker();
 }
@@ -266,10 +257,27 @@ Millis measure_of(const SendMoment& m) {
   return std::min(attempt_timeout_of(m.send), m.send.time_left(m.now));
 }
 
+/// The hedging delay of an attempt that starts with so much time left.
+Millis hedging_delay(const SendNotes& s, bool is_first, Millis left) {
+  const bool takes_all = is_first || s.request.cap >= s.request.timeout;
+  return std::min(attempt_timeout_of(s), takes_all ? left : 3 * left / 4);
+}
+
 /// The time that an attempt has for itself.
 Millis own_time(const SendNotes& s, const AttemptNotes& a) {
-  const bool is_first = &a == &s.attempts.front();
-  return std::min(attempt_timeout_of(s), is_first ? a.time_at_start : 3 * a.time_at_start / 4);
+  return hedging_delay(s, &a == &s.attempts.front(), a.time_at_start);
+}
+
+/// An open attempt has waited as long as its broker's latest confirmation took, give or take
+/// `margin`. A status other than OK adds 500 ms.
+bool expects_response(const SendMoment& m, Millis margin) {
+  return std::ranges::any_of(m.send.attempts, [&](const AttemptNotes& a) {
+    const BrokerResult& last = a.target->last;
+    const Millis penalty = last.kind == BrokerResult::unsafe ? 500 : 0;
+    const Millis wait = passed_since(a.since, m.now) - penalty;
+    return a.is_open && last.is_confirmation() && last.least - margin <= wait &&
+           wait <= last.most + margin;
+  });
 }
 
 /// Beyond its own time, an open attempt is a reason for a time of `wait_limit`, in short steps. So
@@ -305,12 +313,12 @@ bool has_waited(const SendMoment& m) {
 
 bool has_reason_to_fail(const SendMoment& m) {
   const SendNotes& s = m.send;
-  if (!is_acceptable(m) || s.time_left(m.now) < 10) return true;
+  if (s.time_left(m.now) < 10) return true;
   if (reached_attempts(s) >= allowed_attempts(s) || had_final_error(s)) return true;
   if (m.is_first() && m.brings_no_queues) return true;
   if (!s.request.queue && s.topic->brokers.empty()) return true;
   const bool has_nowhere_else = s.request.queue || !s.has_untried_broker();
-  const bool wants_no_back_off = !m.is_first() && s.request.retries <= 0;
+  const bool wants_no_back_off = !m.is_first() && s.request.retries == 0;
   return has_nowhere_else && (wants_no_back_off || std::ranges::any_of(s.ends, is_refusal));
 }
 
@@ -322,7 +330,7 @@ bool has_usual_settings(const SendMoment& m) {
       std::ssize(s.first_brokers) <= std::min<std::int64_t>(3, allowed_attempts(s));
   const bool has_time =
       s.request.timeout >= 3000 && 4 * attempt_timeout_of(s) <= 3 * s.request.timeout;
-  return is_valid_send(m) && !s.request.oneway && has_attempt_for_each && has_time &&
+  return !s.request.queue && !s.request.oneway && has_attempt_for_each && has_time &&
          m.tolerance <= 25;
 }
 
@@ -472,7 +480,7 @@ Finding delivery(const SendMoment& m) {
   if (!m.fits) return {};
   const SendNotes& s = m.send;
   const auto* end = m.does<Finished>();
-  if (m.is_begin && is_valid_send(m) && !s.had_queues && s.request.timeout >= 10 &&
+  if (m.is_begin && !s.request.queue && !s.had_queues && s.request.timeout >= 10 &&
       !m.does<RouteQuery>())
     return broken_by("the send has no queues, and does not look up the route");
   if (fails(m) && s.has_open_attempt() && s.time_left(m.now) > 0)
@@ -488,9 +496,7 @@ Finding delivery(const SendMoment& m) {
       return broken_by("the retry goes to broker " + m.chosen->name + ", although only broker " +
                        better->name + " is known to work");
   }
-  const Millis left = s.time_left(m.now);
-  const Millis own_limit = std::min(attempt_timeout_of(s), m.is_first() ? left : 3 * left / 4);
-  if (m.chooses() && m.limit > own_limit)
+  if (m.chooses() && m.limit > hedging_delay(s, m.is_first(), s.time_left(m.now)))
     return broken_by("the attempt gets more than its own time, although others are untried");
   if (m.does<RouteQuery>() && (!doubts_route(s) || 2 * m.limit.value_or(0) > s.time_left(m.now)))
     return broken_by(
@@ -499,8 +505,10 @@ Finding delivery(const SendMoment& m) {
     const Millis late = 3 * measure_of(m);
     if (!has_reason_to_wait(m, others_are_new(m) ? late : core::kTimeEnd))
       return broken_by("the send goes on waiting, although it could try another broker");
-    const Millis least = others_are_fresh(m) ? std::min(attempt_timeout_of(s), late) : late;
     const auto is_waited_for_too_long = [&](Millis delay) {
+      const bool hedges_early =
+          others_are_fresh(m) && !expects_response(m, 2 * delay + m.tolerance);
+      const Millis least = hedges_early ? std::min(attempt_timeout_of(s), late) : late;
       return !has_reason_to_wait(m, std::max(least, 4 * delay + 3 * m.tolerance));
     };
     if (const BrokerNotes* const better = prompt_broker(m, is_waited_for_too_long))

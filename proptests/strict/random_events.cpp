@@ -37,8 +37,6 @@ QueueList random_list(Random& random) {
 Begin random_begin(Random& random, std::int32_t slot) {
   Begin begin{.slot = slot,
               .topic = random_topic(random),
-              .is_running = random.percent(98),
-              .is_valid = random.percent(98),
               .oneway = random.percent(15),
               .retry_not_ok = random.percent(25)};
   if (random.percent(40))

@@ -195,19 +195,17 @@ class Environment {
 
   void configure(ScenarioStep step) {
     const std::size_t value = step.what;
-    switch (step.who % 8) {
+    switch (step.who % 7) {
       case 0: mode_ = entry(kModes, value); break;
       case 1: request_.timeout = entry(kTimeouts, value); break;
       case 2: request_.retries = entry(kRetries, value); break;
       case 3: request_.cap = entry(kAttemptTimeouts, value); break;
       case 4: request_.retry_not_ok = !request_.retry_not_ok; break;
       case 5: uses_second_topic_ = !uses_second_topic_; break;
-      case 6:
+      default:
         request_.queue = value % 3 == 1
                              ? std::optional(MessageQueue{broker_name(step.when % brokers_), 0})
                              : std::nullopt;
-        break;
-      default: request_.is_running = value != 7; request_.is_valid = value != 8;
     }
   }
 

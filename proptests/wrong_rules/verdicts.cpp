@@ -78,11 +78,9 @@ class VerdictPrinter {
     using namespace core;
     sends_[begin.slot] = {++latest_id_, begin};
     const MessageQueue named = begin.queue.value_or(MessageQueue{"a", 0});
-    print("request", begin.oneway ? Mode::oneway : Mode::sync,
-          begin.is_running ? ServiceState::running : ServiceState::shut_down, begin.is_valid,
-          begin.timeout, begin.retries, begin.retry_not_ok, begin.cap, begin.queue.has_value(),
-          number_of(named.broker_name), named.queue_id,
-          lists_[begin.topic].empty() ? Cached::empty : Cached::queues);
+    print("request", begin.oneway ? Mode::oneway : Mode::sync, begin.timeout, begin.retries,
+          begin.retry_not_ok, begin.cap, begin.queue.has_value(), number_of(named.broker_name),
+          named.queue_id, lists_[begin.topic].empty() ? Cached::empty : Cached::queues);
     print_event(begin.slot, send_begin({}));
   }
 

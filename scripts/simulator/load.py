@@ -31,7 +31,8 @@ CAUSES = {
         " retries here, and relieves them: it loses 7 of 16 messages at the dead brokers."
     ),
 }
-COMPARED = ("strict", JAVA, *RIVALS, "oracle")
+JAVA_CLIENTS = (JAVA, "modern")  # with the latency switch off and on
+COMPARED = ("strict", *JAVA_CLIENTS, *RIVALS, "oracle")
 NOTHING_FAILS = ("healthy-16-queues", "all-slow", "storm", "storm-one", "zone-busy-4of9")
 # In these scenarios a rule can do harm by itself. The most that may fail, in % of the messages:
 MAY_FAIL = {
@@ -192,8 +193,12 @@ class Played:
             else mine.mean / oracle.mean
         )
 
-    def loss(self, client):
-        return self.of[client].failed - self.of[JAVA].failed
+    def more_failures(self, client, java):
+        return self.of[client].failed - self.of[java].failed
+
+    def needless_duplicates(self, client, java):
+        saved = max(0, -self.more_failures(client, java))
+        return self.of[client].twice - self.of[java].twice - saved
 
 
 class Standing:
@@ -201,8 +206,9 @@ class Standing:
         self.time = statistics.geometric_mean(one.times_slower(client) for one in played)
         self.failed = statistics.mean(one.of[client].failed for one in played)
         self.twice = statistics.mean(one.of[client].twice for one in played)
-        self.losses = sorted(
-            (one for one in played if one.loss(client) > NOISE), key=lambda one: -one.loss(client)
+        self.more_failures, self.needless_duplicates = (
+            [sum(loss(one, client, java) > NOISE for one in played) for java in JAVA_CLIENTS]
+            for loss in (Played.more_failures, Played.needless_duplicates)
         )
         self.queues_differ = statistics.median_high(
             one.of[client].queues_differ for one in played if one.is_calm
@@ -271,9 +277,9 @@ def limits_of_random(of):
         "strict fails fewer messages than each rival": all(
             strict.failed < of[rival].failed for rival in RIVALS
         ),
-        f"strict fails more than {JAVA} in at most 4 % of the scenarios": len(
-            strict.losses
-        ) <= 0.04 * EACH * len(SEEDS),
+        "strict fails more than either setting of Java in at most 4 % of the scenarios": (
+            max(strict.more_failures) <= 0.04 * EACH * len(SEEDS)
+        ),
         "without trouble the queues differ at most a point more than with round robin": (
             strict.queues_differ <= of["round-robin"].queues_differ + 1
         ),
@@ -287,7 +293,8 @@ def standings_table(of):
             f"{one.time:.2f}",
             f"{one.failed:.2f}",
             f"{one.twice:.2f}",
-            str(len(one.losses)),
+            " / ".join(map(str, one.more_failures)),
+            " / ".join(map(str, one.needless_duplicates)),
             f"{one.queues_differ:.1f}",
         )
         for client, one in of.items()
@@ -297,7 +304,8 @@ def standings_table(of):
         "time × oracle",
         "failed %",
         "stored twice %",
-        f"fails more than {JAVA}",
+        "fails more",
+        "needless duplicates",
         "queues differ %",
     )
     return markdown(head, standings)

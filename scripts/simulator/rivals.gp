@@ -3,7 +3,7 @@ set datafile separator tab
 set terminal svg size 640, 500 font "Helvetica,16" background "white"
 set output out
 
-columns = "3 2 4 6"
+columns = "3 2 4 7"
 titles = "'failed messages, %' 'time (oracle = 1)' 'stored twice, %' 'uneven queues, %'"
 colour(row) = row == 0 ? 0x00798c : row == STATS_records - 1 ? 0xd9dde2 : 0x8d96a3
 unset border

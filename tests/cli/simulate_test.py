@@ -93,14 +93,11 @@ class Simulate(running.Scratch):
         self.assertEqual(code, 0)
         self.assertRegex(
             out,
-            (
-                r"\nkafka .*\nmodern-off .*\noracle +1.00 .*\n\nkafka fails more messages than"
-                r" modern-off"
-            ),
+            r"\nkafka .*\nmodern-off .*\nmodern .*\noracle +1.00 .*\n\nkafka fails more messages",
         )
         self.assertEqual(
             [line["scenario"] for line in self.lines("runs.csv")],
-            [f"random-{n}" for n in (1, 2, 3) for _ in range(3)],
+            [f"random-{n}" for n in (1, 2, 3) for _ in range(4)],
         )
 
     def test_a_random_scenario_gives_the_same_figures_as_a_file(self):
@@ -108,7 +105,7 @@ class Simulate(running.Scratch):
         run("--random", "2", *options, os.path.join(self.folder, "all.csv"))
         mine = self.file("random-2.json", json.loads(run("random-2", "--seed", "5", "--print")[1]))
         run(mine, *options, os.path.join(self.folder, "one.csv"))
-        self.assertEqual(self.lines("one.csv"), [self.lines("all.csv")[3]])
+        self.assertEqual(self.lines("one.csv"), [self.lines("all.csv")[4]])
 
     def test_leaves_out_built_in_scenarios_that_need_more_brokers(self):
         about = json.dumps(json.loads(run("zone-busy-4of9", "--print")[1])["about"])

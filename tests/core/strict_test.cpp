@@ -32,12 +32,12 @@ struct Counts {
   int failed = 0;          ///< sends
 };
 
-/// One thread that sends to the brokers a and b. It begins with a second of healthy traffic.
+/// One thread that sends to the brokers a and b. It begins with healthy traffic.
 class Sender {
  public:
-  explicit Sender(Transport transport) : transport_(transport) {
+  explicit Sender(Transport transport, Duration warm_up = 1s) : transport_(transport) {
     strategy.set_route("T", {{"a", 1}, {"b", 1}});
-    traffic(1s, healthy);
+    traffic(warm_up, healthy);
   }
 
   /// Sends a message each 10 ms, if the thread keeps up.
@@ -51,10 +51,6 @@ class Sender {
     return counts;
   }
 
-  Strategy strategy{{.seed = 1}};
-  Time now{};
-
- private:
   void send(const Brokers& brokers, Counts& counts) {
     Send send(strategy, "T", {.blocking = transport_ != Transport::event_loop});
     std::multimap<Time, std::pair<std::int32_t, Reply>> due;
@@ -79,6 +75,10 @@ class Sender {
     counts.failed += step.stored() ? 0 : 1;
   }
 
+  Strategy strategy{{.seed = 1}};
+  Time now{};
+
+ private:
   Transport transport_;
 };
 
@@ -107,6 +107,40 @@ TEST_P(EachTransport, OneBadMessageCostsNoShare) {
   const Counts counts = sender.traffic(3s, healthy);
   EXPECT_EQ(counts.at_a, 150);
   EXPECT_EQ(counts.at_b, 150);
+}
+
+/// 300 sends in a row of a new producer.
+Counts in_a_row(Transport transport, Reply of_a, Reply of_b) {
+  Sender sender(transport, 0s);
+  Counts counts;
+  for (int i = 0; i < 300; ++i)
+    sender.send([&](const std::string& broker) { return broker == "a" ? of_a : of_b; }, counts);
+  return counts;
+}
+
+// [ST-4]
+TEST(NoFastBroker, AHungBrokerStaysIsolated) {
+  for (const Transport transport : {Transport::blocking, Transport::event_loop})
+    EXPECT_LE(in_a_row(transport, {1h, silent}, {1s}).failed, 15);
+}
+
+// [ST-15]
+TEST(NoFastBroker, AHedgedRequestLeavesTheFasterBrokerItsTurn) {
+  const Counts counts = in_a_row(Transport::event_loop, {400ms}, {2s});
+  EXPECT_EQ(counts.failed, 0);
+  EXPECT_LE(counts.at_a + counts.at_b, 315);
+}
+
+// [ST-21]
+TEST(NoFastBroker, ABlockingRetryGetsAllTheRemainingTime) {
+  EXPECT_EQ(in_a_row(Transport::blocking, {0ms, connect_refused}, {2400ms}).failed, 0);
+}
+
+// [ST-23]
+TEST(NoFastBroker, NoHedgedRequestStartsWhileTheResponseIsDue) {
+  const Counts counts = in_a_row(Transport::event_loop, {300ms}, {1100ms});
+  EXPECT_EQ(counts.failed, 0);
+  EXPECT_LE(counts.at_a + counts.at_b, 301);
 }
 
 /// The next 30 s, after one answer of the broker a has needed this long.

@@ -6,19 +6,20 @@
 namespace sidestep::simulator {
 namespace {
 
-/// Of 1000 messages, Java's default fails 10 and the oracle none. The oracle needs 1 ms, and stores
-/// 800 messages a second.
+/// Of 1000 messages, Java's default fails 10, Java with the switch on 30, and the oracle none. The
+/// oracle needs 1 ms, and stores 800 messages a second.
 PlayedScenario played_with(const Scenario& scenario, Summary strict) {
   strict.messages = 1000;
   return {{"test", scenario},
           {{client_named("strict"), strict},
-           {client_named(kJavaDefault), {.messages = 1000, .failed = 10}},
+           {client_named("modern-off"), {.messages = 1000, .failed = 10}},
+           {client_named("modern"), {.messages = 1000, .failed = 30}},
            {client_named(kOracle), {.messages = 1000, .mean = 1000, .per_second = 800}}}};
 }
 
 TEST(Comparison, AddsTheBaselinesOnce) {
   const std::vector<ClientConfig> expected{client_named(kOracle), client_named("strict"),
-                                           client_named(kJavaDefault)};
+                                           client_named("modern-off"), client_named("modern")};
   EXPECT_EQ(with_baselines({client_named(kOracle), client_named("strict")}), expected);
 }
 
@@ -30,14 +31,23 @@ TEST(Comparison, TimeIsAGeometricMeanAndThreadsCountByThroughput) {
 }
 
 TEST(Comparison, ListsTheLossesAboveTheNoiseWorstFirst) {
-  const std::vector played{played_with({}, {.failed = 14}), played_with({}, {.failed = 12}),
+  const std::vector played{played_with({}, {.failed = 15}), played_with({}, {.failed = 11}),
                            played_with({}, {.failed = 34, .stored_twice = 30})};
   const Standing strict = compare(played).front();
   EXPECT_DOUBLE_EQ(strict.failed_percent, 2);
   EXPECT_DOUBLE_EQ(strict.stored_twice_percent, 1);
-  ASSERT_EQ(strict.losses.size(), 2U);
-  EXPECT_EQ(strict.losses[0].scenario, &played[2]);
-  EXPECT_EQ(strict.losses[1].scenario, &played[0]);
+  ASSERT_EQ(strict.more_failures.size(), 3U);
+  EXPECT_EQ(strict.more_failures[0].scenario, &played[2]);
+  EXPECT_EQ(strict.more_failures[1].scenario, &played[0]);
+  EXPECT_STREQ(strict.more_failures[2].java, "modern");
+}
+
+TEST(Comparison, ADuplicateIsNeedlessUnlessItSavesASend) {
+  const std::vector played{played_with({}, {.stored_twice = 30})};
+  const std::vector<Loss> losses = compare(played).front().needless_duplicates;
+  ASSERT_EQ(losses.size(), 1U);
+  EXPECT_STREQ(losses[0].java, "modern-off");
+  EXPECT_DOUBLE_EQ(losses[0].points, 2);
 }
 
 TEST(Comparison, QueuesAreComparedWithoutTroubleAtModerateLoad) {

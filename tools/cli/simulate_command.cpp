@@ -38,8 +38,10 @@ published algorithms, in the send loop of strict. The rival oracle knows the tru
 broker. The default is strict, round-robin, modern and modern-off.
 
 --random plays the scenarios random-1, random-2 and so on of the seed, by default with strict and
-all rivals. It compares each rule with modern-off and with the oracle, and lists the scenarios that
-the first rule loses.
+all rivals. It compares each rule with modern-off, modern and the oracle, and lists the scenarios
+that the first rule loses. Two columns count scenarios, against modern-off/modern:
+  fails more  the rule fails more messages
+  needless    it stores more duplicates, even if each send that it saves excuses one
 
 Scenarios and clients of your own: docs/simulator.md.
 Examples: sidestep simulate pause grey --rule modern --rule modern-off
@@ -104,7 +106,7 @@ std::vector<NamedScenario> scenarios_of(const SimulateArguments& arguments) {
 std::vector<std::string> default_clients(const SimulateArguments& arguments) {
   if (arguments.random == 0) return {"strict", "round-robin", "modern", "modern-off"};
   std::vector<std::string> names = simulator::rival_names();
-  names.insert(names.begin(), {"strict", simulator::kJavaDefault});
+  names.insert(names.begin(), {"strict", simulator::kJavaClients[0], simulator::kJavaClients[1]});
   return names;
 }
 

@@ -31,6 +31,16 @@ std::optional<double> median(std::vector<double> values) {
   return values[values.size() / 2];
 }
 
+void add_losses(Standing& standing, const PlayedScenario& played, const Summary& mine,
+                const char* java) {
+  const Summary& theirs = summary_of(played, java);
+  const double more_failed = mine.failed_percent() - theirs.failed_percent();
+  const double saved = std::max(0.0, -more_failed);
+  const double needless = mine.stored_twice_percent() - theirs.stored_twice_percent() - saved;
+  if (more_failed > kNoise) standing.more_failures.push_back({&played, java, more_failed});
+  if (needless > kNoise) standing.needless_duplicates.push_back({&played, java, needless});
+}
+
 Standing standing_of(const std::vector<PlayedScenario>& played, std::size_t client) {
   Standing standing{played.front().runs[client].client.name};
   const double weight = 1 / static_cast<double>(played.size());
@@ -40,14 +50,11 @@ Standing standing_of(const std::vector<PlayedScenario>& played, std::size_t clie
     standing.time *= std::pow(times_slower(one.scenario, mine, summary_of(one, kOracle)), weight);
     standing.failed_percent += weight * mine.failed_percent();
     standing.stored_twice_percent += weight * mine.stored_twice_percent();
-    const double java_failed = summary_of(one, kJavaDefault).failed_percent();
-    if (mine.failed_percent() > java_failed + kNoise)
-      standing.losses.push_back({&one, mine.failed_percent(), java_failed});
+    for (const char* java : kJavaClients) add_losses(standing, one, mine, java);
     if (is_calm(one.scenario) && mine.queues_differ) differences.push_back(*mine.queues_differ);
   }
-  std::ranges::stable_sort(standing.losses, {}, [](const Loss& loss) {
-    return loss.java_failed_percent - loss.failed_percent;
-  });
+  std::ranges::stable_sort(standing.more_failures, std::greater(), &Loss::points);
+  std::ranges::stable_sort(standing.needless_duplicates, std::greater(), &Loss::points);
   standing.queues_differ = median(differences);
   return standing;
 }
@@ -55,7 +62,7 @@ Standing standing_of(const std::vector<PlayedScenario>& played, std::size_t clie
 }  // namespace
 
 std::vector<ClientConfig> with_baselines(std::vector<ClientConfig> clients) {
-  for (const char* name : {kJavaDefault, kOracle})
+  for (const char* name : {kJavaClients[0], kJavaClients[1], kOracle})
     if (std::ranges::count(clients, client_named(name)) == 0) clients.push_back(client_named(name));
   return clients;
 }

@@ -1,6 +1,7 @@
-// Clients compared over many scenarios, with the oracle and with the default of the Java client.
+// Clients compared over many scenarios, with the oracle and with the Java client.
 #pragma once
 
+#include <array>
 #include <optional>
 #include <string>
 #include <vector>
@@ -11,14 +12,16 @@ namespace sidestep::simulator {
 
 /// The clients that each comparison needs.
 inline constexpr const char* kOracle = "oracle";
-inline constexpr const char* kJavaDefault = "modern-off";
-/// A smaller difference of failed messages is noise, in percentage points.
+/// Java with its latency switch off, which is the default, and on.
+inline constexpr std::array kJavaClients{"modern-off", "modern"};
+/// A smaller difference of failed or duplicated messages is noise, in percentage points.
 inline constexpr double kNoise = 0.3;
 
-/// A scenario in which a client fails more messages than kJavaDefault, by over kNoise.
+/// A scenario in which a client is worse than one of kJavaClients, by over kNoise.
 struct Loss {
   const NamedScenario* scenario;
-  double failed_percent, java_failed_percent;
+  const char* java;
+  double points;  ///< the difference, in % of the messages
 };
 
 /// How one client did. Each scenario has the same weight.
@@ -28,13 +31,15 @@ struct Standing {
   /// oracle's throughput divided by the client's.
   double time = 1;
   double failed_percent = 0, stored_twice_percent = 0;
-  std::vector<Loss> losses{};  ///< the worst first
+  std::vector<Loss> more_failures{};  ///< the worst first
+  /// The duplicates beyond those of Java, less the sends that only Java fails. The worst first.
+  std::vector<Loss> needless_duplicates{};
   /// The median of Summary::queues_differ, over the scenarios without trouble and with a load of up
   /// to 60 %. nullopt: there are none.
   std::optional<double> queues_differ{};
 };
 
-/// Adds kJavaDefault and kOracle to the clients that lack them.
+/// Adds kJavaClients and kOracle to the clients that lack them.
 std::vector<ClientConfig> with_baselines(std::vector<ClientConfig> clients);
 
 /// A standing for each client; its losses point into `played`. `played` must not be empty, and its

@@ -129,6 +129,18 @@ Trouble draw_zone(support::Random& random, const Scenario& scenario) {
           .delay = random.of({10, 30, 80, 200})};
 }
 
+/// Delays every response, for the whole time, so that no broker is fast.
+void slow_down_cluster(support::Random& random, Scenario& scenario) {
+  const std::int64_t delay = scenario.timeout * random.of({5, 13, 33, 50}) / 100;
+  // Only the first delay that applies to a broker counts, so the others must include this one.
+  for (Trouble& trouble : scenario.troubles) {
+    if (trouble.kind != TroubleKind::slow) continue;
+    *trouble.delay += delay;
+    trouble.one_in.reset();
+  }
+  scenario.troubles.push_back({.kind = TroubleKind::slow, .delay = delay});
+}
+
 /// "2 of 8 slow, 1 of 8 down (flapping), surge".
 std::string describe(const Scenario& scenario) {
   std::vector<std::string> parts;
@@ -156,6 +168,7 @@ Scenario random_scenario(std::uint64_t seed, std::uint64_t number) {
   for (int left = random.of({0, 1, 1, 1, 1, 2, 2, 3}); left > 0; --left)
     scenario.troubles.push_back(draw_trouble(random, scenario));
   if (random.percent(15)) scenario.troubles.push_back(draw_zone(random, scenario));
+  if (random.percent(20)) slow_down_cluster(random, scenario);
   scenario.about = describe(scenario);
   return scenario;
 }

@@ -109,15 +109,22 @@ std::string senders(const Scenario& scenario) {
   return std::to_string(scenario.load) + " % load, " + producers;
 }
 
-std::string losses_report(const Standing& standing) {
-  std::string report = wrapped(standing.client + " fails more messages than " + kJavaDefault +
-                               ", by over " + with_digits(kNoise, 1) + " points, in " +
-                               support::counted(standing.losses.size(), "scenario") + ".");
-  for (const Loss& loss : standing.losses) {
+/// "3/1": the number of losses against each of kJavaClients.
+std::string counts_of(const std::vector<Loss>& losses) {
+  std::vector<std::string> counts;
+  for (const std::string_view java : kJavaClients)
+    counts.push_back(std::to_string(std::ranges::count(losses, java, &Loss::java)));
+  return support::join(counts, "/");
+}
+
+std::string losses_report(const std::string& claim, const std::vector<Loss>& losses) {
+  std::string report = "\n" + wrapped(claim + ", by over " + with_digits(kNoise, 1) +
+                                      " points, in " + counts_of(losses) + " scenarios (against " +
+                                      kJavaClients[0] + "/" + kJavaClients[1] + ").");
+  for (const Loss& loss : losses) {
     const auto& [name, scenario] = *loss.scenario;
-    report += "\n" + name + ": " + with_digits(loss.failed_percent, 2) + " % fail, and " +
-              with_digits(loss.java_failed_percent, 2) + " % with " + kJavaDefault + "\n" +
-              wrapped(senders(scenario) + ": " + scenario.about, "  ");
+    report += "\n" + name + ": " + with_digits(loss.points, 2) + " points against " + loss.java +
+              "\n" + wrapped(senders(scenario) + ": " + scenario.about, "  ");
   }
   return report;
 }
@@ -149,14 +156,18 @@ std::string scenario_report(const PlayedScenario& played) {
 
 std::string comparison_report(const std::vector<Standing>& standings) {
   std::vector<std::vector<std::string>> rows{
-      {"client", "time x oracle", "failed %", "twice %", "losses", "queues differ %"}};
+      {"client", "time x oracle", "failed %", "twice %", "fails more", "needless", "queues %"}};
   for (const Standing& standing : standings) {
-    rows.push_back(
-        {standing.client, with_digits(standing.time, 2), with_digits(standing.failed_percent, 2),
-         with_digits(standing.stored_twice_percent, 2), std::to_string(standing.losses.size()),
-         standing.queues_differ ? with_digits(standing.queues_differ, 1) : "-"});
+    rows.push_back({standing.client, with_digits(standing.time, 2),
+                    with_digits(standing.failed_percent, 2),
+                    with_digits(standing.stored_twice_percent, 2),
+                    counts_of(standing.more_failures), counts_of(standing.needless_duplicates),
+                    standing.queues_differ ? with_digits(standing.queues_differ, 1) : "-"});
   }
-  return support::table(rows, 1) + "\n" + losses_report(standings.front());
+  const Standing& first = standings.front();
+  return support::table(rows, 1) +
+         losses_report(first.client + " fails more messages", first.more_failures) +
+         losses_report(first.client + " stores needless duplicates", first.needless_duplicates);
 }
 
 void write_summaries(std::ostream& out, const std::vector<PlayedScenario>& all) {

@@ -14,9 +14,8 @@ Definition set_list w name (brokers seats : list Z) :=
   let topic := Build_topic (Turn.make entries (size_of entries) seated (size_of seated)) 0 (fun _ _ => 0) in
   Build_world (table_of w) (known w) (counted w) (usual w) (update (topics w) name topic) (callers w).
 
-Definition request_of mode service ok timeout retries retry_not_ok cap named broker id cached :=
-  SendRequest.make mode service (Verdict.set_ok Verdict.default ok) timeout retries retry_not_ok cap
-                   named (Queue.make broker id) cached.
+Definition request_of mode timeout retries retry_not_ok cap named broker id cached :=
+  SendRequest.make mode timeout retries retry_not_ok cap named (Queue.make broker id) cached.
 
 Definition event_of request kind route_query what code attempt :=
   let e := SendEvent.set_request (SendEvent.set_kind SendEvent.default kind) request in

@@ -56,7 +56,7 @@ let take_list topic owners =
 let latest_request () =
   let n = Array.of_list (List.map number (Hashtbl.find latest "request")) in
   let is i = n.(i) <> Z0 in
-  request_of n.(0) n.(1) (is 2) n.(3) n.(4) (is 5) n.(6) (is 7) n.(8) n.(9) n.(10)
+  request_of n.(0) n.(1) n.(2) (is 3) n.(4) (is 5) n.(6) n.(7) n.(8)
 
 let latest_reply () =
   let n = Array.of_list (List.map number (Hashtbl.find latest "action")) in

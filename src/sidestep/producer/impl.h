@@ -187,7 +187,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     const std::vector<SharedSend> taken = queue_->take(most);
     for (const SharedSend& send : taken) {
       // This turn may have overtaken start().
-      if (send->service == core::ServiceState::running && !client_->is_started()) set_up_client();
+      if (send->service == ServiceState::running && !client_->is_started()) set_up_client();
       client_->sends().start(*send);
     }
     return taken.size();

@@ -123,7 +123,7 @@ TEST_F(StrictFaultTable, EachOutcomeHasItsCost) {
                           undecodable, closed_fresh})
     expect(what, 0, failing, failing);
   for (const auto what : {silent, interrupted, cancelled})
-    expect(what, 0, "available 100", "available 100");
+    expect(what, 0, "available 100", "isolated 200");
   for (const auto what : {closed_reused, no_address, no_time, bad_argument, flow_control})
     expect(what, 0, "unknown", "unknown");
 }
@@ -193,18 +193,18 @@ TEST_F(StrictFaultTable, ANeutralResultEndsOnlyTheSilence) {
 }
 
 // [ST-4]
-TEST_F(StrictFaultTable, AnUnansweredAttemptOnlyRaisesTheCost) {
+TEST_F(StrictFaultTable, UnansweredAttemptsAddUpUntilAResponseComes) {
   costs("a", 600);
   took("a", 100, silent);
-  EXPECT_EQ(health("a"), "isolated 600");
-  took("a", 700);
-  EXPECT_EQ(health("a"), "isolated 600");
+  EXPECT_EQ(health("a"), "isolated 700");
   took("a", 800, silent);
-  took("a", 900);
-  EXPECT_EQ(health("a"), "isolated 800");
+  took("a", 1600);
+  EXPECT_EQ(health("a"), "isolated 1500");
   waits("a", 2000);
   took("a", 1, cancelled);
-  EXPECT_EQ(health("a"), "isolated 2000");
+  EXPECT_EQ(health("a"), "isolated 3500");
+  took("a", 5);
+  EXPECT_EQ(health("a"), "available 5");
 }
 
 // [ST-4]

@@ -97,6 +97,22 @@ TEST_F(StrictHedging, NeedsAMuchFasterBroker) {
 }
 
 // [ST-23]
+TEST_F(StrictHedging, WaitsForADueResponseUntilTheWaitIsLong) {
+  const auto delay_after = [&](Millis latency, ObservationKind what, Duration timeout = 3s) {
+    reset(brokers(2));
+    took("a", latency, what);
+    took("b", 450);
+    return hedging_delay({.timeout = timeout, .attempt_timeout = 1s});
+  };
+  EXPECT_EQ(delay_after(549, answer), 1000);
+  EXPECT_EQ(delay_after(550, answer), 1001);
+  EXPECT_EQ(delay_after(1450, answer), 1901);
+  EXPECT_EQ(delay_after(1451, answer), 1000);
+  EXPECT_EQ(delay_after(900, silent), 1000);
+  EXPECT_EQ(delay_after(1450, answer, 2s), 1500);
+}
+
+// [ST-23]
 TEST_F(StrictHedging, ASilentBrokerIsNotFasterUntilItResponds) {
   one_open({}, 2);
   waits("b", 0);

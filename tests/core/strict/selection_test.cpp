@@ -193,18 +193,9 @@ TEST_F(StrictSelection, ARetryDoesNotSkipTheTurnOfAnAlternative) {
 }
 
 // [ST-15]
-TEST_F(StrictSelection, ARetryMovesTheCursorPastTriedAndIsolatedBrokers) {
-  reset(brokers(4));
-  is_down("c");
-  took("b", 5);
-  EXPECT_EQ(select("a"), "b0");
-  EXPECT_EQ(select(), "d0");
-}
-
-// [ST-15]
-TEST_F(StrictSelection, ARetryAtAnUnansweredBrokerLeavesTheCursor) {
+TEST_F(StrictSelection, ARetryLeavesTheCursor) {
   reset(brokers(2, 2));
-  took("b", 10, silent);
+  took("b", 10);
   EXPECT_EQ(select("a"), "b0");
   EXPECT_EQ(select(), "a0");
   EXPECT_EQ(select("a"), "b0");
@@ -268,7 +259,8 @@ TEST_F(StrictSelection, Report_ClientGoSelector_FreshProducersSpread) {
 TEST_F(StrictSelection, RetriesFavourNoQueue) {
   reset(brokers(2, 3));
   std::map<std::string, int> counts;
-  for (int i = 0; i < 600; ++i) ++counts[select("a")];
+  for (int i = 0; i < 1200; ++i)
+    if (select().starts_with("a")) ++counts[select("a")];
   EXPECT_EQ(counts, (std::map<std::string, int>{{"b0", 200}, {"b1", 200}, {"b2", 200}}));
 }
 

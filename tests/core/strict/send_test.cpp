@@ -331,7 +331,7 @@ TEST_F(StrictSend, ResendsOnceAfterGoAway) {
   for (const char* next : {"try a0 1000", "try b0 1000", "try b0 1000"})
     EXPECT_EQ(report_code(1500), next);
   begin({.retries = 0});
-  EXPECT_EQ(report_code(1500), "try a0 2250");
+  EXPECT_EQ(report_code(1500), "try b0 2250");
   EXPECT_EQ(report_code(1500), "broker error 1500");
 }
 

@@ -14,7 +14,6 @@ inline constexpr std::int32_t kFlushSlaveTimeout = 12;
 // Error codes of a broker. Java: ResponseCode.
 inline constexpr std::int32_t kSystemError = 1;
 inline constexpr std::int32_t kSystemBusy = 2;
-inline constexpr std::int32_t kRequestCodeNotSupported = 3;
 inline constexpr std::int32_t kMessageIllegal = 13;
 inline constexpr std::int32_t kServiceNotAvailable = 14;
 inline constexpr std::int32_t kNoPermission = 16;
@@ -22,7 +21,6 @@ inline constexpr std::int32_t kTopicNotExist = 17;
 inline constexpr std::int32_t kInvalidParameter = 29;
 inline constexpr std::int32_t kNoBuyerId = 204;
 inline constexpr std::int32_t kNotInCurrentUnit = 205;
-inline constexpr std::int32_t kConsumerNotOnline = 206;
 inline constexpr std::int32_t kFlowControl = 215;
 inline constexpr std::int32_t kGoAway = 1500;  ///< the broker asks for a new connection
 

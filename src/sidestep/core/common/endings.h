@@ -1,5 +1,4 @@
-// How a send ends, and the kinds of faults: the words in the outcomes of all rules.
-// Spec: spec/vocabulary.md.
+// How a send ends, for all rules. Spec: spec/vocabulary.md.
 #pragma once
 
 #include <cstdint>
@@ -14,35 +13,11 @@ enum class Ending : std::uint8_t {
   /// -1: other
   client_error,
   broker_error,    ///< `code` is the error code of the broker
-  remoting_error,  ///< Java releases: send() throws a transport error as it came
+  remoting_error,  ///< classic, modern: send() throws a transport error as it came
   call_timeout,    ///< the time of the whole send was used up
   interrupted,
   cancelled,
-  invalid,      ///< validation refused the message; `fault` says why
-  not_running,  ///< the producer was not running
-  unchecked,    ///< Java releases: send() throws an unchecked error, `fault`
-};
-
-enum class FaultKind : std::uint8_t {
-  // Java releases: errors that Java code throws.
-  arithmetic,
-  index,
-  null,
-  number,
-  // Bad input.
-  bad_route,
-  bad_event,
-  too_many_queues,
-  // Messages that validation refuses.
-  message_null,
-  topic_blank,
-  topic_too_long,
-  topic_characters,
-  topic_forbidden,
-  topic_conflict,
-  body_null,
-  body_empty,
-  body_too_large,
+  unchecked,  ///< classic, modern: send() throws an unchecked error
 };
 
 }  // namespace sidestep::core

@@ -12,33 +12,23 @@
 
 namespace sidestep::core {
 
-/// What the producer already has when the send begins: no route of the topic, an empty queue list,
-/// or a list with queues.
-enum class Cached : std::uint8_t { nothing, empty, queues };
-
-/// Whether the message is valid.
-struct Verdict {
-  bool ok = true;
-  FaultKind kind = FaultKind::null;
-  std::int32_t code = 0;
-};
+/// Whether the topic's cached queue list has queues when the send begins.
+enum class Cached : std::uint8_t { empty, queues };
 
 struct SendRequest {
   Mode mode = Mode::sync;
-  ServiceState service = ServiceState::running;
-  Verdict verdict;
   Millis timeout = 3000;        ///< [ST-18] for the whole send
-  std::int32_t retries = 2;     ///< further attempts, of those that may reach a broker
+  std::int32_t retries = 2;     ///< further attempts that may reach a broker; 0 or more
   bool retry_not_ok = false;    ///< [ST-27] try again after a store status other than OK
   Millis cap = -1;              ///< [ST-20] 0 or less: not set
   bool explicit_queue = false;  ///< the user named `queue`
   Queue queue;
-  Cached cached = Cached::nothing;
+  Cached cached = Cached::empty;
 };
 
 enum class SendEventKind : std::uint8_t { begin, looked_up, selected, observed, timer };
 
-enum class RouteQueryResult : std::uint8_t { queues, empty, failed, fault };
+enum class RouteQueryResult : std::uint8_t { queues, empty, failed };
 enum class SelectResult : std::uint8_t { queue, none };
 
 /// An event. The comment of a member names the events that use the member. The functions below
@@ -52,7 +42,6 @@ struct SendEvent {
   SelectResult selection = SelectResult::queue;  ///< selected
   Queue queue;                                   ///< selected with SelectResult::queue
   std::int32_t tried = 0;  ///< the same: the number of the last attempt at its broker; 0: none
-  FaultKind fault = FaultKind::null;               ///< looked_up with RouteQueryResult::fault
   ObservationKind what = ObservationKind::answer;  ///< observed
   std::int32_t code = 0;                           ///< observed
   std::int32_t attempt = 0;  ///< observed: the number of the attempt; 0: the last one that is open
@@ -76,14 +65,6 @@ constexpr SendEvent send_route_query_failed(RouteQueryFailure failure) {
   e.kind = SendEventKind::looked_up;
   e.route_query = RouteQueryResult::failed;
   e.failure = failure;
-  return e;
-}
-/// The route query brought bad route data.
-constexpr SendEvent send_route_query_fault(FaultKind fault) {
-  SendEvent e;
-  e.kind = SendEventKind::looked_up;
-  e.route_query = RouteQueryResult::fault;
-  e.fault = fault;
   return e;
 }
 constexpr SendEvent send_selected(Queue queue, std::int32_t tried) {
@@ -124,8 +105,6 @@ struct SendEnd {
   Ending ending = Ending::answered;
   std::int32_t code = 0;      ///< 0 if the ending has no code
   std::int32_t attempts = 0;  ///< the number of attempts made
-  bool has_fault = false;     ///< whether `fault` is set
-  FaultKind fault = FaultKind::null;
 };
 
 }  // namespace sidestep::core

@@ -17,7 +17,6 @@ enum class RouteQueryFailure : std::uint8_t {
 };
 
 enum class Mode : std::uint8_t { sync, async, oneway };
-enum class ServiceState : std::uint8_t { not_started, running, shut_down };
 
 /// What the producer saw of an attempt. The table of ST-2 says what follows from it.
 enum class ObservationKind : std::uint8_t {

@@ -134,9 +134,9 @@ constexpr FaultItem record_result(FaultItem item, AttemptResult result, Millis w
   item.last = result;
   if (result == AttemptResult::busy) item.busy_at = now;
   if (result == AttemptResult::unanswered) {
-    // The answer would have taken at least this long, so the costs can only rise.
-    item.cost = max(item.cost, silent_for);
-    item.latest = max(item.latest, silent_for);
+    // The sender has ended this wait, not the broker. So the waits add up until an answer comes.
+    item.cost = min(item.cost + silent_for, kMaxCost);
+    item.latest = max(item.latest, item.cost);
   } else if (result != AttemptResult::rejected) {
     const Millis cost = result == AttemptResult::stored ? latency : latency + kPenalty;
     // One slow answer may be chance, so the lower of the last two costs counts.

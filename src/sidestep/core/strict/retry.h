@@ -43,7 +43,7 @@ constexpr bool may_have_arrived(ObservationKind what) {
 
 /// [ST-19] How many attempts of a send may reach a broker, at least 1.
 constexpr std::int64_t strict_attempts(Mode mode, std::int32_t retries) {
-  return mode == Mode::oneway || retries < 0 ? 1 : std::int64_t{1} + retries;
+  return mode == Mode::oneway ? 1 : std::int64_t{1} + retries;
 }
 
 /// [ST-20] The per-attempt timeout in ms. `cap`: the setting; 0 or less if it is not set.
@@ -57,12 +57,25 @@ constexpr bool seems_to_hang(const FaultItem& item, Millis effective_timeout, Mi
   return !is_confirmation(item.last) && expected_cost(item, now) >= 2 * effective_timeout;
 }
 
+/// [ST-23] After such a wait, delivering the message matters more than avoiding a duplicate.
+constexpr bool is_long_wait(Millis wait, Millis effective_timeout) {
+  return wait >= 3 * effective_timeout;
+}
+
+/// [ST-23] Whether the response of the broker `awaited` is due after `wait` ms, give or take the
+/// time that a hedged request to `other` would need.
+constexpr bool is_response_due(const FaultItem& awaited, const FaultItem& other, Millis wait,
+                               Millis now) {
+  const Millis from_due = max(wait - awaited.latest, awaited.latest - wait);
+  return is_confirmation(awaited.last) && from_due <= expected_cost(other, now);
+}
+
 /// [ST-23] Whether a send may hedge to this broker after an attempt has waited for `wait` ms.
 /// `effective_timeout`: the per-attempt timeout, or the remaining time if that is less.
 /// `other_hangs`: seems_to_hang() for that attempt's broker.
 constexpr bool is_much_faster(const FaultItem& item, bool other_hangs, Millis wait,
                               Millis effective_timeout, Millis now, Millis tolerance) {
-  const bool is_late = wait >= 3 * effective_timeout;
+  const bool is_late = is_long_wait(wait, effective_timeout);
   const bool was_attempted = item.attempted_at != kNever;
   const bool was_asked_meanwhile = was_attempted && now - item.attempted_at < wait;
   const bool is_unknown =

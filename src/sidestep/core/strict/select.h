@@ -150,26 +150,18 @@ constexpr Choice select_strict(const SelectionView& view, std::uint32_t cursor) 
   const Millis threshold = threshold_of(view);
   bool found = false;
   Rank best;
-  // the steps to the first queue of a candidate that is neither tried nor isolated
-  std::uint32_t to_alternative = view.turn.size;
   for (std::uint32_t seat = 0; seat < view.turn.seats; ++seat) {
     const TurnBroker& broker = view.turn.brokers[seat];
     if (view.marks[broker.id].excluded) continue;
     const Rank rank = rank_of(view, cursor, threshold, broker);
     if (!found || is_better(rank, best)) best = rank;
-    const bool is_alternative = rank.tried == 0 && rank.health != Health::isolated;
-    if (is_alternative && rank.distance < to_alternative) to_alternative = rank.distance;
     found = true;
   }
   if (!found) return {};
   const std::uint32_t place = (cursor + best.distance) % view.turn.size;
-  const FaultItem& chosen = view.table[view.turn.brokers[view.turn.entries[place].seat].id];
-  // [ST-15] Only a first attempt shows whether a doubtful broker has recovered, or how long an
-  // unanswered broker really takes. So a retry leaves them their turn.
-  const bool skips_alternative = to_alternative < best.distance;
-  const bool retries_unanswered = view.is_retry && chosen.last == AttemptResult::unanswered;
-  const bool stays = skips_alternative || retries_unanswered;
-  return {place, stays ? cursor : (place + 1) % view.turn.size};
+  // [ST-15] Only a first attempt shows whether a broker has recovered, or how long it really
+  // takes. So a retry uses up no turn.
+  return {place, view.is_retry ? cursor : (place + 1) % view.turn.size};
 }
 
 /// [ST-13] The place that a cursor's value means in a turn of `size` >= 1 queues.

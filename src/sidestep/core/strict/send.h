@@ -138,10 +138,6 @@ struct StrictSend {
     state.attempts_left = strict_attempts(request.mode, request.retries);
     state.attempt_timeout =
         strict_attempt_timeout(request.mode, request.retries, request.cap, request.timeout);
-    // [ST-16]
-    if (request.service != ServiceState::running) return finish(Ending::not_running, 0);
-    if (!request.verdict.ok)
-      return finish_with_fault(Ending::invalid, request.verdict.code, request.verdict.kind);
     // [ST-17]
     const bool has_queue = request.explicit_queue || request.cached == Cached::queues;
     return has_queue ? next() : query_route(SendPhase::looking_up);
@@ -160,8 +156,6 @@ struct StrictSend {
 
   /// [ST-17]
   constexpr SendAction found_no_queue(const SendEvent& event) {
-    if (event.route_query == RouteQueryResult::fault)
-      return finish_with_fault(Ending::client_error, kClientNoRoute, event.fault);
     const bool failed = event.route_query == RouteQueryResult::failed;
     const bool is_unknown = failed && event.failure == RouteQueryFailure::unknown_topic;
     // A broker may create an unknown topic. The route of the template topic says which ones do.
@@ -196,7 +190,10 @@ struct StrictSend {
   constexpr bool is_worth_hedging(BrokerId broker) const {
     const AttemptState newest = newest_open();
     const Millis waited = wait_of(newest);
-    const bool hangs = seems_to_hang(table.items[newest.queue.broker], effective_timeout(), now);
+    const FaultItem& awaited = table.items[newest.queue.broker];
+    const bool is_due = is_response_due(awaited, table.items[broker], waited, now);
+    if (is_due && !is_long_wait(waited, effective_timeout())) return false;
+    const bool hangs = seems_to_hang(awaited, effective_timeout(), now);
     // If all attempts of the producer take long, the cluster is overloaded. Hedging would feed
     // that.
     const bool is_unusual = waited > much_more_than(table.usual_wait, table.tolerance);
@@ -345,9 +342,10 @@ struct StrictSend {
 
   constexpr SendAction start(AttemptState attempt) {
     attempt.since = now;
-    // [ST-21] Later limits shrink, so that time remains for one more broker.
-    attempt.limit =
-        min(state.attempt_timeout, state.attempts == 0 ? remaining() : 3 * remaining() / 4);
+    // [ST-21] Later limits shrink, so that time remains for one more broker. But a user who allows
+    // an attempt the whole timeout does not want a working broker to be given up early.
+    const bool takes_all = state.attempts == 0 || state.request.cap >= state.request.timeout;
+    attempt.limit = min(state.attempt_timeout, takes_all ? remaining() : 3 * remaining() / 4);
     // [ST-25] A oneway attempt gets no answer, so it must start no silence.
     if (state.request.mode != Mode::oneway) record_start(attempt);
     attempts[state.attempts] = attempt;
@@ -382,13 +380,6 @@ struct StrictSend {
     return {.kind = SendActionKind::finish,
             .refresh = state.refresh_now || state.refresh_at_end,
             .end = {ending, code, state.attempts}};
-  }
-
-  constexpr SendAction finish_with_fault(Ending ending, std::int32_t code, FaultKind fault) {
-    SendAction action = finish(ending, code);
-    action.end.has_fault = true;
-    action.end.fault = fault;
-    return action;
   }
 
   constexpr SendAction ask_for_route(Millis limit) {

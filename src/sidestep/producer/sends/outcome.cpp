@@ -221,9 +221,9 @@ std::string explain_proxy(const std::string& remark) {
 }
 
 std::optional<SendError> refusal_of(const Send& send) {
-  if (send.service == core::ServiceState::not_started)
+  if (send.service == ServiceState::not_started)
     return SendError{SendErrorKind::not_started, 0, "", "call start() first"};
-  if (send.service == core::ServiceState::shut_down) return shut_down_error();
+  if (send.service == ServiceState::shut_down) return shut_down_error();
   const auto& [topic, size, most] = send.facts;
   const std::optional<MessageError> error = validate_message(topic, size, most);
   if (!error) return std::nullopt;

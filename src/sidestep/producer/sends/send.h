@@ -25,6 +25,8 @@ struct Send;
 struct Window;
 using SharedSend = std::shared_ptr<Send>;
 
+enum class ServiceState : std::uint8_t { not_started, running, shut_down };
+
 /// A map whose keys are tuples of `Parts`, a broker and a topic. A search may give the names as
 /// views, and then copies nothing.
 template <typename Value, typename... Parts>
@@ -98,8 +100,8 @@ struct Send : Call,
   bool is_from_producer = false;    ///< the caller's thread runs the producer
 
   // The queue sets these, under its lock.
-  core::ServiceState service = core::ServiceState::running;  ///< at the call
-  bool is_refused = false;   ///< it is in the queue only for its callback
+  ServiceState service = ServiceState::running;  ///< at the call
+  bool is_refused = false;                       ///< it is in the queue only for its callback
   std::uint64_t number = 0;  ///< later sends have higher numbers; 0: not in the queue
   std::size_t bytes = 0;
   std::list<SharedSend>::iterator place;

@@ -73,12 +73,12 @@ SendQueue::SendQueue(const Settings& settings, std::function<void()> wake)
 
 void SendQueue::open() {
   const std::lock_guard lock(mutex_);
-  if (service_ == core::ServiceState::not_started) service_ = core::ServiceState::running;
+  if (service_ == ServiceState::not_started) service_ = ServiceState::running;
 }
 
 void SendQueue::close() {
   const std::lock_guard lock(mutex_);
-  service_ = core::ServiceState::shut_down;
+  service_ = ServiceState::shut_down;
   admitted_.notify_all();
 }
 
@@ -137,8 +137,8 @@ void SendQueue::wait_for_room(std::unique_lock<std::mutex>& lock, SendList& from
   blocked_.splice(blocked_.end(), from);
   const auto start = std::chrono::steady_clock::now();
   admitted_.wait_for(lock, std::chrono::milliseconds(send.timeout * 2 / 3),
-                     [&] { return send.number > 0 || service_ == core::ServiceState::shut_down; });
-  if (service_ != core::ServiceState::shut_down) admit_blocked();
+                     [&] { return send.number > 0 || service_ == ServiceState::shut_down; });
+  if (service_ != ServiceState::shut_down) admit_blocked();
   if (send.number > 0) return;
   send.result.time.total =
       std::chrono::floor<milliseconds>(std::chrono::steady_clock::now() - start);
@@ -155,7 +155,7 @@ void SendQueue::admit_blocked(std::size_t spare) {
 }
 
 SendError SendQueue::refusal(bool is_too_large) const {
-  if (service_ == core::ServiceState::shut_down) return shut_down_error();
+  if (service_ == ServiceState::shut_down) return shut_down_error();
   if (is_too_large)
     return invalid("body", "is larger than Settings::max_bytes_in_flight, " +
                                std::to_string(max_bytes_) + " bytes");

@@ -58,7 +58,7 @@ class SendQueue {
   const std::function<void()> wake_;
   mutable std::mutex mutex_;
   std::condition_variable admitted_;
-  core::ServiceState service_ = core::ServiceState::not_started;
+  ServiceState service_ = ServiceState::not_started;
   SendList sends_;                          ///< by number
   SendList::iterator next_ = sends_.end();  ///< the first send that was not taken
   SendList blocked_;                        ///< their callers wait until these sends fit

@@ -91,7 +91,7 @@ Sends::~Sends() {
 
 void Sends::start(Send& send) {
   if (send.result.error) return end(send, now());
-  if (send.service != core::ServiceState::running) return begin(send);  // which refuses it
+  if (send.service != ServiceState::running) return begin(send);  // which refuses it
   if (send.is_cancelled) return give_up(send, cancelled(true, false));
   if (auto error = preparer_.prepare(send, environment_.wall_clock()))
     return give_up(send, std::move(*error));
