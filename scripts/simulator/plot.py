@@ -14,14 +14,18 @@ import tempfile
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 SCENARIOS = os.path.join(HERE, "../../tools/simulator/scenarios")
-TITLES = {"strict": "sidestep (strict)", "kafka": "like Kafka", "envoy": "like Envoy"}
+TITLES = {
+    "strict": "sidestep (strict)",
+    "modern-off": "Java 5.5.1, switch off (default)",
+    "modern": "Java 5.5.1, switch on",
+    "kafka": "like Kafka",
+    "envoy": "like Envoy",
+}
 
 
 def title_of(client):
     """The name of a simulated client, for readers who do not know the simulator."""
-    if client.endswith("-off") and client[0].isdigit():
-        return f"Java {client.removesuffix('-off')}, switch off (default)"
-    return f"Java {client}, switch on" if client[0].isdigit() else TITLES.get(client, client)
+    return TITLES.get(client, client)
 
 
 def trouble_of(scenario):

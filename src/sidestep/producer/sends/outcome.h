@@ -27,7 +27,7 @@ SendError shut_down_error();
 /// message.
 std::string explain_proxy(const std::string& remark);
 
-/// [ST-16] Why a send must not begin: the producer does not run, or the message is invalid.
+/// Why a send must not begin: the producer does not run, or the message is invalid.
 std::optional<SendError> refusal_of(const Send& send);
 /// Completes the user's result after the rule has finished the send.
 void settle(Send& send, const core::SendEnd& finished, const Routes& routes);
