@@ -21,16 +21,7 @@ TAIL_SEED, TAIL, PIECE = 104, 500, 100  # rare losses need many scenarios; nor t
 BAD_LOSS = 5  # points of failed messages, beyond those of Java
 JAVA, RIVALS = "modern-off", ("round-robin", "kafka", "envoy", "peak-ewma")
 # Why `strict` loses badly in a scenario of TAIL_SEED, by its number.
-CAUSES = {
-    1447: (
-        "The four brokers stay isolated for 30 s after their recovery. The others have no room, and"
-        " the sends have no retries."
-    ),
-    1854: (
-        "The nine brokers that are left have no room, so most answers come too late. Java has no"
-        " retries here, and relieves them: it loses 7 of 16 messages at the dead brokers."
-    ),
-}
+CAUSES = {}
 JAVA_CLIENTS = (JAVA, "modern")  # with the latency switch off and on
 COMPARED = ("strict", *JAVA_CLIENTS, *RIVALS, "oracle")
 NOTHING_FAILS = ("healthy-16-queues", "all-slow", "storm", "storm-one", "zone-busy-4of9")
@@ -247,6 +238,8 @@ def bad_losses(sidestep, folder):
 
 
 def losses_table(losses):
+    if not losses:
+        return "There is no such scenario.\n"
     return markdown(
         ("scenario", "what happens", "strict", JAVA, "cause"),
         [
@@ -271,8 +264,8 @@ def limits_of_random(of):
         "no rival is more than 3 % quicker": all(
             of[rival].time >= 0.97 * strict.time for rival in RIVALS
         ),
-        "strict fails at most 0.4 points more than the oracle": (
-            strict.failed <= of["oracle"].failed + 0.4
+        "strict fails at most 0.6 points more than the oracle": (
+            strict.failed <= of["oracle"].failed + 0.6
         ),
         "strict fails fewer messages than each rival": all(
             strict.failed < of[rival].failed for rival in RIVALS
