@@ -96,8 +96,8 @@ def turn_of(owners):
 
 def request_of(mode, timeout, retries, retry_not_ok, cap, named, broker, id, cached):
     return (
-        f"(SendRequest.make {mode} {timeout} {retries} ({retry_not_ok} =? 1) {cap} ({named} =? 1) (Queue.make"
-        f" {broker} {id}) {cached})"
+        f"(SendRequest.make {mode} {timeout} {retries} ({retry_not_ok} =? 1) {cap} ({named} =? 1)"
+        f" (Queue.make {broker} {id}) {cached})"
     )
 
 

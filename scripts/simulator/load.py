@@ -270,9 +270,9 @@ def limits_of_random(of):
         "strict fails fewer messages than each rival": all(
             strict.failed < of[rival].failed for rival in RIVALS
         ),
-        "strict fails more than either setting of Java in at most 4 % of the scenarios": (
-            max(strict.more_failures) <= 0.04 * EACH * len(SEEDS)
-        ),
+        "strict fails more than either setting of Java in at most 4 % of the scenarios": max(
+            strict.more_failures
+        ) <= 0.04 * EACH * len(SEEDS),
         "without trouble the queues differ at most a point more than with round robin": (
             strict.queues_differ <= of["round-robin"].queues_differ + 1
         ),
