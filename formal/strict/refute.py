@@ -59,7 +59,9 @@ UNKNOWN_CPP = [
 
 
 def array(elements):
-    return f"(array_of ({elements[0]}) [{'; '.join(elements[1:])}])"
+    """A selection without a candidate reads the index 2^32 - 1, and array_of would count to it."""
+    size, plain = len(elements), f"(array_of ({elements[0]}) [{'; '.join(elements[1:])}])"
+    return f"(let a := {plain} in Build_array _ {size} (fun i => get a (Z.min i {size})))"
 
 
 def turn_of(owners):
