@@ -68,7 +68,7 @@ python3 -B "$formal/common/translate.py" "$root/src/sidestep" "$rule" >Source.v
 
 if [ "$2" = prove ]; then
   claims=(Theorems.v Examples.v)
-  [ "$rule" != classic ] || claims+=(Stories.v)
+  [ "$rule" != classic ] || claims+=(Scenarios.v)
   compile_all "${claims[@]}"
   theorems "${claims[@]}" >theorems.tsv
   for name in $(tested) no_undefined_behaviour; do

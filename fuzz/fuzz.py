@@ -34,7 +34,7 @@ def libfuzzer(name, log, *arguments):
 
 
 def run(program, file, **environment):
-    """The bytes of stdout and stderr. An input that hangs has told its story until then."""
+    """The bytes of stdout and stderr. An input that hangs has told its scenario until then."""
     command = ["timeout", str(SLOWEST_INPUT), program, file]
     done = subprocess.run(command, capture_output=True, env=os.environ | environment)
     return done.stdout, done.stderr
@@ -71,14 +71,16 @@ def explain(programs, name, found, log):
     draft.replace(kept)
     stack = {"UBSAN_OPTIONS": "print_stacktrace=1"}
     told, errors = map(as_text, run(programs / f"sidestep_{name}_replay", kept, **stack))
-    story, _, broken = told.partition("found: ")
+    scenario, _, broken = told.partition("found: ")
     # Some finds do not come again: a timeout, a lack of memory, a race.
     what = broken.strip() or crash_in(errors or as_text(log.read_bytes()))
-    story = f"The story. The failure comes with its last event:\n{story}\n" if story else ""
+    scenario = (
+        f"The scenario. The failure comes with its last event:\n{scenario}\n" if scenario else ""
+    )
     test = "--tsan" if name == "sockets" else f"--asan fuzz.{name}"
     return f"""{name}: {what}
 
-{story}The input is {kept}, and the fuzzer's output is {log}.
+{scenario}The input is {kept}, and the fuzzer's output is {log}.
 To replay it:          ./dev fuzz {name} {kept}
 To keep it as a test:  cp {kept} fuzz/corpus/{name}/WHAT-IT-BROKE
                        Then ./dev test {test} fails until the bug is repaired.

@@ -1,4 +1,4 @@
-// The public classes keep the guarantees in every story: `modern` all seven, and `classic` its
+// The public classes keep the guarantees in every scenario: `modern` all seven, and `classic` its
 // part. Planted fault n makes `modern` break guarantee n.
 #include <algorithm>
 
@@ -47,8 +47,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
       const std::optional<Answers> answers = right(with_planted_fault(script));
       return answers ? std::optional(with_planted_fault(*answers)) : std::nullopt;
     };
-    const Story story = story_of({data, size}, isolation_rule_of(rule), true);
-    if (const auto broken = broken_guarantee(rule, play, story))
+    const Scenario scenario = scenario_of({data, size}, isolation_rule_of(rule), true);
+    if (const auto broken = broken_guarantee(rule, play, scenario))
       throw fuzz::PropertyViolation(*broken);
   }
   return 0;

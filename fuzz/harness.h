@@ -1,4 +1,4 @@
-// What all harnesses share: how they report a broken property, where they tell their story, the
+// What all harnesses share: how they report a broken property, where they tell their scenario, the
 // planted faults, and the events in a fuzzer's bytes.
 #pragma once
 
@@ -28,8 +28,8 @@ inline void require(bool holds, const char* property,
                             std::to_string(place.line()) + ")");
 }
 
-/// Gets the story of an input while it runs. Null while nobody reads it, as in a fuzzer.
-inline std::ostream* story_out = nullptr;
+/// Gets the scenario of an input while it runs. Null while nobody reads it, as in a fuzzer.
+inline std::ostream* scenario_out = nullptr;
 
 /// The fault that the harness plants between itself and the code: 1, 2 and so on, from
 /// SIDESTEP_PLANTED. 0: none. The tests check that the corpus reveals each.

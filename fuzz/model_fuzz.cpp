@@ -38,13 +38,14 @@ void compare(ByteRandom random, InputReader bytes) {
   const std::int32_t first_number = random.int32_edge();
   Classes<Rule> classes(first_number);
   ModelProducer model(classes.kBehaviour, first_number);
-  if (story_out) *story_out << "the rule is " << (classes.kIsModern ? "Modern\n" : "Classic\n");
+  if (scenario_out)
+    *scenario_out << "the rule is " << (classes.kIsModern ? "Modern\n" : "Classic\n");
   while (!bytes.ended()) {
     random.read(bytes.next());
     const Call call = random_call(random, model);
-    if (story_out) *story_out << describe(call) << std::endl;
+    if (scenario_out) *scenario_out << describe(call) << std::endl;
     const std::string result = classes.apply(with_injected_bug(call, model));
-    if (story_out && !result.empty()) *story_out << "    " << result << std::endl;
+    if (scenario_out && !result.empty()) *scenario_out << "    " << result << std::endl;
     expect_equal(result, model.apply(call), "the result");
     classes.expect_state_of(model);
   }

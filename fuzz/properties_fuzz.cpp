@@ -51,7 +51,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const Scenario scenario = scenario_of(InputReader(data, size));
   const bool runs_twice = size > 0 && data[0] == 255;  // for the property that compares two runs
   History history{settings_of(scenario), {}};
-  CheckedDriver checked{history.settings, story_out};
+  CheckedDriver checked{history.settings, scenario_out};
   if (planted != 0) checked.injected_bug = with_injected_bug;
   run(scenario, limits_of(scenario), [&](const Event& event) {
     const Action action = checked.step(event).action;

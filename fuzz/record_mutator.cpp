@@ -20,7 +20,7 @@ extern "C" std::size_t LLVMFuzzerCustomMutator(std::uint8_t* data, std::size_t s
   std::string input(data, data + size);
   const std::size_t place = random() % (size / kRecord + 1) * kRecord;
   switch (random() % 8) {
-    // A wrong number reaches no new code, so coverage does not lead to it. New stories do.
+    // A wrong number reaches no new code, so coverage does not lead to it. New scenarios do.
     case 0:
     case 1: input = random_bytes(most); break;
     case 2: input.insert(place, random_bytes(kRecord)); break;

@@ -1,7 +1,7 @@
 // Runs a harness without a fuzzer, so that every build can replay a corpus.
 //
 //   sidestep_NAME_replay FOLDER   runs each input, and stops at the first that fails
-//   sidestep_NAME_replay FILE     runs one input, and tells its story
+//   sidestep_NAME_replay FILE     runs one input, and tells its scenario
 #include <algorithm>
 
 #include "fuzz/replay.h"
@@ -29,8 +29,8 @@ bool all_pass(const fs::path& folder) {
   return true;
 }
 
-bool passes_with_story(const fs::path& file) {
-  story_out = &std::cout;
+bool passes_with_scenario(const fs::path& file) {
+  scenario_out = &std::cout;
   return passes(read_input(file));
 }
 
@@ -39,7 +39,7 @@ bool passes_with_story(const fs::path& file) {
 int main(int argc, char** argv) try {
   if (argc != 2) throw std::runtime_error("give one input, or a folder of inputs");
   const fs::path path = argv[1];
-  return (fs::is_directory(path) ? all_pass(path) : passes_with_story(path)) ? 0 : 1;
+  return (fs::is_directory(path) ? all_pass(path) : passes_with_scenario(path)) ? 0 : 1;
 } catch (const std::exception& error) {
   std::cerr << error.what() << "\n";
   return 2;

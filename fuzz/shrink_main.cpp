@@ -1,8 +1,8 @@
 // sidestep_NAME_shrink FILE prints the bytes of a simpler input that still breaks a property, or
 // still crashes. An input that passes stays as it is.
 //
-// It counts the lines of the story. libFuzzer's minimizer counts bytes, but fewer bytes may tell a
-// longer story. Each try runs in a child process, because it may crash.
+// It counts the lines of the scenario. libFuzzer's minimizer counts bytes, but fewer bytes may tell
+// a longer scenario. Each try runs in a child process, because it may crash.
 #include <fcntl.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -26,14 +26,14 @@ constexpr int kExitBrokenProperty = 3;
 
 struct Ending {
   int status = 0;            ///< of waitpid
-  std::ptrdiff_t lines = 0;  ///< of the story
+  std::ptrdiff_t lines = 0;  ///< of the scenario
 };
 
-[[noreturn]] void tell_story(const std::string& input, int out) {
+[[noreturn]] void tell_scenario(const std::string& input, int out) {
   dup2(out, STDOUT_FILENO);
   dup2(open("/dev/null", O_WRONLY), STDERR_FILENO);
   alarm(kSecondsForOneTry);
-  story_out = &std::cout;
+  scenario_out = &std::cout;
   _exit(passes(input) ? 0 : kExitBrokenProperty);
 }
 
@@ -41,7 +41,7 @@ Ending ending_of(const std::string& input) {
   std::array<int, 2> ends{};
   const pid_t child = pipe(ends.data()) == 0 ? fork() : -1;
   if (child < 0) throw std::system_error(errno, std::generic_category(), "can't start a child");
-  if (child == 0) tell_story(input, ends[1]);
+  if (child == 0) tell_scenario(input, ends[1]);
   close(ends[1]);
   Ending ending;
   std::array<char, 4096> text{};
@@ -66,7 +66,7 @@ class Shrinker {
   }
 
  private:
-  /// Takes the input if it fails in the same way, and its story is no longer.
+  /// Takes the input if it fails in the same way, and its scenario is no longer.
   bool take(const std::string& input) {
     if (std::chrono::steady_clock::now() > deadline_) return false;
     const Ending ending = ending_of(input);

@@ -19,7 +19,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   InputReader bytes(data, size);
   ByteRandom random(bytes.next());
   model::strict::Producer model{random_settings(random)};
-  CheckedDriver classes{model.settings, story_out};
+  CheckedDriver classes{model.settings, scenario_out};
   classes.injected_bug = [&](Event event) {
     auto* const route = std::get_if<SetRoute>(&event);
     if (planted == keeps_old_route && route && model.topics.contains(route->topic))

@@ -1,12 +1,12 @@
-# The judge of the seven guarantees, and its stories. The fuzzer and the command use them, too.
+# The judge of the seven guarantees, and its scenarios. The fuzzer and the command use them, too.
 add_library(sidestep_guarantees STATIC
   calls.cpp
   evidence.cpp
-  fixed_stories.cpp
+  fixed_scenarios.cpp
   java_release.cpp
   judge.cpp
-  random_story.cpp
-  story.cpp)
+  random_scenario.cpp
+  scenario.cpp)
 target_include_directories(sidestep_guarantees PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(sidestep_guarantees PUBLIC sidestep_support PRIVATE sidestep_warnings)
 

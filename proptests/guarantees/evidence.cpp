@@ -65,18 +65,18 @@ std::optional<Evidence> Search::in(const Script& script, std::size_t tries) cons
   return std::nullopt;
 }
 
-Evidence Search::shrink(Story story, Evidence evidence, std::size_t most_stories) const {
-  std::vector<Story> variants = simpler_stories(story);
+Evidence Search::shrink(Scenario scenario, Evidence evidence, std::size_t most_scenarios) const {
+  std::vector<Scenario> variants = simpler_scenarios(scenario);
   // After a success the search goes on at the same place, since the earlier variants mostly fail
   // again.
-  for (std::size_t next = 0, in_vain = 0; in_vain < variants.size() && most_stories > 0;) {
-    const Story& variant = variants[next %= variants.size()];
+  for (std::size_t next = 0, in_vain = 0; in_vain < variants.size() && most_scenarios > 0;) {
+    const Scenario& variant = variants[next %= variants.size()];
     const std::optional<Script> script = script_of(variant);
-    if (script) --most_stories;
+    if (script) --most_scenarios;
     if (std::optional<Evidence> found = script ? in(*script, kTriesOfAVariant) : std::nullopt) {
       evidence = std::move(*found);
-      story = variant;
-      variants = simpler_stories(story);
+      scenario = variant;
+      variants = simpler_scenarios(scenario);
       in_vain = 0;
     } else {
       ++next;

@@ -1,7 +1,7 @@
 // Evidence that a port breaks a guarantee: how to find it, shrink it, and put it in words.
 #pragma once
 
-#include "proptests/guarantees/story.h"
+#include "proptests/guarantees/scenario.h"
 
 namespace sidestep::guarantees {
 
@@ -19,9 +19,10 @@ struct Search {
 
   /// Plays the script up to `tries` times, because a port may start at a random queue.
   std::optional<Evidence> in(const Script& script, std::size_t tries) const;
-  /// The evidence of the simplest story that still breaks the guarantee. `evidence` is that of
-  /// `story`. The search plays at most `most_stories` variants, so a slow machine finds the same.
-  Evidence shrink(Story story, Evidence evidence, std::size_t most_stories = 3000) const;
+  /// The evidence of the simplest scenario that still breaks the guarantee. `evidence` is that of
+  /// `scenario`. The search plays at most `most_scenarios` variants, so a slow machine finds the
+  /// same.
+  Evidence shrink(Scenario scenario, Evidence evidence, std::size_t most_scenarios = 3000) const;
 };
 
 /// The calls up to the breach and their answers, in a few lines. The last line says what is wrong.

@@ -10,46 +10,47 @@
 namespace sidestep::guarantees {
 namespace {
 
-void check_random_story(model::Behaviour rule) {
+void check_random_scenario(model::Behaviour rule) {
   const auto any_byte = rc::gen::resize(rc::kNominalSize, rc::gen::arbitrary<std::uint8_t>());
   const auto bytes = *rc::gen::noShrink(rc::gen::container<std::vector<std::uint8_t>>(any_byte));
   const auto seed = *rc::gen::noShrink(rc::gen::arbitrary<std::uint32_t>());
-  const Story story = story_of({bytes.data(), bytes.size()}, isolation_rule_of(rule), true);
-  // The judge shrinks the story itself, so RapidCheck need not shrink the bytes.
-  if (const auto broken = broken_guarantee(rule, public_player(rule, seed), story))
+  const Scenario scenario =
+      scenario_of({bytes.data(), bytes.size()}, isolation_rule_of(rule), true);
+  // The judge shrinks the scenario itself, so RapidCheck need not shrink the bytes.
+  if (const auto broken = broken_guarantee(rule, public_player(rule, seed), scenario))
     RC_FAIL(*broken);
 }
 
-RC_GTEST_PROP(Guarantees, modern_keeps_all_seven, ()) { check_random_story(model::modern); }
-RC_GTEST_PROP(Guarantees, classic_keeps_its_part, ()) { check_random_story(model::classic); }
+RC_GTEST_PROP(Guarantees, modern_keeps_all_seven, ()) { check_random_scenario(model::modern); }
+RC_GTEST_PROP(Guarantees, classic_keeps_its_part, ()) { check_random_scenario(model::classic); }
 
-TEST(Guarantees, HoldInTheFixedStories) {
+TEST(Guarantees, HoldInTheFixedScenarios) {
   for (const model::Behaviour rule : {model::classic, model::modern}) {
     const Player play = public_player(rule, 1);
-    for (const auto& [name, story] : fixed_stories(isolation_rule_of(rule), true))
+    for (const auto& [name, scenario] : fixed_scenarios(isolation_rule_of(rule), true))
       for (int start = 0; start < 20; ++start)
-        ASSERT_EQ(broken_guarantee(rule, play, story).value_or(""), "") << name;
+        ASSERT_EQ(broken_guarantee(rule, play, scenario).value_or(""), "") << name;
   }
 }
 
-/// The names of the guarantees that the release breaks in the fixed stories and in some random
+/// The names of the guarantees that the release breaks in the fixed scenarios and in some random
 /// ones.
 std::string broken_by(const char* name) {
   const model::Behaviour release = java_release(name).behaviour;
   const IsolationRule rule = isolation_rule_of(release);
-  std::vector<NamedStory> stories = fixed_stories(rule, true);
+  std::vector<NamedScenario> scenarios = fixed_scenarios(rule, true);
   const Select send{"T"};
-  stories.push_back({"an unreachable broker answers again, late in a series",
-                     {true,
-                      {Route{"T", {{"a", 1}, {"b", 1}}}, Update{"a", kQuick, false, false}, send,
-                       send, send, send, Update{"a", kQuick}, send, send}}});
-  for (support::SeededRandom random(1, 0); stories.size() < 100;)
-    stories.push_back({"", random_story(random, rule, true)});
+  scenarios.push_back({"an unreachable broker answers again, late in a series",
+                       {true,
+                        {Route{"T", {{"a", 1}, {"b", 1}}}, Update{"a", kQuick, false, false}, send,
+                         send, send, send, Update{"a", kQuick}, send, send}}});
+  for (support::SeededRandom random(1, 0); scenarios.size() < 100;)
+    scenarios.push_back({"", random_scenario(random, rule, true)});
 
   std::set<Guarantee> broken;
   const Player play = java_player(release, rule);
-  for (const NamedStory& named : stories) {
-    const Script script = script_of(named.story).value();
+  for (const NamedScenario& named : scenarios) {
+    const Script script = script_of(named.scenario).value();
     for (const Breach& breach : judge(rule, script, *play(script))) broken.insert(breach.guarantee);
   }
   std::string names;
@@ -87,7 +88,7 @@ TEST(Guarantees, TheLinesOfAScriptCanBeReadAgain) {
   const IsolationRule rule = isolation_rule_of(model::modern);
   support::SeededRandom random(1, 0);
   for (int k = 0; k < 100; ++k) {
-    const Script script = script_of(random_story(random, rule, true)).value();
+    const Script script = script_of(random_scenario(random, rule, true)).value();
     ASSERT_TRUE(script_of(lines_of(script)) == script) << lines_of(script);
   }
 }

@@ -129,9 +129,9 @@ Player public_player(model::Behaviour rule, std::uint32_t seed) {
 }
 
 std::optional<std::string> broken_guarantee(model::Behaviour rule, const Player& play,
-                                            const Story& story) {
+                                            const Scenario& scenario) {
   const IsolationRule isolation = isolation_rule_of(rule);
-  const Script script = script_of(story).value();
+  const Script script = script_of(scenario).value();
   const std::optional<Answers> answers = play(script);
   if (!answers) return std::nullopt;
   const Player same_answers = [&](const Script&) { return answers; };
@@ -141,7 +141,7 @@ std::optional<std::string> broken_guarantee(model::Behaviour rule, const Player&
         Search{where_kept(rule, guarantee, same_answers), isolation, guarantee}.in(script, 1);
     if (!kept) continue;
     const Evidence shrunk =
-        Search{where_kept(rule, guarantee, play), isolation, guarantee}.shrink(story, *kept);
+        Search{where_kept(rule, guarantee, play), isolation, guarantee}.shrink(scenario, *kept);
     const GuaranteeText& text = text_of(guarantee);
     return std::string(rule == model::modern ? "modern" : "classic") + " breaks " +
            std::string(text.name) + " (" + std::string(text.sentence) + "):\n  " +

@@ -1,4 +1,4 @@
-// Writes spec/classic.txt and spec/modern.txt: stories with the queues that the guarantees allow.
+// Writes spec/classic.txt and spec/modern.txt: scenarios with the queues that the guarantees allow.
 // Spec: spec/guarantees.md, "The tables".
 // usage: sidestep_guarantee_tables [--check] FOLDER
 //
@@ -7,15 +7,16 @@
 #include <iostream>
 
 #include "proptests/guarantees/java_release.h"
-#include "proptests/guarantees/story.h"
+#include "proptests/guarantees/scenario.h"
 #include "support/files.h"
 #include "support/text.h"
 
 namespace sidestep::guarantees {
 namespace {
 
-constexpr std::size_t kRandomStories = 50;
-constexpr std::size_t kMostQueues = 10;  ///< in a topic of a random story, so that a line is short
+constexpr std::size_t kRandomScenarios = 50;
+constexpr std::size_t kMostQueues =
+    10;  ///< in a topic of a random scenario, so that a line is short
 constexpr int kStartsOfJava = 100;
 
 /// A line `select` of the table. Only the answers for the first topic count.
@@ -63,9 +64,10 @@ Expectation expectation_for(const Cluster& cluster, const Rounds& rounds) {
 /// One case of the table.
 class TableCase {
  public:
-  TableCase(const Story& story, const IsolationRule& rule) : script_{story.latency_switch, {}} {
-    Cluster cluster(rule, story.latency_switch);
-    for (const Step& step : story.steps) {
+  TableCase(const Scenario& scenario, const IsolationRule& rule)
+      : script_{scenario.latency_switch, {}} {
+    Cluster cluster(rule, scenario.latency_switch);
+    for (const Step& step : scenario.steps) {
       const auto* call = std::get_if<Call>(&step);
       if (call == nullptr) {
         add(expectation_for(cluster, std::get<Rounds>(step)));
@@ -108,8 +110,8 @@ class TableCase {
 };
 
 /// A table has no large topic, and no update between the selections of a line.
-bool suits_a_table(const Story& story) {
-  return std::ranges::all_of(story.steps, [](const Step& step) {
+bool suits_a_table(const Scenario& scenario) {
+  return std::ranges::all_of(scenario.steps, [](const Step& step) {
     if (const auto* rounds = std::get_if<Rounds>(&step)) return rounds->answering.empty();
     const auto* route = std::get_if<Route>(&std::get<Call>(step));
     return route == nullptr || queues_of(route->brokers).size() <= kMostQueues;
@@ -118,16 +120,17 @@ bool suits_a_table(const Story& story) {
 
 std::string table_for(model::Behaviour release) {
   const IsolationRule rule = isolation_rule_of(release);
-  std::vector<NamedStory> stories = fixed_stories(rule, true);
+  std::vector<NamedScenario> scenarios = fixed_scenarios(rule, true);
   support::SeededRandom random(1, 0);
-  for (std::size_t number = 1; number <= kRandomStories;) {
-    const Story story = random_story(random, rule, true);
-    if (suits_a_table(story))
-      stories.push_back({"random story " + std::to_string(number++), story});
+  for (std::size_t number = 1; number <= kRandomScenarios;) {
+    const Scenario scenario = random_scenario(random, rule, true);
+    if (suits_a_table(scenario))
+      scenarios.push_back({"random scenario " + std::to_string(number++), scenario});
   }
   std::string table;
   const Player java = java_player(release, rule);
-  for (const auto& [name, story] : stories) table += TableCase(story, rule).text(name, java);
+  for (const auto& [name, scenario] : scenarios)
+    table += TableCase(scenario, rule).text(name, java);
   return table;
 }
 

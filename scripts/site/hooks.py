@@ -32,7 +32,7 @@ ASSETS = {
             "tools/playground/producer.js",
             "tools/playground/stepper.css",
             "tools/playground/stepper.js",
-            "tools/playground/stories.js",
+            "tools/playground/scenarios.js",
             "tools/playground/worker.js",
             "build/site/simulator.wasm",
             "build/site/stepper.wasm",

@@ -131,7 +131,7 @@ class Findings(Ports):
                 self.assertIn("Not checked: how long an isolation lasts", out)
                 self.assertFalse(self.passes_table(changes))
 
-    def test_a_story_is_short_and_other_guarantees_are_still_judged(self):
+    def test_a_scenario_is_short_and_other_guarantees_are_still_judged(self):
         out = self.conform(BUGS["moves-on"] + BUGS["last-resort"])[1]
         self.assertEqual(findings(out), ["moves-on", "last-resort"], out)
         self.assertRegex(
@@ -300,11 +300,11 @@ class Adapters(Ports):
             self.assertEqual((code, findings(out)), (2, []), out)
             self.assertIn(words, out)
 
-    def test_a_late_crash_is_not_blamed_on_its_story_alone(self):
+    def test_a_late_crash_is_not_blamed_on_its_scenario_alone(self):
         counting = "for number, line in enumerate(sys.stdin):\n    assert number < 20000"
         code, out = self.conform([("for line in sys.stdin:", counting)], cases=200)
         self.assertEqual((code, findings(out)), (1, ["answers"]), out)
-        self.assertIn("earlier stories may be the cause", out)
+        self.assertIn("earlier scenarios may be the cause", out)
 
     def test_an_ignored_clock_is_named(self):
         out = self.conform([("now += int(name)", "pass")], "--clock", cases=5)[1]

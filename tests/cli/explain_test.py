@@ -48,7 +48,7 @@ class Explain(Scratch):
         named = {case["requirement"] for case in self.listed("cases")} | {"ST-14", "SE-21"}
         self.assertLessEqual(named, {row["id"] for row in self.listed("requirements")})
 
-    def test_says_how_to_replay_a_saved_story(self):
+    def test_says_how_to_replay_a_saved_scenario(self):
         path = os.path.join(self.folder, "avoids.txt")
         with open(path, "w") as file:
             file.write("wait 2000\n")

@@ -1,7 +1,7 @@
 """Judges published software by the guarantees, and compares the result with docs/test-your-port.md.
 The reports go to build/report.
 
-    verdicts.py tour   the Java clients 4.2.0 and the newest; also prints one story
+    verdicts.py tour   the Java clients 4.2.0 and the newest; also prints one scenario
     verdicts.py all    each row of the page's table
 
 Exit code 1: a verdict differs from the page.
@@ -40,14 +40,14 @@ def adapter_of(software):
     return [output_of("tests/external/rust-crate/build.sh", version).strip()]
 
 
-def report_on(software, rule, stories):
+def report_on(software, rule, scenarios):
     log = REPORT / f"verdict-{software.replace(' ', '-').lower()}.txt"
     options = (
         "--rule",
         rule,
         "--clock",
         "--random",
-        str(stories),
+        str(scenarios),
         "--seed=1",
         "--part=vectors",
         "--part=corpus",
@@ -100,8 +100,8 @@ def main():
     if differing:
         sys.exit(f"{PAGE} has another verdict for {', '.join(differing)}; see {REPORT}")
     if args.what == "tour":
-        story = re.search(r"^inherited finding, .*\n(?: .*\n)+", reports[0], re.MULTILINE)[0]
-        print(f"\nThe first finding of {rows[0][0]}:\n{story}", end="")
+        scenario = re.search(r"^inherited finding, .*\n(?: .*\n)+", reports[0], re.MULTILINE)[0]
+        print(f"\nThe first finding of {rows[0][0]}:\n{scenario}", end="")
 
 
 if __name__ == "__main__":

@@ -72,11 +72,11 @@ conform::VerdictOptions verdict_options(const ConformArguments& arguments) {
                      ? guarantees::isolation_rule_of(options.release.behaviour)
                      : conform::parse_tables(arguments.tables, options.release.behaviour);
   options.has_clock = arguments.has_clock;
-  options.plays_fixed_stories = arguments.has_part("vectors");
+  options.plays_fixed_scenarios = arguments.has_part("vectors");
   if (arguments.has_part("saved"))
     options.saved = support::without_empty_files(conform::load_findings(arguments.out));
   if (arguments.has_part("corpus")) options.corpus = built_in_guarantees_corpus();
-  if (arguments.has_part("random")) options.random_stories = arguments.random;
+  if (arguments.has_part("random")) options.random_scenarios = arguments.random;
   options.seed = arguments.seed;
   options.from = arguments.from;
   options.time = arguments.time;

@@ -11,13 +11,14 @@ using namespace guarantees;
 
 namespace {
 
-/// A port may start at a random queue, so one play of a story may miss a breach.
-constexpr std::size_t kPlaysOfAFixedStory = 4, kPlaysOfASavedStory = 30, kReplays = 100;
-/// A story is too slow only if it is so in each of these plays.
+/// A port may start at a random queue, so one play of a scenario may miss a breach.
+constexpr std::size_t kPlaysOfAFixedScenario = 4, kPlaysOfASavedScenario = 30, kReplays = 100;
+/// A scenario is too slow only if it is so in each of these plays.
 constexpr int kPlaysOnASlowMachine = 3;
-/// The first number picks the stories that are worth shrinking. The second one decides the origin.
+/// The first number picks the scenarios that are worth shrinking. The second one decides the
+/// origin.
 constexpr std::size_t kFewStartsOfJava = 100, kManyStartsOfJava = 3000;
-/// So many stories for a guarantee may shrink to a finding that is already known.
+/// So many scenarios for a guarantee may shrink to a finding that is already known.
 constexpr std::size_t kMostShrinksInVain = 30;
 /// Each crash or hang costs a new start of the adapter.
 constexpr std::size_t kMostFailuresToShrink = 30, kMostFailuresAfterAFinding = 20;
@@ -32,26 +33,26 @@ class Trial {
   }
 
   Verdict run() {
-    const std::vector<NamedStory> saved = saved_stories();
+    const std::vector<NamedScenario> saved = saved_scenarios();
     if (options_.has_clock) adapter_.check_that_the_clock_stands_still(options_.rule);
     verdict_.ignores_the_clock = options_.has_clock && isolates_for_ever(player_);
     compare_tables();
     if (verdict_.better_rule) return verdict_;
 
     auto& judged = verdict_.judged;
-    for (const auto& [file, story] : saved)
-      judged.saved += examine(story, file, kPlaysOfASavedStory);
-    if (options_.plays_fixed_stories) {
-      for (const auto& [name, story] : fixed_stories(verdict_.rule, options_.has_clock))
-        judged.fixed += examine(story, "the story \"" + name + "\"", kPlaysOfAFixedStory);
+    for (const auto& [file, scenario] : saved)
+      judged.saved += examine(scenario, file, kPlaysOfASavedScenario);
+    if (options_.plays_fixed_scenarios) {
+      for (const auto& [name, scenario] : fixed_scenarios(verdict_.rule, options_.has_clock))
+        judged.fixed += examine(scenario, "the scenario \"" + name + "\"", kPlaysOfAFixedScenario);
     }
     for (const auto& [name, text] : options_.corpus) {
       const proptests::InputReader bytes(reinterpret_cast<const std::uint8_t*>(text.data()),
                                          text.size());
-      judged.corpus +=
-          examine(story_of(bytes, verdict_.rule, options_.has_clock), "an input of the corpus", 1);
+      judged.corpus += examine(scenario_of(bytes, verdict_.rule, options_.has_clock),
+                               "an input of the corpus", 1);
     }
-    examine_random_stories();
+    examine_random_scenarios();
 
     std::ranges::sort(verdict_.findings, {}, [](const PortFinding& finding) {
       return std::pair(finding.is_inherited, finding.guarantee());
@@ -62,22 +63,22 @@ class Trial {
   }
 
  private:
-  std::vector<NamedStory> saved_stories() {
-    std::vector<NamedStory> stories;
+  std::vector<NamedScenario> saved_scenarios() {
+    std::vector<NamedScenario> scenarios;
     for (const auto& [file, text] : options_.saved) try {
         const Script script = script_of(text);
         const auto is_wait = [](const Call& call) { return std::holds_alternative<Wait>(call); };
         if (!options_.has_clock && std::ranges::any_of(script.calls, is_wait))
           ++verdict_.need_a_clock;
         else
-          stories.push_back(
+          scenarios.push_back(
               {file, {script.latency_switch, {script.calls.begin(), script.calls.end()}}});
-        if (!stories.empty() && !script_of(stories.back().story))
+        if (!scenarios.empty() && !script_of(scenarios.back().scenario))
           throw FormError("a broker returns to the routes after it had an update and left them");
       } catch (const FormError& error) {
         throw FormError(file + ": " + error.what());
       }
-    return stories;
+    return scenarios;
   }
 
   std::string other_name() const { return options_.rule.is_modern ? "classic" : "modern"; }
@@ -107,16 +108,16 @@ class Trial {
     return has_own;
   }
 
-  void examine_random_stories() {
+  void examine_random_scenarios() {
     const auto start = std::chrono::steady_clock::now();
-    for (std::uint64_t done = 0; done < options_.random_stories && !verdict_.was_cut_short;
+    for (std::uint64_t done = 0; done < options_.random_scenarios && !verdict_.was_cut_short;
          ++done) {
       if (options_.time && std::chrono::steady_clock::now() - start >= *options_.time) break;
       const std::uint64_t k = verdict_.next++;
       support::SeededRandom random(options_.seed, k);
       verdict_.judged.random +=
-          examine(random_story(random, verdict_.rule, options_.has_clock),
-                  "story " + std::to_string(k) + " of seed " + std::to_string(options_.seed), 1);
+          examine(random_scenario(random, verdict_.rule, options_.has_clock),
+                  "scenario " + std::to_string(k) + " of seed " + std::to_string(options_.seed), 1);
       if (options_.progress) options_.progress(done + 1);
     }
   }
@@ -139,9 +140,9 @@ class Trial {
     });
   }
 
-  /// Returns whether the story was judged.
-  bool examine(const Story& story, const std::string& source, std::size_t plays) {
-    const Script script = script_of(story).value();
+  /// Returns whether the scenario was judged.
+  bool examine(const Scenario& scenario, const std::string& source, std::size_t plays) {
+    const Script script = script_of(scenario).value();
     for (std::size_t done = 0; done < plays; ++done) {
       verdict_.was_cut_short = adapter_.failures() > most_failures_;
       if (verdict_.was_cut_short) return done > 0;
@@ -154,17 +155,17 @@ class Trial {
       const std::vector<Breach> breaches = judge(verdict_.rule, script, *answers);
       for (const Breach& breach : breaches) {
         if (breach.guarantee != Guarantee::answers)
-          note_breach(story, script, breach.guarantee, source);
+          note_breach(scenario, script, breach.guarantee, source);
         else if (!has_finding(Guarantee::answers, false))
-          note_failure(story, {script, *answers, breach}, has_hung, source);
+          note_failure(scenario, {script, *answers, breach}, has_hung, source);
       }
       if (!queue_of(answers->back())) break;
     }
     return true;
   }
 
-  /// Whether the story may shrink to a finding of an origin that the guarantee does not have yet.
-  /// Java's defect must not hide an own bug that breaks the same guarantee.
+  /// Whether the scenario may shrink to a finding of an origin that the guarantee does not have
+  /// yet. Java's defect must not hide an own bug that breaks the same guarantee.
   bool may_be_new(const Script& script, Guarantee guarantee) {
     const bool has_own = has_finding(guarantee, false),
                has_inherited = has_finding(guarantee, true);
@@ -176,9 +177,9 @@ class Trial {
            has_own;
   }
 
-  /// The shrunk story decides the origin. In a long story, Java may break the guarantee with only a
-  /// few of its starts.
-  void note_breach(const Story& story, const Script& script, Guarantee guarantee,
+  /// The shrunk scenario decides the origin. In a long scenario, Java may break the guarantee with
+  /// only a few of its starts.
+  void note_breach(const Scenario& scenario, const Script& script, Guarantee guarantee,
                    const std::string& source) {
     if (!may_be_new(script, guarantee)) return;
     const Search search{player_, verdict_.rule, guarantee};
@@ -187,7 +188,7 @@ class Trial {
       if (!has_finding(guarantee, true) && !has_finding(guarantee, false)) ++verdict_.not_repeated;
       return;
     }
-    const Evidence shrunk = search.shrink(story, *again);
+    const Evidence shrunk = search.shrink(scenario, *again);
     const bool is_inherited = java_breaks(options_.release.behaviour, verdict_.rule, shrunk.script,
                                           guarantee, kManyStartsOfJava);
     if (has_finding(guarantee, is_inherited))
@@ -198,11 +199,11 @@ class Trial {
 
   std::optional<Evidence> failure_in_a_new_process(const Script& script) {
     adapter_.restart();
-    return Search{player_, verdict_.rule, Guarantee::answers}.in(script, kPlaysOfASavedStory);
+    return Search{player_, verdict_.rule, Guarantee::answers}.in(script, kPlaysOfASavedScenario);
   }
 
   /// A crash is always a finding. A hang must come again, because a paused machine looks the same.
-  void note_failure(const Story& story, const Evidence& first, bool has_hung,
+  void note_failure(const Scenario& scenario, const Evidence& first, bool has_hung,
                     const std::string& source) {
     const std::size_t most_failures = adapter_.failures() + kMostFailuresToShrink;
     const Player for_a_while = [&](const Script& script) {
@@ -210,7 +211,7 @@ class Trial {
     };
     is_impatient_ = has_hung;
     const Evidence shrunk =
-        Search{for_a_while, verdict_.rule, Guarantee::answers}.shrink(story, first);
+        Search{for_a_while, verdict_.rule, Guarantee::answers}.shrink(scenario, first);
     is_impatient_ = false;
 
     std::optional<Evidence> confirmed = failure_in_a_new_process(shrunk.script);
@@ -222,7 +223,7 @@ class Trial {
     if (!confirmed) {
       confirmed = first;
       confirmed->breach.why +=
-          "\nA new process did not fail in this story, so earlier stories may be the cause.";
+          "\nA new process did not fail in this scenario, so earlier scenarios may be the cause.";
     }
     verdict_.findings.push_back({*confirmed, false, source});
     is_impatient_ = has_hung;

@@ -16,20 +16,21 @@ struct VerdictOptions {
   guarantees::IsolationRule rule;     ///< the release's tables, or the port's own
   bool has_clock = false;             ///< the adapter executes the line `wait`
 
-  bool plays_fixed_stories = true;
+  bool plays_fixed_scenarios = true;
   std::vector<support::TextFile> saved;   ///< the lines of earlier findings
   std::vector<support::TextFile> corpus;  ///< inputs of the guarantees' fuzzer
-  std::uint64_t seed = 1, from = 0;       ///< the first random story is number `from`
-  std::uint64_t random_stories = 0;
-  std::optional<std::chrono::seconds> time;  ///< for the random stories
+  std::uint64_t seed = 1, from = 0;       ///< the first random scenario is number `from`
+  std::uint64_t random_scenarios = 0;
+  std::optional<std::chrono::seconds> time;  ///< for the random scenarios
   std::function<void(std::uint64_t done)> progress;
 };
 
 struct PortFinding {
   guarantees::Evidence evidence;
-  /// The release breaks the guarantee in the same story. Otherwise the finding is the port's own.
+  /// The release breaks the guarantee in the same scenario. Otherwise the finding is the port's
+  /// own.
   bool is_inherited = false;
-  std::string source;  ///< such as "story 7 of seed 1"
+  std::string source;  ///< such as "scenario 7 of seed 1"
 
   guarantees::Guarantee guarantee() const { return evidence.breach.guarantee; }
 };
@@ -47,9 +48,9 @@ struct Verdict {
     std::uint64_t fixed = 0, saved = 0, corpus = 0, random = 0;
     std::uint64_t total() const { return fixed + saved + corpus + random; }
   } judged;
-  std::uint64_t next = 0;          ///< the number of the next random story
-  std::uint64_t too_slow = 0;      ///< stories that were not judged, because real time had passed
-  std::uint64_t need_a_clock = 0;  ///< saved stories that were not played
+  std::uint64_t next = 0;          ///< the number of the next random scenario
+  std::uint64_t too_slow = 0;      ///< scenarios that were not judged, because real time had passed
+  std::uint64_t need_a_clock = 0;  ///< saved scenarios that were not played
   std::uint64_t not_repeated = 0;  ///< breaches that no replay has shown again
   bool ignores_the_clock = false;  ///< an isolation outlasts the longest `wait`
   bool was_cut_short = false;      ///< the adapter failed too often

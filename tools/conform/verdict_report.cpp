@@ -26,8 +26,8 @@ std::string indented(const std::string& text) {
   return lines + "\n";
 }
 
-std::string stories(std::uint64_t n) {
-  return std::to_string(n) + (n == 1 ? " story" : " stories");
+std::string scenarios(std::uint64_t n) {
+  return std::to_string(n) + (n == 1 ? " scenario" : " scenarios");
 }
 
 }  // namespace
@@ -111,7 +111,7 @@ std::string VerdictReport::result_of(Guarantee guarantee) const {
 
 std::string VerdictReport::summary() const {
   const auto& judged = verdict_.judged;
-  std::string text = stories(judged.total()) + ": " + std::to_string(judged.fixed) + " fixed, " +
+  std::string text = scenarios(judged.total()) + ": " + std::to_string(judged.fixed) + " fixed, " +
                      std::to_string(judged.saved) + " saved, " + std::to_string(judged.corpus) +
                      " of the corpus, " + std::to_string(judged.random) + " random";
   if (judged.random > 0)
@@ -125,13 +125,13 @@ std::string VerdictReport::summary() const {
         "No isolation has ended. Does the adapter move the port's clock at `wait`? If not, "
         "leave\nout --clock.\n";
   if (verdict_.too_slow > 0)
-    text += "Not judged: " + stories(verdict_.too_slow) +
+    text += "Not judged: " + scenarios(verdict_.too_slow) +
             " took so long that an isolation could have ended.\n";
   if (verdict_.not_repeated > 0)
-    text +=
-        "Not counted: " + stories(verdict_.not_repeated) + " went wrong once, and in no replay.\n";
+    text += "Not counted: " + scenarios(verdict_.not_repeated) +
+            " went wrong once, and in no replay.\n";
   if (verdict_.need_a_clock > 0)
-    text += "Not played: " + stories(verdict_.need_a_clock) +
+    text += "Not played: " + scenarios(verdict_.need_a_clock) +
             " of the saved ones can run only with --clock.\n";
   if (!options_.has_clock)
     text +=

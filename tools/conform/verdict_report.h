@@ -20,7 +20,7 @@ class VerdictReport {
         fails_on_inherited_(fails_on_inherited),
         known_(std::move(known)) {}
 
-  /// The findings with their stories, a line for each guarantee, and what was not checked.
+  /// The findings with their scenarios, a line for each guarantee, and what was not checked.
   std::string text() const;
   /// The names of the findings that fail the run.
   std::vector<std::string> failures() const;

@@ -88,7 +88,7 @@ export class Producer {
   last = null;
   /** What the latest action has done: {reason, result}, and for an attempt {search, row}. */
   event = {
-    reason: "Send a message, or play a story.",
+    reason: "Send a message, or play a scenario.",
     result: "Click a broker to make it slow or dead.",
   };
   #attempts = 0;

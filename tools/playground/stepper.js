@@ -1,8 +1,8 @@
-// Connects stepper.html with the Producer, and plays the stories.
+// Connects stepper.html with the Producer, and plays the scenarios.
 import { BROKERS, HEALTH, Producer, brokerOf, seconds } from "./producer.js";
-import { STORIES } from "./stories.js";
+import { SCENARIOS } from "./scenarios.js";
 
-/** The time to read one step of a story, in ms. */
+/** The time to read one step of a scenario, in ms. */
 const STEP_TIME = 3000;
 const SHOWN_CHOICES = 12;
 
@@ -11,8 +11,8 @@ const fields = form.elements;
 const part = (name) => form.querySelector("." + name);
 
 let producer;
-/** The story that a change of the rule plays again: {name, steps}, with the steps that are left. */
-let story = null;
+/** The scenario that a change of the rule plays again: {name, steps}, with the steps that are left. */
+let scenario = null;
 let timer = null;
 
 function element(tag, className, ...children) {
@@ -67,11 +67,11 @@ function showBreaches(breaches) {
     return element("div", "breach", ...withCode(text));
   });
   if (lines.length === 0) lines.push("No guarantee is broken so far.");
-  else if (story && producer.rule === "classic") lines.push("Choose the rule modern to compare.");
+  else if (scenario && producer.rule === "classic") lines.push("Choose the rule modern to compare.");
   part("verdict").replaceChildren(...lines);
 }
 
-const isStoryOpen = () => story !== null && (story.steps.length > 0 || producer.last !== null);
+const isScenarioOpen = () => scenario !== null && (scenario.steps.length > 0 || producer.last !== null);
 
 function show() {
   const { state, event } = producer;
@@ -85,14 +85,14 @@ function show() {
     button.textContent = `${button.value} is ${health}`;
     button.className = health;
   }
-  for (const button of fields.story) button.ariaPressed = button.value === story?.name;
+  for (const button of fields.scenario) button.ariaPressed = button.value === scenario?.name;
   fields.send.textContent = producer.last ? "Retry the message" : "Send a message";
   fields.pause.textContent = timer === null ? "Continue" : "Pause";
   // A hidden button would lose the focus, and with it the place on the page. A key that was meant
   // for Pause does nothing on the checked rule.
-  if (!isStoryOpen() && document.activeElement === fields.pause)
+  if (!isScenarioOpen() && document.activeElement === fields.pause)
     form.querySelector("[name=rule]:checked").focus();
-  fields.pause.hidden = !isStoryOpen();
+  fields.pause.hidden = !isScenarioOpen();
 }
 
 function pause() {
@@ -102,51 +102,51 @@ function pause() {
 
 function playStep() {
   if (producer.last) producer.attempt();
-  else story.steps.shift()(producer);
-  timer = isStoryOpen() ? setTimeout(playStep, STEP_TIME) : null;
+  else scenario.steps.shift()(producer);
+  timer = isScenarioOpen() ? setTimeout(playStep, STEP_TIME) : null;
   show();
 }
 
-/** Starts anew, and plays the story if there is a name. */
+/** Starts anew, and plays the scenario if there is a name. */
 function start(name) {
   pause();
   producer = new Producer(fields.rule.value, fields.latencySwitch.checked);
-  story = name ? { name, steps: [...STORIES[name]] } : null;
-  if (story) playStep();
+  scenario = name ? { name, steps: [...SCENARIOS[name]] } : null;
+  if (scenario) playStep();
 }
 
-/** The reader takes over from the story. */
-function leaveStory() {
+/** The reader takes over from the scenario. */
+function leaveScenario() {
   pause();
-  story = null;
+  scenario = null;
 }
 
 /** By the name of a button. Each gets the button's value. */
 const ACTIONS = {
-  story(name) {
+  scenario(name) {
     fields.latencySwitch.checked = true;
     start(name);
   },
   pause: () => (timer === null ? playStep() : pause()),
   restart: () => start(),
   send() {
-    leaveStory();
+    leaveScenario();
     producer.attempt();
   },
   wait(ms) {
-    leaveStory();
+    leaveScenario();
     producer.wait(Number(ms));
   },
   broker(name) {
-    leaveStory();
+    leaveScenario();
     const kinds = Object.keys(HEALTH);
     producer.setHealth(name, kinds[(kinds.indexOf(producer.health[name]) + 1) % kinds.length]);
   },
 };
 
-for (const name of Object.keys(STORIES)) {
-  const properties = { type: "button", name: "story", value: name };
-  part("stories").append(Object.assign(element("button", "", name), properties));
+for (const name of Object.keys(SCENARIOS)) {
+  const properties = { type: "button", name: "scenario", value: name };
+  part("scenarios").append(Object.assign(element("button", "", name), properties));
 }
 form.addEventListener("click", ({ target }) => {
   if (!target.matches("button")) return;
@@ -154,7 +154,7 @@ form.addEventListener("click", ({ target }) => {
   show();
 });
 form.addEventListener("change", () => {
-  start(story?.name);
+  start(scenario?.name);
   show();
 });
 form.addEventListener("submit", (event) => event.preventDefault());

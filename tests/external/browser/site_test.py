@@ -145,19 +145,19 @@ class Site(unittest.TestCase):
         tab.clock.pause_at(24 * 3600)
         return tab
 
-    def finish_story(self, tab):
+    def finish_scenario(self, tab):
         """Returns the queues that were chosen."""
         for _ in range(20):
             if tab.locator("[name=pause]").is_hidden():
                 return tab.locator(".chosen").text_content()
             tab.clock.fast_forward(10_000)
-        self.fail("the story does not end")
+        self.fail("the scenario does not end")
 
-    def test_the_stepper_plays_each_story_with_both_rules(self):
+    def test_the_stepper_plays_each_scenario_with_both_rules(self):
         tab = self.stepper()
         in_turn = "a/0 a/1 b/0 b/1 c/0 c/1 a/0"
         # The queues, a part of the last reason, and the broken guarantees.
-        for story, classic, modern in (
+        for scenario, classic, modern in (
             ("Round robin", (in_turn, "12 mod 6 = 0", []), (in_turn, "12 mod 6 = 0", [])),
             (
                 "Isolation and return",
@@ -177,12 +177,12 @@ class Site(unittest.TestCase):
         ):
             tab.get_by_role("radio", name="classic").check()
             for control, (queues, reason, broken) in (
-                (tab.get_by_role("button", name=story), classic),
+                (tab.get_by_role("button", name=scenario), classic),
                 (tab.get_by_role("radio", name="modern"), modern),
             ):
-                with self.subTest(story, queues=queues):
+                with self.subTest(scenario, queues=queues):
                     control.click()
-                    self.assertEqual(self.finish_story(tab), queues)
+                    self.assertEqual(self.finish_scenario(tab), queues)
                     self.assertIn(reason, tab.locator(".reason").text_content())
                     self.assertEqual(tab.locator(".breach code").all_text_contents(), broken)
 
@@ -190,7 +190,7 @@ class Site(unittest.TestCase):
         tab = self.stepper()
         tab.get_by_role("radio", name="modern").check()
         tab.get_by_role("button", name="pickOneAtLeast").click()
-        self.finish_story(tab)
+        self.finish_scenario(tab)
         for name in "a is slow", "a is dead", "Send a message":
             tab.get_by_role("button", name=name).click()
         self.assertEqual(
@@ -205,7 +205,7 @@ class Site(unittest.TestCase):
         tab = self.stepper()
         tab.get_by_role("button", name="A retry breaks the invariant").click()
         tab.get_by_role("button", name="Pause").focus()
-        self.finish_story(tab)
+        self.finish_scenario(tab)
         tab.keyboard.press("Space")  # too late for Pause
         tab.get_by_role("button", name="Wait 1 s").click()
         self.assertRegex(tab.locator(".verdict").text_content(), r"moves-on broke at 0\.01 s: ")
@@ -243,7 +243,7 @@ class Site(unittest.TestCase):
             for scheme in "light", "dark":
                 tab = self.stepper(viewport, scheme)
                 tab.get_by_role("button", name="A retry breaks the invariant").click()
-                self.finish_story(tab)
+                self.finish_scenario(tab)
                 tab.screenshot(path=SCREENSHOTS / f"stepper-{name}-{scheme}.png")
                 self.assertEqual(tab.evaluate(TOO_WIDE), [])
                 # A phone shows the buttons together with the sentence, and the tables below.

@@ -1,8 +1,8 @@
-// Turns bytes into a story.
+// Turns bytes into a scenario.
 #include <algorithm>
 
 #include "proptests/byte_random.h"
-#include "proptests/guarantees/story.h"
+#include "proptests/guarantees/scenario.h"
 
 namespace sidestep::guarantees {
 
@@ -14,8 +14,8 @@ class Narrator {
       : random_(start),
         rule_(rule),
         has_clock_(has_clock),
-        story_{random_.percent(85), {}},
-        cluster_(rule, story_.latency_switch),
+        scenario_{random_.percent(85), {}},
+        cluster_(rule, scenario_.latency_switch),
         is_large_(random_.percent(6)),
         percent_of_retries_(random_.of<std::size_t>({0, 40, 80})) {
     topics_.resize(random_.of<std::size_t>({1, 1, 1, 2, 2, 3}));
@@ -39,15 +39,15 @@ class Narrator {
       add_rounds();
   }
 
-  Story finish() {
+  Scenario finish() {
     add_rounds();
-    return story_;
+    return scenario_;
   }
 
  private:
   void add(const Call& call) {
     cluster_.apply(call);
-    story_.steps.emplace_back(call);
+    scenario_.steps.emplace_back(call);
     if (const auto* update = std::get_if<Update>(&call)) updated_.insert(update->broker);
     if (const auto* route = std::get_if<Route>(&call)) routes_[route->topic] = route->brokers;
   }
@@ -107,7 +107,7 @@ class Narrator {
     }
     if (times.empty()) times = {1, 1000, 60000, kLongestWait};
     add(Wait{std::clamp<Millis>(random_.of(times), 1, kLongestWait)});
-    if (random_.percent(70)) story_.steps.emplace_back(Rounds{topics_});
+    if (random_.percent(70)) scenario_.steps.emplace_back(Rounds{topics_});
   }
 
   /// The fallback begins only when all brokers of a topic, or all but one, are isolated.
@@ -117,7 +117,7 @@ class Narrator {
     if (random_.percent(30)) brokers.pop_back();
     for (const Broker& broker : brokers)
       add(Update{broker.name, any_level(), false, random_.percent(50)});
-    story_.steps.emplace_back(Rounds{topics_, any_last_broker()});
+    scenario_.steps.emplace_back(Rounds{topics_, any_last_broker()});
   }
 
   void add_rounds() {
@@ -127,13 +127,13 @@ class Narrator {
       updated_.insert(rounds.answering);
       cluster_.apply(Update{rounds.answering, kQuick});
     }
-    story_.steps.emplace_back(rounds);
+    scenario_.steps.emplace_back(rounds);
   }
 
   proptests::ByteRandom random_;
   const IsolationRule& rule_;
   bool has_clock_;
-  Story story_;
+  Scenario scenario_;
   Cluster cluster_;
   bool is_large_;  ///< up to 17 brokers, or up to 70 queues on a broker
   std::size_t percent_of_retries_;
@@ -144,16 +144,16 @@ class Narrator {
 
 }  // namespace
 
-Story story_of(proptests::InputReader bytes, const IsolationRule& rule, bool has_clock) {
+Scenario scenario_of(proptests::InputReader bytes, const IsolationRule& rule, bool has_clock) {
   Narrator narrator(bytes.next(), rule, has_clock);
   while (!bytes.ended()) narrator.add_step(bytes.next());
   return narrator.finish();
 }
 
-Story random_story(support::Random& random, const IsolationRule& rule, bool has_clock) {
+Scenario random_scenario(support::Random& random, const IsolationRule& rule, bool has_clock) {
   std::vector<std::uint8_t> bytes(4 * (2 + random.below(10)));
   for (std::uint8_t& byte : bytes) byte = static_cast<std::uint8_t>(random.below(256));
-  return story_of({bytes.data(), bytes.size()}, rule, has_clock);
+  return scenario_of({bytes.data(), bytes.size()}, rule, has_clock);
 }
 
 }  // namespace sidestep::guarantees

@@ -1,4 +1,4 @@
-#include "proptests/guarantees/story.h"
+#include "proptests/guarantees/scenario.h"
 
 #include <algorithm>
 
@@ -27,19 +27,19 @@ bool is_routed(const Routes& routes, const std::string& broker) {
   });
 }
 
-bool is_a_last_broker(const Story& story, const std::string& broker) {
-  return std::ranges::any_of(story.steps, [&](const Step& step) {
+bool is_a_last_broker(const Scenario& scenario, const std::string& broker) {
+  return std::ranges::any_of(scenario.steps, [&](const Step& step) {
     if (const auto* rounds = std::get_if<Rounds>(&step)) return rounds->last == broker;
     const auto* select = std::get_if<Select>(&std::get<Call>(step));
     return select != nullptr && select->last == broker;
   });
 }
 
-std::vector<Step> simpler_routes(const Story& story, const Route& route) {
+std::vector<Step> simpler_routes(const Scenario& scenario, const Route& route) {
   std::vector<Step> steps;
   for (std::size_t i = 0; i < route.brokers.size() && route.brokers.size() > 1; ++i) {
-    // A retry after a broker that is in no route would make a strange story.
-    if (is_a_last_broker(story, route.brokers[i].name)) continue;
+    // A retry after a broker that is in no route would make a strange scenario.
+    if (is_a_last_broker(scenario, route.brokers[i].name)) continue;
     Route fewer = route;
     fewer.brokers.erase(fewer.brokers.begin() + static_cast<std::ptrdiff_t>(i));
     steps.emplace_back(fewer);
@@ -56,14 +56,14 @@ std::vector<Step> simpler_routes(const Story& story, const Route& route) {
   return steps;
 }
 
-std::vector<Step> simpler_steps(const Story& story, const Step& step) {
+std::vector<Step> simpler_steps(const Scenario& scenario, const Step& step) {
   if (const auto* rounds = std::get_if<Rounds>(&step)) {
     return {Rounds{{rounds->topics.front()}, rounds->last, rounds->answering},
             Rounds{{rounds->topics.back()}, rounds->last, rounds->answering},
             Rounds{rounds->topics, "", rounds->answering}, Rounds{rounds->topics, rounds->last}};
   }
   const Call& call = std::get<Call>(step);
-  if (const auto* route = std::get_if<Route>(&call)) return simpler_routes(story, *route);
+  if (const auto* route = std::get_if<Route>(&call)) return simpler_routes(scenario, *route);
   if (const auto* select = std::get_if<Select>(&call)) return {Select{select->topic}};
   if (const auto* update = std::get_if<Update>(&call)) {
     return {Update{update->broker, kQuick, update->failed, update->reachable},
@@ -74,11 +74,11 @@ std::vector<Step> simpler_steps(const Story& story, const Step& step) {
 
 }  // namespace
 
-std::optional<Script> script_of(const Story& story) {
-  Script script{story.latency_switch, {}};
+std::optional<Script> script_of(const Scenario& scenario) {
+  Script script{scenario.latency_switch, {}};
   Routes routes;
   std::set<std::string> updated;
-  for (const Step& step : story.steps) {
+  for (const Step& step : scenario.steps) {
     if (const auto* rounds = std::get_if<Rounds>(&step)) {
       if (!add_rounds(script.calls, *rounds, routes)) return std::nullopt;
       if (!rounds->answering.empty()) updated.insert(rounds->answering);
@@ -99,18 +99,18 @@ std::optional<Script> script_of(const Story& story) {
   return script;
 }
 
-std::vector<Story> simpler_stories(const Story& story) {
-  std::vector<Story> stories;
+std::vector<Scenario> simpler_scenarios(const Scenario& scenario) {
+  std::vector<Scenario> scenarios;
   // From the end, because the steps after a breach can always go.
-  for (std::size_t i = story.steps.size(); i-- > 0;) {
-    std::vector<Step>& fewer = stories.emplace_back(story).steps;
+  for (std::size_t i = scenario.steps.size(); i-- > 0;) {
+    std::vector<Step>& fewer = scenarios.emplace_back(scenario).steps;
     fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(i));
   }
-  for (std::size_t i = story.steps.size(); i-- > 0;) {
-    for (const Step& simpler : simpler_steps(story, story.steps[i]))
-      if (simpler != story.steps[i]) stories.emplace_back(story).steps[i] = simpler;
+  for (std::size_t i = scenario.steps.size(); i-- > 0;) {
+    for (const Step& simpler : simpler_steps(scenario, scenario.steps[i]))
+      if (simpler != scenario.steps[i]) scenarios.emplace_back(scenario).steps[i] = simpler;
   }
-  return stories;
+  return scenarios;
 }
 
 }  // namespace sidestep::guarantees

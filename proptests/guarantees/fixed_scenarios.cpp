@@ -1,7 +1,7 @@
-// The stories that each run plays first. They also open the tables in spec/.
+// The scenarios that each run plays first. They also open the tables in spec/.
 #include <algorithm>
 
-#include "proptests/guarantees/story.h"
+#include "proptests/guarantees/scenario.h"
 
 namespace sidestep::guarantees {
 
@@ -16,33 +16,33 @@ Update is_down(const char* broker) { return {broker, kQuick, true, false}; }
 Rounds retries_after(const char* broker) { return {{"T"}, broker}; }
 
 /// Looks at the start of the isolation, 1 ms before its end, and at its end.
-Story isolation(const Update& update, Millis duration) {
-  Story story{true, {kTwoBrokers, update, kFirstAttempts}};
+Scenario isolation(const Update& update, Millis duration) {
+  Scenario scenario{true, {kTwoBrokers, update, kFirstAttempts}};
   if (duration > 0)
-    story.steps.insert(story.steps.end(),
-                       {Wait{duration - 1}, kFirstAttempts, Wait{1}, kFirstAttempts});
-  return story;
+    scenario.steps.insert(scenario.steps.end(),
+                          {Wait{duration - 1}, kFirstAttempts, Wait{1}, kFirstAttempts});
+  return scenario;
 }
 
-std::vector<NamedStory> edges_of_the_tables(const IsolationRule& rule) {
-  std::vector<NamedStory> stories;
+std::vector<NamedScenario> edges_of_the_tables(const IsolationRule& rule) {
+  std::vector<NamedScenario> scenarios;
   for (const auto& level : rule.levels) {
     for (const Millis latency : {level.first - 1, level.first}) {
       if (latency < 0) continue;
-      stories.push_back({"a latency of " + std::to_string(latency) + " ms",
-                         isolation({"a", latency}, rule.after_latency(latency))});
+      scenarios.push_back({"a latency of " + std::to_string(latency) + " ms",
+                           isolation({"a", latency}, rule.after_latency(latency))});
     }
   }
-  stories.push_back({"a failed attempt", isolation(fails("a"), rule.after_failure)});
-  return stories;
+  scenarios.push_back({"a failed attempt", isolation(fails("a"), rule.after_failure)});
+  return scenarios;
 }
 
-std::vector<NamedStory> situations(const IsolationRule& rule) {
+std::vector<NamedScenario> situations(const IsolationRule& rule) {
   const Wait whole{rule.after_failure}, half{rule.after_failure / 2};
   const Route other_topic{"U", {{"c", 1}, {"d", 1}}};
   Route many_brokers{"T", {}};
   for (char name = 'a'; name <= 'l'; ++name) many_brokers.brokers.push_back({{name}, 1});
-  Story only_one_is_left{true, {many_brokers}};
+  Scenario only_one_is_left{true, {many_brokers}};
   for (char name = 'a'; name < 'l'; ++name)
     only_one_is_left.steps.emplace_back(Update{{name}, kQuick, true});
   only_one_is_left.steps.emplace_back(kFirstAttempts);
@@ -100,14 +100,14 @@ bool is_wait(const Step& step) {
 
 }  // namespace
 
-std::vector<NamedStory> fixed_stories(const IsolationRule& rule, bool has_clock) {
-  std::vector<NamedStory> stories = edges_of_the_tables(rule);
-  std::ranges::move(situations(rule), std::back_inserter(stories));
-  if (has_clock) return stories;
-  for (auto& [name, story] : stories)
-    story.steps.erase(std::ranges::find_if(story.steps, is_wait), story.steps.end());
-  std::erase_if(stories, [](const NamedStory& named) { return !script_of(named.story); });
-  return stories;
+std::vector<NamedScenario> fixed_scenarios(const IsolationRule& rule, bool has_clock) {
+  std::vector<NamedScenario> scenarios = edges_of_the_tables(rule);
+  std::ranges::move(situations(rule), std::back_inserter(scenarios));
+  if (has_clock) return scenarios;
+  for (auto& [name, scenario] : scenarios)
+    scenario.steps.erase(std::ranges::find_if(scenario.steps, is_wait), scenario.steps.end());
+  std::erase_if(scenarios, [](const NamedScenario& named) { return !script_of(named.scenario); });
+  return scenarios;
 }
 
 }  // namespace sidestep::guarantees

@@ -1,11 +1,11 @@
-// The stories of the stepper. A step is a function of the Producer. A message may need retries:
-// the player makes them before the next step, so each story fits each rule.
+// The scenarios of the stepper. A step is a function of the Producer. A message may need retries:
+// the player makes them before the next step, so each scenario fits each rule.
 
 const send = (messages) => Array(messages).fill((producer) => producer.attempt());
 const wait = (ms) => (producer) => producer.wait(ms);
 const make = (broker, health) => (producer) => producer.setHealth(broker, health);
 
-export const STORIES = {
+export const SCENARIOS = {
   "Round robin": send(7),
   "Isolation and return": [
     make("a", "slow"),

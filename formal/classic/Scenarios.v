@@ -1,4 +1,4 @@
-(* The guarantees that classic.h breaks, each with a story. Coq runs the translated code, and checks the queues that it chooses.
+(* The guarantees that classic.h breaks, each with a scenario. Coq runs the translated code, and checks the queues that it chooses.
    The switch is on, the tables are Java's, and no counter is close to its overflow. *)
 From Sidestep Require Import Statements.
 
@@ -26,7 +26,7 @@ Definition attempt topic last w :=
   let '(pos, s) := value (select (S.set_tp_info (strategy w) (topics w topic)) last (now w)) in
   let queue := get (T.message_queue_list (S.tp_info s)) pos in
   Build_world s (fun t => if (t =? topic)%nat then S.tp_info s else topics w t) (now w) (chosen w ++ [(Queue.broker queue, Queue.id queue)]).
-(* The world after one step of a story. *)
+(* The world after one step of a scenario. *)
 Definition perform w step := match step with
   | Fails broker latency =>
     Build_world (value (MQFaultStrategy_update_fault_item (strategy w) broker latency true (now w))) (topics w) (now w) (chosen w)
@@ -34,8 +34,8 @@ Definition perform w step := match step with
   | FirstAttempts topic how_many => Nat.iter how_many (attempt topic none) w
   | Retry topic last => attempt topic last w
   end.
-(* The broker and the id of each queue that is chosen in the story. *)
-Definition play routes story := chosen (fold_left perform story (Build_world new_strategy (fun t => topic_of (nth t routes [])) 0 [])).
+(* The broker and the id of each queue that is chosen in the scenario. *)
+Definition play routes scenario := chosen (fold_left perform scenario (Build_world new_strategy (fun t => topic_of (nth t routes [])) 0 [])).
 
 (* [GU-3] The retry takes the isolated broker a, although b is an alternative. *)
 Example breaks_avoids_in_a_retry : play [[1; 1; 0]] [Fails a 10; Retry 0 a] = [(a, 0)].

@@ -1,0 +1,53 @@
+// Scenarios for the judge of the guarantees: fixed ones, and those that a list of bytes chooses.
+// The bytes come from a fuzzer, from RapidCheck or from a seed.
+#pragma once
+
+#include "proptests/guarantees/judge.h"
+#include "proptests/input_reader.h"
+#include "support/random.h"
+
+namespace sidestep::guarantees {
+
+/// Enough selections for `returns` and `shares`: kRounds for each queue of the largest topic.
+struct Rounds {
+  std::vector<std::string> topics;  ///< they take turns
+  std::string last{};               ///< as in Select
+  std::string answering{};          ///< if set, this broker answers quickly after each turn
+  bool operator==(const Rounds&) const = default;
+};
+
+using Step = std::variant<Call, Rounds>;
+
+/// A script in a short form, which is easy to shrink.
+struct Scenario {
+  bool latency_switch = true;
+  std::vector<Step> steps;
+};
+
+/// The latency of a healthy broker, in ms.
+inline constexpr Millis kQuick = 5;
+
+/// The calls of the scenario. nullopt: a topic has no route, the scenario does not end with a
+/// selection, or a broker returns to the routes after it had an update and left them all. A port
+/// may or may not forget such a broker.
+std::optional<Script> script_of(const Scenario& scenario);
+
+struct NamedScenario {
+  std::string name;
+  Scenario scenario;
+};
+
+/// Each edge of the rule's tables, and the situations in which real ports have gone wrong.
+/// `has_clock` false: each scenario ends before its first Wait.
+std::vector<NamedScenario> fixed_scenarios(const IsolationRule& rule, bool has_clock);
+
+/// The first four bytes choose the start, and each further four one step. Any bytes give a scenario
+/// that has a script.
+Scenario scenario_of(proptests::InputReader bytes, const IsolationRule& rule, bool has_clock);
+/// The scenario of random bytes. It has up to about a dozen steps.
+Scenario random_scenario(support::Random& random, const IsolationRule& rule, bool has_clock);
+
+/// Each variant of the scenario in which one step is simpler, or is left out. Some have no script.
+std::vector<Scenario> simpler_scenarios(const Scenario& scenario);
+
+}  // namespace sidestep::guarantees
