@@ -28,12 +28,14 @@ Script with_planted_fault(Script script) {
 
 /// A port that spoils some right answers.
 Answers with_planted_fault(Answers answers) {
-  if (is_planted(Guarantee::answers)) std::ranges::replace(answers, "q/0", std::string("null"));
-  if (is_planted(Guarantee::exists)) std::ranges::replace(answers, "a/7", std::string("a/8"));
+  if (is_planted(Guarantee::answers))
+    std::ranges::replace(answers, "broker-i/0", std::string("null"));
+  if (is_planted(Guarantee::exists))
+    std::ranges::replace(answers, "broker-a/7", std::string("broker-a/8"));
   if (is_planted(Guarantee::shares)) {
     std::size_t seen = 0;
     for (std::string& answer : answers)
-      if (answer == "a/1" && ++seen % kRounds != 0) answer = "a/0";
+      if (answer == "broker-a/1" && ++seen % kRounds != 0) answer = "broker-a/0";
   }
   return answers;
 }

@@ -22,4 +22,7 @@ for number, line in enumerate(pathlib.Path(sys.argv[1]).read_text().splitlines()
         got = [f"{queue.broker}/{queue.id}" for queue in chosen[:: len(names)]]
         assert set(got) <= set(allowed), f"line {number}: {line}: got {got}"
         assert all(least <= got.count(q) <= most for q in allowed), f"line {number}: got {got}"
+    elif kind == "shares":
+        counts = [got.count(queue) for queue in (name, *rest)]
+        assert max(counts) - min(counts) <= 2, f"line {number}: {line}: got {counts}"
 print("passed")

@@ -59,3 +59,8 @@ Proof. now vm_compute. Qed.
 Example breaks_shares : let round := [(a, 0); (a, 1); (a, 1); (b, 1)] in
   play [[2; 2; 0]] [Fails a 10; Retry 0 a; Wait 600000; FirstAttempts 0 8] = [(a, 1)] ++ round ++ round.
 Proof. now vm_compute. Qed.
+
+(* [GU-7] While a is isolated, the first queue of b also gets the turns of a. *)
+Example breaks_shares_during_an_isolation : let round := [(b, 0); (b, 0); (b, 1); (b, 0)] in
+  play [[2; 2; 0]] [Fails a 10; FirstAttempts 0 8] = round ++ round.
+Proof. now vm_compute. Qed.

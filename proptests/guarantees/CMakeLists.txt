@@ -3,6 +3,7 @@ add_library(sidestep_guarantees STATIC
   calls.cpp
   evidence.cpp
   fixed_scenarios.cpp
+  java_defects.cpp
   java_release.cpp
   judge.cpp
   random_scenario.cpp

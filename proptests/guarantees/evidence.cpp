@@ -10,7 +10,7 @@ namespace sidestep::guarantees {
 namespace {
 
 constexpr std::size_t kTriesOfAVariant = 6;
-constexpr std::size_t kShownAnswers = 12;
+constexpr std::size_t kShownAnswers = 6;
 /// A turn of Rounds has a selection for each of up to three topics, and an update.
 constexpr std::size_t kLongestTurn = 4;
 
@@ -60,7 +60,8 @@ std::optional<Evidence> Search::in(const Script& script, std::size_t tries) cons
     const std::optional<Answers> answers = play(script);
     if (!answers) continue;
     for (const Breach& breach : judge(rule, script, *answers))
-      if (breach.guarantee == guarantee) return Evidence{script, *answers, breach};
+      if (breach.guarantee == guarantee && (!accepts || accepts(script, breach)))
+        return Evidence{script, *answers, breach};
   }
   return std::nullopt;
 }

@@ -16,6 +16,8 @@ struct Search {
   Player play;
   IsolationRule rule;
   Guarantee guarantee;
+  /// If set, only these breaches count.
+  std::function<bool(const Script&, const Breach&)> accepts{};
 
   /// Plays the script up to `tries` times, because a port may start at a random queue.
   std::optional<Evidence> in(const Script& script, std::size_t tries) const;

@@ -7,13 +7,15 @@ namespace sidestep::guarantees {
 
 namespace {
 
-const Route kTwoBrokers{"T", {{"a", 1}, {"b", 1}}};
-const Route kThreeBrokers{"T", {{"a", 2}, {"b", 1}, {"c", 2}}};
+const std::string kA = broker_name(0), kB = broker_name(1), kC = broker_name(2),
+                  kD = broker_name(3);
+const Route kTwoBrokers{"T", {{kA, 1}, {kB, 1}}};
+const Route kThreeBrokers{"T", {{kA, 2}, {kB, 1}, {kC, 2}}};
 const Rounds kFirstAttempts{{"T"}};
 
-Update fails(const char* broker) { return {broker, kQuick, true}; }
-Update is_down(const char* broker) { return {broker, kQuick, true, false}; }
-Rounds retries_after(const char* broker) { return {{"T"}, broker}; }
+Update fails(const std::string& broker) { return {broker, kQuick, true}; }
+Update is_down(const std::string& broker) { return {broker, kQuick, true, false}; }
+Rounds retries_after(const std::string& broker) { return {{"T"}, broker}; }
 
 /// Looks at the start of the isolation, 1 ms before its end, and at its end.
 Scenario isolation(const Update& update, Millis duration) {
@@ -30,65 +32,74 @@ std::vector<NamedScenario> edges_of_the_tables(const IsolationRule& rule) {
     for (const Millis latency : {level.first - 1, level.first}) {
       if (latency < 0) continue;
       scenarios.push_back({"a latency of " + std::to_string(latency) + " ms",
-                           isolation({"a", latency}, rule.after_latency(latency))});
+                           isolation({kA, latency}, rule.after_latency(latency))});
     }
   }
-  scenarios.push_back({"a failed attempt", isolation(fails("a"), rule.after_failure)});
+  scenarios.push_back({"a failed attempt", isolation(fails(kA), rule.after_failure)});
   return scenarios;
 }
 
 std::vector<NamedScenario> situations(const IsolationRule& rule) {
   const Wait whole{rule.after_failure}, half{rule.after_failure / 2};
-  const Route other_topic{"U", {{"c", 1}, {"d", 1}}};
+  const Route other_topic{"U", {{kC, 1}, {kD, 1}}};
   Route many_brokers{"T", {}};
-  for (char name = 'a'; name <= 'l'; ++name) many_brokers.brokers.push_back({{name}, 1});
+  for (int i = 0; i < 12; ++i) many_brokers.brokers.push_back({broker_name(i), 1});
   Scenario only_one_is_left{true, {many_brokers}};
-  for (char name = 'a'; name < 'l'; ++name)
-    only_one_is_left.steps.emplace_back(Update{{name}, kQuick, true});
+  for (int i = 0; i < 11; ++i) only_one_is_left.steps.emplace_back(fails(broker_name(i)));
   only_one_is_left.steps.emplace_back(kFirstAttempts);
 
   return {
-      {"one queue",
-       {true, {Route{"T", {{"a", 1}}}, kFirstAttempts, fails("a"), retries_after("a")}}},
+      {"one queue", {true, {Route{"T", {{kA, 1}}}, kFirstAttempts, fails(kA), retries_after(kA)}}},
       {"brokers with unequal numbers of queues",
-       {true, {Route{"T", {{"a", 1}, {"b", 4}}}, kFirstAttempts}}},
+       {true, {Route{"T", {{kA, 1}, {kB, 4}}}, kFirstAttempts}}},
       {"two topics in turn", {true, {kTwoBrokers, other_topic, Rounds{{"T", "U"}}}}},
-      {"the switch is off",
-       {false, {kThreeBrokers, fails("a"), kFirstAttempts, retries_after("a")}}},
-      {"a retry while no broker is isolated", {true, {kThreeBrokers, retries_after("a")}}},
-      {"a retry after a failure", {true, {kThreeBrokers, fails("a"), retries_after("a")}}},
-      {"a retry beside an isolated broker",
-       {true, {kThreeBrokers, fails("a"), fails("b"), retries_after("a")}}},
+      {"the switch is off", {false, {kThreeBrokers, fails(kA), kFirstAttempts, retries_after(kA)}}},
+      {"a retry while no broker is isolated", {true, {kThreeBrokers, retries_after(kA)}}},
+      {"a retry after a failure", {true, {kThreeBrokers, fails(kA), retries_after(kA)}}},
+      {"a retry while another broker is isolated",
+       {true, {kThreeBrokers, fails(kA), fails(kB), retries_after(kA)}}},
       {"a quick answer during an isolation",
-       {true, {kTwoBrokers, fails("a"), Update{"a", kQuick}, kFirstAttempts}}},
+       {true, {kTwoBrokers, fails(kA), Update{kA, kQuick}, kFirstAttempts}}},
       {"a slow answer during an isolation",
-       {true, {kTwoBrokers, fails("a"), Update{"a", 550}, half, kFirstAttempts}}},
+       {true, {kTwoBrokers, fails(kA), Update{kA, 550}, half, kFirstAttempts}}},
       {"a second failure during an isolation",
        {true,
-        {kTwoBrokers, fails("a"), half, fails("a"), half, kFirstAttempts, half, kFirstAttempts}}},
+        {kTwoBrokers, fails(kA), half, fails(kA), half, kFirstAttempts, half, kFirstAttempts}}},
       {"all brokers fail, and return",
        {true,
-        {kThreeBrokers, fails("a"), fails("b"), fails("c"), kFirstAttempts, whole,
-         kFirstAttempts}}},
+        {kThreeBrokers, fails(kA), fails(kB), fails(kC), kFirstAttempts, whole, kFirstAttempts}}},
       {"all brokers fail, and one is reachable",
        {true,
-        {kThreeBrokers, is_down("a"), fails("b"), is_down("c"), kFirstAttempts,
-         retries_after("a")}}},
+        {kThreeBrokers, is_down(kA), fails(kB), is_down(kC), kFirstAttempts, retries_after(kA)}}},
       {"a broker becomes reachable again",
-       {true, {kTwoBrokers, is_down("a"), is_down("b"), fails("a"), kFirstAttempts}}},
+       {true, {kTwoBrokers, is_down(kA), is_down(kB), fails(kA), kFirstAttempts}}},
       {"an unreachable broker returns",
-       {true, {kTwoBrokers, is_down("a"), kFirstAttempts, whole, kFirstAttempts}}},
+       {true, {kTwoBrokers, is_down(kA), kFirstAttempts, whole, kFirstAttempts}}},
       {"an isolation holds for all topics",
-       {true, {kTwoBrokers, Route{"U", {{"a", 1}, {"c", 1}}}, fails("a"), Rounds{{"U", "T"}}}}},
+       {true, {kTwoBrokers, Route{"U", {{kA, 1}, {kC, 1}}}, fails(kA), Rounds{{"U", "T"}}}}},
       {"all brokers of another topic fail",
        {true,
-        {kTwoBrokers, other_topic, fails("a"), fails("c"), fails("d"), Rounds{{"U"}},
+        {kTwoBrokers, other_topic, fails(kA), fails(kC), fails(kD), Rounds{{"U"}},
          kFirstAttempts}}},
       {"an isolation outlasts a new route",
-       {true, {kTwoBrokers, fails("a"), kThreeBrokers, kFirstAttempts}}},
+       {true, {kTwoBrokers, fails(kA), kThreeBrokers, kFirstAttempts}}},
       {"a route shrinks", {true, {kThreeBrokers, kFirstAttempts, kTwoBrokers, kFirstAttempts}}},
       {"a broker with many queues fails",
-       {true, {Route{"T", {{"a", 40}, {"b", 1}}}, fails("a"), kFirstAttempts}}},
+       {true, {Route{"T", {{kA, 40}, {kB, 1}}}, fails(kA), kFirstAttempts}}},
+      {"a broker with half of the queues fails",
+       {true, {Route{"T", {{kA, 8}, {kB, 8}}}, fails(kA), kFirstAttempts}}},
+      {"the only broker fails",
+       {true, {Route{"T", {{kA, 6}}}, fails(kA), kFirstAttempts, is_down(kA), kFirstAttempts}}},
+      {"one broker's name is a prefix of the other's",
+       {true, {kTwoBrokers, retries_after(kA), retries_after(kB), fails(kB), kFirstAttempts}}},
+      {"retries after all brokers have returned",
+       {true,
+        {kTwoBrokers, fails(kA), Update{kB, 100, true}, kFirstAttempts, whole, retries_after(kA)}}},
+      {"a failure takes long", isolation({kA, 20000, true}, rule.after_failure)},
+      {"a broker loses and gains queues",
+       {true,
+        {Route{"T", {{kA, 3}, {kB, 1}}}, kFirstAttempts, Route{"T", {{kA, 1}, {kB, 3}}},
+         kFirstAttempts}}},
       {"one of twelve brokers is left", only_one_is_left},
   };
 }

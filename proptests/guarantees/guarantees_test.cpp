@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>  // before RapidCheck, which refers to it
 #include <rapidcheck/gtest.h>
 
+#include "proptests/guarantees/java_defects.h"
 #include "proptests/guarantees/java_release.h"
 #include "proptests/guarantees/public_classes.h"
 #include "support/json/parse.h"
@@ -39,11 +40,6 @@ std::string broken_by(const char* name) {
   const model::Behaviour release = java_release(name).behaviour;
   const IsolationRule rule = isolation_rule_of(release);
   std::vector<NamedScenario> scenarios = fixed_scenarios(rule, true);
-  const Select send{"T"};
-  scenarios.push_back({"an unreachable broker answers again, late in a series",
-                       {true,
-                        {Route{"T", {{"a", 1}, {"b", 1}}}, Update{"a", kQuick, false, false}, send,
-                         send, send, send, Update{"a", kQuick}, send, send}}});
   for (support::SeededRandom random(1, 0); scenarios.size() < 100;)
     scenarios.push_back({"", random_scenario(random, rule, true)});
 
@@ -60,10 +56,22 @@ std::string broken_by(const char* name) {
 
 TEST(Guarantees, EachReleaseBreaksThoseThatThePageNames) {
   for (const char* name : {"4.0.0", "4.8.0", "4.9.4", "5.0.0", "5.1.1"})
-    EXPECT_EQ(broken_by(name), "avoids moves-on returns ") << name;
-  EXPECT_EQ(broken_by("4.9.8"), "avoids moves-on ");
-  EXPECT_EQ(broken_by("5.1.4"), "returns shares ");
+    EXPECT_EQ(broken_by(name), "avoids moves-on returns shares ") << name;
+  EXPECT_EQ(broken_by("4.9.8"), "avoids moves-on shares ");
+  EXPECT_EQ(broken_by("5.1.4"), "returns ");
   EXPECT_EQ(broken_by("5.2.0"), "");
+}
+
+RC_GTEST_PROP(Guarantees, a_release_has_no_own_finding, (std::uint32_t seed)) {
+  support::SeededRandom random(seed, 0);
+  const model::Behaviour release =
+      random.of({model::v4_0_0, model::v4_8_0, model::v4_9_8, model::v5_1_1, model::v5_1_4});
+  const IsolationRule rule = isolation_rule_of(release);
+  const Script script = script_of(random_scenario(random, rule, true)).value();
+  for (const Breach& breach : judge(rule, script, *java_player(release, rule)(script))) {
+    RC_LOG() << "behaviour " << int{release} << ": " << breach.why << "\n";
+    RC_ASSERT(is_inherited(release, rule, script, breach));
+  }
 }
 
 TEST(JavaReleases, AnUnknownNameGetsItsNeighbours) {

@@ -1,15 +1,17 @@
 #include "proptests/guarantees/judge.h"
 
 #include <algorithm>
-#include <cstdlib>
-
-#include "support/text.h"
 
 namespace sidestep::guarantees {
 
 Millis IsolationRule::after_latency(Millis latency) const {
   const auto above = levels.upper_bound(latency);
   return above == levels.begin() ? 0 : std::prev(above)->second;
+}
+
+bool IsolationRule::isolates() const {
+  return after_failure > 0 ||
+         std::ranges::any_of(levels, [](const auto& level) { return level.second > 0; });
 }
 
 void Cluster::apply(const Call& call) {
@@ -39,13 +41,25 @@ std::vector<Broker> Cluster::not_isolated(const std::string& topic) const {
   return brokers;
 }
 
-const Broker* Cluster::alternative(const Select& select) const {
-  for (const Broker& broker : route(select.topic)) {
-    const std::string& name = broker.name;
-    if (name != select.last && !unreachable_.contains(name) && isolation_left(name) == 0)
-      return &broker;
-  }
-  return nullptr;
+std::vector<Broker> Cluster::reachable(const std::string& topic) const {
+  std::vector<Broker> brokers = route(topic);
+  std::erase_if(brokers, [&](const Broker& broker) { return unreachable_.contains(broker.name); });
+  return brokers;
+}
+
+std::vector<Broker> Cluster::alternatives(const Select& select) const {
+  std::vector<Broker> brokers = reachable(select.topic);
+  std::erase_if(brokers, [&](const Broker& broker) {
+    return broker.name == select.last || isolation_left(broker.name) > 0;
+  });
+  return brokers;
+}
+
+std::vector<std::vector<std::string>> Cluster::share_groups(const std::string& topic) const {
+  if (const auto brokers = alternatives({topic}); !brokers.empty()) return {queues_of(brokers)};
+  std::vector<std::vector<std::string>> groups;
+  for (const Broker& broker : route(topic)) groups.push_back(queues_of({broker}));
+  return groups;
 }
 
 const Broker* Cluster::reachable_other(const Select& select) const {
@@ -56,7 +70,7 @@ const Broker* Cluster::reachable_other(const Select& select) const {
 
 std::optional<Guarantee> Cluster::forbids(const Select& select, const std::string& broker) const {
   const bool is_isolated = isolation_left(broker) > 0;
-  if (alternative(select) != nullptr) {
+  if (!alternatives(select).empty()) {
     if (broker == select.last) return Guarantee::moves_on;  // [GU-4]
     if (is_isolated) return Guarantee::avoids;              // [GU-3]
   } else if (is_isolated && unreachable_.contains(broker) && reachable_other(select) != nullptr) {
@@ -67,10 +81,10 @@ std::optional<Guarantee> Cluster::forbids(const Select& select, const std::strin
 
 namespace {
 
-/// First attempts in a row for one topic, while its route and its isolated brokers stay the same.
+/// First attempts in a row for one topic, while its route and its brokers' health stay the same.
 struct Series {
-  std::vector<Broker> not_isolated;
-  std::map<model::Queue, std::int32_t> messages{};
+  std::vector<Broker> not_isolated, reachable;
+  std::map<std::string, std::int32_t> messages{};
   std::int32_t length = 0;
 };
 
@@ -118,7 +132,8 @@ class Judge {
       return broker + " is isolated and unreachable, and " +
              cluster_.reachable_other(select)->name + " is reachable";
     }
-    const std::string other = ", and " + cluster_.alternative(select)->name + " is not isolated";
+    const std::string other =
+        ", and " + cluster_.alternatives(select).front().name + " is not isolated";
     if (broken == Guarantee::moves_on) return "the retry stays on " + broker + other;
     return broker + " is isolated for " + std::to_string(cluster_.isolation_left(broker)) +
            " ms more" + other;
@@ -131,8 +146,10 @@ class Judge {
     }
     Series& series = series_[select.topic];
     std::vector<Broker> not_isolated = cluster_.not_isolated(select.topic);
-    if (series.not_isolated != not_isolated) series = {std::move(not_isolated)};
-    ++series.messages[queue];
+    std::vector<Broker> reachable = cluster_.reachable(select.topic);
+    if (series.not_isolated != not_isolated || series.reachable != reachable)
+      series = {std::move(not_isolated), std::move(reachable)};
+    ++series.messages[name_of(queue)];
 
     std::int32_t queues = 0;
     for (const Broker& broker : cluster_.route(select.topic)) queues += broker.queues;
@@ -142,23 +159,22 @@ class Judge {
   }
 
   void judge_series(const std::string& topic, Series& series) {
-    std::vector<std::string> starved, unequal;
-    for (const Broker& broker : series.not_isolated) {
-      for (model::Queue queue{broker.name}; queue.id < broker.queues; ++queue.id) {
-        const std::int32_t messages = series.messages[queue];
-        if (messages == 0) starved.push_back(name_of(queue));
-        if (std::abs(messages - kRounds) > kSlack)
-          unequal.push_back(name_of(queue) + " got " + std::to_string(messages));
-      }
+    const auto messages = [&](const std::string& queue) { return series.messages[queue]; };
+    const auto got = [&](const std::string& queue) {
+      return queue + " got " + std::to_string(messages(queue));
+    };
+    const std::string of_all =
+        "of " + std::to_string(series.length) + " messages to " + topic + ", ";
+    for (const std::string& queue : queues_of(series.not_isolated)) {
+      if (messages(queue) > 0) continue;
+      // [GU-6]
+      return note(Guarantee::returns,
+                  of_all + "none went to " + queue + ", although its broker is not isolated");
     }
-    const std::string of_all = "of " + std::to_string(series.length) + " messages to " + topic;
-    if (!starved.empty()) {  // [GU-6]
-      note(Guarantee::returns,
-           of_all + ", none went to " + starved.front() + ", although its broker is not isolated");
-    } else if (!unequal.empty() && series.not_isolated == cluster_.route(topic)) {  // [GU-7]
-      unequal.resize(std::min<std::size_t>(unequal.size(), 4));
-      note(Guarantee::shares, of_all + ", each queue should get " + std::to_string(kRounds) +
-                                  ", but " + support::join(unequal, ", "));
+    for (const std::vector<std::string>& group : cluster_.share_groups(topic)) {
+      const auto [coldest, hottest] = std::ranges::minmax_element(group, {}, messages);
+      if (messages(*hottest) - messages(*coldest) > kSlack)  // [GU-7]
+        note(Guarantee::shares, of_all + got(*hottest) + ", but " + got(*coldest));
     }
   }
 

@@ -28,7 +28,7 @@ struct GuaranteeText {
 /// In the order of the enumerators.
 inline constexpr std::array<GuaranteeText, 7> kGuarantees{{
     {Guarantee::answers, "GU-1", "answers",
-     "each selection gives a queue, without a crash or a hang"},
+     "no call crashes or hangs, and each selection gives a queue"},
     {Guarantee::exists, "GU-2", "exists", "the queue is in the topic's route"},
     {Guarantee::avoids, "GU-3", "avoids",
      "an isolated broker is never chosen while an alternative exists"},
@@ -39,7 +39,7 @@ inline constexpr std::array<GuaranteeText, 7> kGuarantees{{
     {Guarantee::returns, "GU-6", "returns",
      "each queue of a broker that is not isolated gets messages"},
     {Guarantee::shares, "GU-7", "shares",
-     "while no broker is isolated, the queues get equal shares"},
+     "the queues in use get equal shares, also during an isolation"},
 }};
 
 constexpr const GuaranteeText& text_of(Guarantee guarantee) {
@@ -48,8 +48,8 @@ constexpr const GuaranteeText& text_of(Guarantee guarantee) {
 
 /// `returns` and `shares` look at so many first attempts for each queue of the topic.
 inline constexpr std::int32_t kRounds = 3;
-/// In these rounds, a queue may get so many messages more or fewer than its share.
-inline constexpr std::int32_t kSlack = 1;
+/// In these rounds, the counts of queues with equal shares may differ by so many messages.
+inline constexpr std::int32_t kSlack = 2;
 
 /// How updates isolate a broker. All times are in ms.
 struct IsolationRule {
@@ -61,6 +61,8 @@ struct IsolationRule {
   bool is_modern = false;
 
   Millis after_latency(Millis latency) const;
+  /// Whether any update isolates a broker.
+  bool isolates() const;
   bool operator==(const IsolationRule&) const = default;
 };
 
@@ -77,8 +79,11 @@ class Cluster {
   /// The ms until the broker's isolation ends; 0 if it is not isolated.
   Millis isolation_left(const std::string& broker) const;
   std::vector<Broker> not_isolated(const std::string& topic) const;
-  /// The first broker of the route that is not isolated, not unreachable and not the last broker.
-  const Broker* alternative(const Select& select) const;
+  std::vector<Broker> reachable(const std::string& topic) const;
+  /// The brokers of the route that are not isolated, not unreachable and not the last broker.
+  std::vector<Broker> alternatives(const Select& select) const;
+  /// [GU-7] The queues of each group must get equal shares of the first attempts.
+  std::vector<std::vector<std::string>> share_groups(const std::string& topic) const;
   /// The first broker of the route that is not unreachable and not the last broker.
   const Broker* reachable_other(const Select& select) const;
   /// The guarantee that the choice of this broker of the route would break; nullopt: none.

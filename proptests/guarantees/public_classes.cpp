@@ -94,15 +94,17 @@ std::optional<Answers> play_on(const Script& script, support::Random& random) {
 }
 
 /// The number of selections before the first one that may reach a defect of `classic`.
-std::size_t selections_that_classic_keeps(const Script& script) {
+std::size_t selections_that_classic_keeps(const Script& script, Guarantee guarantee) {
   Cluster cluster(isolation_rule_of(model::classic), script.latency_switch);
   std::size_t selections = 0;
   for (const Call& call : script.calls) {
     cluster.apply(call);
     const auto* select = std::get_if<Select>(&call);
     if (select == nullptr) continue;
-    if (script.latency_switch && (!select->last.empty() || cluster.alternative(*select) == nullptr))
+    if (script.latency_switch && (!select->last.empty() || cluster.alternatives(*select).empty()))
       break;
+    const bool has_isolation = cluster.not_isolated(select->topic) != cluster.route(select->topic);
+    if (guarantee == Guarantee::shares && has_isolation) break;
     ++selections;
   }
   return selections;
@@ -111,9 +113,10 @@ std::size_t selections_that_classic_keeps(const Script& script) {
 /// Gives only the answers for which the rule keeps the guarantee.
 Player where_kept(model::Behaviour rule, Guarantee guarantee, const Player& play) {
   if (rule == model::modern || guarantee <= Guarantee::exists) return play;
-  return [play](const Script& script) {
+  return [play, guarantee](const Script& script) {
     std::optional<Answers> answers = play(script);
-    if (answers) answers->resize(std::min(answers->size(), selections_that_classic_keeps(script)));
+    if (answers)
+      answers->resize(std::min(answers->size(), selections_that_classic_keeps(script, guarantee)));
     return answers;
   };
 }

@@ -13,7 +13,7 @@ Player public_player(model::Behaviour rule, std::uint32_t seed);
 /// Plays the scenario. If an answer breaks a guarantee that the rule keeps, returns the guarantee
 /// and the shrunk scenario in words. `modern` keeps all seven. `classic` keeps `answers` and
 /// `exists`, and the others until the switch is on and a selection is a retry, or finds all brokers
-/// isolated.
+/// isolated. It keeps `shares` only until a broker is isolated.
 std::optional<std::string> broken_guarantee(model::Behaviour rule, const Player& play,
                                             const Scenario& scenario);
 

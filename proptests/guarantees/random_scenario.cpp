@@ -8,9 +8,9 @@ namespace sidestep::guarantees {
 
 namespace {
 
-class Narrator {
+class Generator {
  public:
-  Narrator(const proptests::InputRecord& start, const IsolationRule& rule, bool has_clock)
+  Generator(const proptests::InputRecord& start, const IsolationRule& rule, bool has_clock)
       : random_(start),
         rule_(rule),
         has_clock_(has_clock),
@@ -26,7 +26,7 @@ class Narrator {
     random_.read(bytes);
     const std::uint64_t kind = random_.below(100);
     if (kind < 10)
-      trouble_a_whole_topic();
+      isolate_a_whole_topic();
     else if (kind < 45)
       add(any_update(any_broker()));
     else if (kind < 60 && has_clock_)
@@ -64,9 +64,10 @@ class Narrator {
   Route any_route(const std::string& topic) {
     // A broker that had an update must not return after it has left: see script_of().
     std::vector<std::string> names = routed_brokers();
-    for (char name = 'a'; name <= (is_large_ ? 'q' : 'd'); ++name)
-      if (!updated_.contains({name}) && std::ranges::count(names, std::string{name}) == 0)
-        names.push_back({name});
+    for (int number = 0; number < (is_large_ ? 17 : 4); ++number) {
+      const std::string name = broker_name(number);
+      if (!updated_.contains(name) && std::ranges::count(names, name) == 0) names.push_back(name);
+    }
     random_.shuffle(names);
     const std::size_t wanted = is_large_ ? random_.of<std::size_t>({2, 3, 9, 17})
                                          : random_.of<std::size_t>({1, 2, 2, 3, 3, 4});
@@ -111,7 +112,7 @@ class Narrator {
   }
 
   /// The fallback begins only when all brokers of a topic, or all but one, are isolated.
-  void trouble_a_whole_topic() {
+  void isolate_a_whole_topic() {
     std::vector<Broker> brokers = routes_.at(random_.of(topics_));
     random_.shuffle(brokers);
     if (random_.percent(30)) brokers.pop_back();
@@ -145,9 +146,9 @@ class Narrator {
 }  // namespace
 
 Scenario scenario_of(proptests::InputReader bytes, const IsolationRule& rule, bool has_clock) {
-  Narrator narrator(bytes.next(), rule, has_clock);
-  while (!bytes.ended()) narrator.add_step(bytes.next());
-  return narrator.finish();
+  Generator generator(bytes.next(), rule, has_clock);
+  while (!bytes.ended()) generator.add_step(bytes.next());
+  return generator.finish();
 }
 
 Scenario random_scenario(support::Random& random, const IsolationRule& rule, bool has_clock) {

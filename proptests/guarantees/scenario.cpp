@@ -74,6 +74,11 @@ std::vector<Step> simpler_steps(const Scenario& scenario, const Step& step) {
 
 }  // namespace
 
+std::string broker_name(int number) {
+  return std::string("broker-") + static_cast<char>('a' + number / 2) +
+         (number % 2 == 0 ? "" : "2");
+}
+
 std::optional<Script> script_of(const Scenario& scenario) {
   Script script{scenario.latency_switch, {}};
   Routes routes;

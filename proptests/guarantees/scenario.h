@@ -27,6 +27,9 @@ struct Scenario {
 /// The latency of a healthy broker, in ms.
 inline constexpr Millis kQuick = 5;
 
+/// broker-a, broker-a2, broker-b and so on: sorted, and every other name is a prefix of the next.
+std::string broker_name(int number);
+
 /// The calls of the scenario. nullopt: a topic has no route, the scenario does not end with a
 /// selection, or a broker returns to the routes after it had an update and left them all. A port
 /// may or may not forget such a broker.

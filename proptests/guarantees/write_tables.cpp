@@ -25,11 +25,14 @@ struct Expectation {
   std::string last;
   std::size_t turns = 0, least = 0, most = 0;
   std::vector<std::string> queues{};
+  std::vector<std::vector<std::string>> share_groups{};  ///< a line `shares` for each
 
-  std::string line() const {
-    return "select " + support::join(topics, ",") + " " + (last.empty() ? "-" : last) + " " +
-           std::to_string(turns) + " " + std::to_string(least) + " " + std::to_string(most) + " " +
-           support::join(queues, " ");
+  std::string lines() const {
+    std::string text = "select " + support::join(topics, ",") + " " + (last.empty() ? "-" : last) +
+                       " " + std::to_string(turns) + " " + std::to_string(least) + " " +
+                       std::to_string(most) + " " + support::join(queues, " ") + "\n";
+    for (const auto& group : share_groups) text += "shares " + support::join(group, " ") + "\n";
+    return text;
   }
 
   /// Takes the answers of this line.
@@ -37,6 +40,11 @@ struct Expectation {
     std::multiset<std::string> got;
     for (std::size_t i = 0; i < turns * topics.size(); ++i, ++answer)
       if (i % topics.size() == 0) got.insert(*answer);
+    for (const auto& group : share_groups) {
+      std::set<std::size_t> counts;
+      for (const std::string& queue : group) counts.insert(got.count(queue));
+      if (*counts.rbegin() - *counts.begin() > kSlack) return false;
+    }
     for (const std::string& queue : queues) {
       const std::size_t messages = got.erase(queue);
       if (messages < least || messages > most) return false;
@@ -55,9 +63,15 @@ Expectation expectation_for(const Cluster& cluster, const Rounds& rounds) {
 
   const std::size_t turns = kRounds * queues_of(route).size();
   Expectation expected{rounds.topics, rounds.last, turns, 0, turns, queues_of(allowed)};
-  if (!select.last.empty() || allowed != cluster.not_isolated(select.topic)) return expected;
-  expected.least = allowed == route ? kRounds - kSlack : 1;
-  if (allowed == route) expected.most = kRounds + kSlack;
+  if (!select.last.empty()) return expected;
+  if (cluster.alternatives(select) == route) {
+    expected.least = kRounds - kSlack / 2;
+    expected.most = kRounds + kSlack / 2;
+    return expected;
+  }
+  if (allowed == cluster.not_isolated(select.topic)) expected.least = 1;
+  expected.share_groups = cluster.share_groups(select.topic);
+  std::erase_if(expected.share_groups, [](const auto& group) { return group.size() == 1; });
   return expected;
 }
 
@@ -91,7 +105,7 @@ class TableCase {
       for (const std::string& topic : expected.topics)
         script_.calls.emplace_back(Select{topic, expected.last});
     expectations_.push_back(expected);
-    lines_ += expected.line() + "\n";
+    lines_ += expected.lines();
   }
 
   bool is_passed_by(const Player& java) const {

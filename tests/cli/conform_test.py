@@ -24,15 +24,16 @@ FIRST_PASS = "b != last and now >= self.isolated_until[b]"
 SOUND_DESIGNS = {
     "brokers take turns": [
         ("self.counter = random", "self.queues.sort(key=lambda q: q.id); self.counter = random")
-    ],
-    "one step for each selection": [
-        ("for _ in self.queues:", "self.counter += 1\n        for i in range(len(self.queues)):"),
-        (
-            f"self.counter += 1\n            {NEXT}",
-            "queue = self.queues[(self.counter + i) % len(self.queues)]",
-        ),
-    ],
+    ]
 }
+# As in Java up to 5.1.3, the queue after an isolated broker gets its share.
+HOT_QUEUE = [
+    ("for _ in self.queues:", "self.counter += 1\n        for i in range(len(self.queues)):"),
+    (
+        f"self.counter += 1\n            {NEXT}",
+        "queue = self.queues[(self.counter + i) % len(self.queues)]",
+    ),
+]
 # The finding -> the bug.
 BUGS = {
     "answers": [
@@ -127,7 +128,7 @@ class Findings(Ports):
             with self.subTest(name):
                 code, out = self.conform(changes)
                 self.assertEqual(code, 1, out)
-                self.assertEqual(findings(out).count(name), 1, out)
+                self.assertEqual(findings(out), [name], out)
                 self.assertIn("Not checked: how long an isolation lasts", out)
                 self.assertFalse(self.passes_table(changes))
 
@@ -137,8 +138,8 @@ class Findings(Ports):
         self.assertRegex(
             out,
             r"alternative exists\n(    sendLatencyFaultEnable is off\n)?    topic T has 1 queue on"
-            r" \w, 1 on \w\n"
-            r"    (2 times: )?retry after \w in T -> .*\n    \^ the retry stays on \w, and ",
+            r" \S+, 1 on \S+\n"
+            r"    (2 times: )?retry after \S+ in T -> .*\n    \^ the retry stays on \S+, and ",
         )
 
     def test_an_inherited_finding_fails_only_on_request(self):
@@ -158,7 +159,55 @@ class Findings(Ports):
             )
         ]
         out = self.conform(CLASSIC + CLASSIC_RETRY + off_ignores_last, rule="classic")[1]
-        self.assertRegex(out, r"\nmoves-on +broken: own, inherited\n")
+        self.assertRegex(out, r"\nmoves-on +broken: own\n")
+
+    def test_a_hot_queue_is_found_during_an_isolation(self):
+        first_queue = [("topic.next_queue(lambda b: True)", "topic.queues[0]")]
+        for changes in HOT_QUEUE, first_queue:
+            self.assertEqual(findings(self.conform(changes)[1]), ["shares"])
+            self.assertFalse(self.passes_table(changes))
+        code, out = self.conform(CLASSIC + HOT_QUEUE, rule="classic")
+        self.assertEqual((code, findings(out, "inherited")), (0, ["shares"]), out)
+
+    def test_the_origin_does_not_depend_on_the_seed(self):
+        """The port erases isolations in its fallback, as Java does, but on other occasions."""
+        erases = [(f"{FIRST_PASS})", f"{FIRST_PASS}) or self.isolated_until.clear()")]
+        for seed in range(1, 6):
+            options = "--part=random", "--random=100", f"--seed={seed}"
+            code, out = self.conform(CLASSIC + erases, *options, rule="4.9.8")
+            self.assertEqual(code, 0, out)
+            self.assertIn("avoids", findings(out, "inherited"))
+
+    def test_matching_names_by_prefix_is_found(self):
+        by_prefix = [
+            (f"b != last and {rest}", f"not b.startswith(last or '-') and {rest}")
+            for rest in ("now", "self")
+        ]
+        self.assertIn("moves-on", findings(self.conform(by_prefix, "--part=vectors")[1]))
+        self.assertFalse(self.passes_table(by_prefix))
+
+    def test_the_corpus_alone_finds_a_shortened_isolation(self):
+        shortens = [
+            (
+                "max(self.isolated_until[broker], end)",
+                "end if end > now else self.isolated_until[broker]",
+            )
+        ]
+        self.assertEqual(
+            findings(self.conform(shortens, "--clock", "--part=corpus")[1]), ["avoids"]
+        )
+
+    def test_a_selector_that_never_isolates_has_its_own_rule(self):
+        plain = [("if not self.enabled:", "if True:")]
+        code, out = self.conform(plain)
+        self.assertEqual((code, findings(out)), (2, []), out)
+        self.assertIn("use --rule round-robin", out)
+        code, out = self.conform(plain, rule="round-robin")
+        self.assertEqual(code, 0, out)
+        self.assertEqual(re.findall(r"(\S+) +does not apply", out), ["avoids", "last-resort"])
+        self.assertIn("not checked; `sidestep check`", out)
+        out = self.conform(plain + BUGS["moves-on"], rule="round-robin")[1]
+        self.assertEqual(findings(out), ["moves-on"])
 
     def test_other_tables_are_named_and_the_selection_is_not_blamed(self):
         code, out = self.conform(TYPO_IN_THE_TABLES, "--clock")
@@ -281,7 +330,7 @@ class Adapters(Ports):
         for answer, words in [
             ("pass", "gave no answer in 1000 ms"),
             ("print('sidestep: a-0', flush=True)", 'answered "a-0", which is no queue'),
-            (f"{ANSWER}; {ANSWER}", "they were a/0 and a/0"),
+            (f"{ANSWER}; {ANSWER}", "they were a/"),
             ("sys.exit('out of luck')", "out of luck"),
         ]:
             with self.subTest(answer):
@@ -305,6 +354,23 @@ class Adapters(Ports):
         code, out = self.conform([("for line in sys.stdin:", counting)], cases=200)
         self.assertEqual((code, findings(out)), (1, ["answers"]), out)
         self.assertIn("earlier scenarios may be the cause", out)
+
+    def test_a_crash_in_an_update_is_a_finding(self):
+        code, out = self.conform([("if not self.enabled:", "if self.missing:")], "--clock")
+        self.assertEqual((code, findings(out)), (1, ["answers"]), out)
+
+    def test_a_failing_exit_code_is_reported(self):
+        code, out = self.conform([(ANSWER, ANSWER + "\nsys.exit(3)")], cases=1)
+        self.assertEqual(code, 2, out)
+        self.assertIn("the adapter exited with 3", out)
+
+    def test_a_long_wait_for_the_first_response_is_announced(self):
+        command = [SIDESTEP, "conform", "--rule=modern", "--part=vectors", "--", "sleep", "60"]
+        with subprocess.Popen(
+            command, cwd=self.folder, stderr=subprocess.PIPE, text=True
+        ) as program:
+            self.assertIn("Waiting for the adapter's first response", program.stderr.readline())
+            program.terminate()
 
     def test_an_ignored_clock_is_named(self):
         out = self.conform([("now += int(name)", "pass")], "--clock", cases=5)[1]

@@ -56,6 +56,11 @@ conform::AdapterOptions adapter_options(const ConformArguments& arguments) {
   options.start_timeout = std::chrono::milliseconds(arguments.start_timeout);
   options.timeout = std::chrono::milliseconds(arguments.timeout);
   options.limits.memory = arguments.memory_limit_mib << 20U;
+  options.on_slow_start = [] {
+    std::cerr << "Waiting for the adapter's first response, such as `sidestep: a/0`. Does "
+                 "it\nprint this prefix, and flush stdout?"
+              << std::endl;
+  };
   return options;
 }
 
@@ -67,10 +72,15 @@ int say(const std::string& verdict, int exit_code) {
 conform::VerdictOptions verdict_options(const ConformArguments& arguments) {
   conform::VerdictOptions options;
   options.adapter = adapter_options(arguments);
-  options.release = guarantees::java_release(arguments.rule);
-  options.rule = arguments.tables.empty()
-                     ? guarantees::isolation_rule_of(options.release.behaviour)
-                     : conform::parse_tables(arguments.tables, options.release.behaviour);
+  if (arguments.rule == "round-robin") {
+    if (!arguments.tables.empty()) throw FormError("--tables: round-robin has no tables");
+    options.release = guarantees::java_release("modern");  // which has no defect to inherit
+  } else {
+    options.release = guarantees::java_release(arguments.rule);
+    options.rule = arguments.tables.empty()
+                       ? guarantees::isolation_rule_of(options.release.behaviour)
+                       : conform::parse_tables(arguments.tables, options.release.behaviour);
+  }
   options.has_clock = arguments.has_clock;
   options.plays_fixed_scenarios = arguments.has_part("vectors");
   if (arguments.has_part("saved"))
@@ -100,6 +110,11 @@ int run_conform(const ConformArguments& arguments) {
     progress.print([&] { return support::counted(done, "random case"); });
   };
   const conform::Verdict verdict = conform::judge_port(options);
+  if (verdict.never_isolates)
+    return say("The port never isolates a broker, so it was not judged by " + arguments.rule +
+                   ".\nIf it has no latency tables, use --rule round-robin. Otherwise check "
+                   "that\n`case on` and `update` reach it.",
+               kExitCouldNotRun);
   const conform::VerdictReport report(options, verdict, arguments.fails_on_inherited, known);
   std::cout << report.text() << std::flush;
   for (const std::string& file : report.save(arguments.out))
@@ -115,9 +130,13 @@ int run_conform(const ConformArguments& arguments) {
     return say("Not found any more, so remove from " + arguments.known_failures_file + ": " +
                    support::join(report.stale(), ", ") + ".",
                kExitFailure);
-  if (!known.empty()) return say("Conforms, except for the known failures.", kExitSuccess);
+  if (!verdict.failed_exit.empty())
+    return say("No own finding, but the adapter failed at its exit.", kExitCouldNotRun);
+  std::string conforms =
+      verdict.findings.empty() ? "Conforms." : "Conforms: all findings are inherited from Java.";
+  if (!known.empty()) conforms = "Conforms, except for the known failures.";
   return say(
-      verdict.findings.empty() ? "Conforms." : "Conforms: all findings are inherited from Java.",
+      conforms + "\nThe send loop and the routes were not checked; `sidestep check` does that.",
       kExitSuccess);
 }
 
@@ -160,7 +179,8 @@ void add_conform(CLI::App& app, int& exit_code) {
   const auto arguments = std::make_shared<ConformArguments>();
   command
       ->add_option("--rule", arguments->rule,
-                   "what the port copies: classic, modern or a Java release")
+                   "what the port copies: classic, modern, a Java release, or round-robin if it "
+                   "never isolates")
       ->required()
       ->check(not_empty())
       ->type_name("NAME");

@@ -24,7 +24,7 @@ namespace {
 using TextTable = std::vector<std::vector<std::string>>;
 
 constexpr const char* kRulesNote = R"(
-`conform` also takes a Java release, such as 4.9.8; see spec/releases.md.
+`conform` also takes round-robin, or a Java release such as 4.9.8.
 `demo` and `simulate` also take classic-off and modern-off, which have the
 latency switch off, and these rivals: )";
 

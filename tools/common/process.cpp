@@ -197,16 +197,17 @@ ProcessReply Process::receive(milliseconds limit) {
   return reply;
 }
 
-void Process::finish(milliseconds grace) {
+std::string Process::finish(milliseconds grace) {
   State& state = *state_;
-  if (state.killed) return;
+  if (state.killed) return "";
   error_code ignored;
   state.child.in.close(ignored);
   state.io.restart();
   state.draining = true;  // otherwise the process could block on a full pipe
   state.read_out();
-  state.wait_exit(grace);
+  const int status = state.wait_exit(grace) ? *state.child.status() : 0;
   state.kill();
+  return status == 0 ? "" : describe_status(status);
 }
 
 std::string Process::stderr_tail() const {

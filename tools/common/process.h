@@ -49,8 +49,9 @@ class Process {
   /// Waits up to `limit` for a line of stdout. After any other reply, the process has ended.
   ProcessReply receive(std::chrono::milliseconds limit);
 
-  /// Closes stdin, waits up to `grace` for the exit, then kills the process group.
-  void finish(std::chrono::milliseconds grace = std::chrono::seconds(5));
+  /// Closes stdin, waits up to `grace` for the exit, then kills the process group. Returns how
+  /// the process has failed, such as "exited with 3"; empty if it succeeded or had to be killed.
+  std::string finish(std::chrono::milliseconds grace = std::chrono::seconds(5));
 
   /// The last 4 KiB of stderr.
   std::string stderr_tail() const;

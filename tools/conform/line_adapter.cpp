@@ -1,6 +1,7 @@
 #include "conform/line_adapter.h"
 
 #include <algorithm>
+#include <future>
 #include <thread>
 
 #include "support/text.h"
@@ -16,6 +17,7 @@ namespace {
 constexpr std::string_view kMark = "sidestep: ";
 constexpr std::size_t kShownBytes = 200, kShownBytesOfAScript = 600;
 constexpr int kShownLines = 5;
+constexpr std::chrono::seconds kSlowStart{3};
 
 constexpr const char* kHowToAnswer =
     "An adapter answers each `select`, and no other line, with a line such as `sidestep: a/0`. It "
@@ -24,7 +26,7 @@ constexpr const char* kHowToAnswer =
 
 /// Follows each script. One answer too many or too few would shift all later ones, and so give
 /// false findings.
-constexpr const char* kEndMark = "case off\nroute T Z 1\nselect T -\n";
+constexpr const char* kEndMark = "case off\nroute T Z 4\nselect T -\n";
 bool is_end_mark(const std::string& answer) { return answer.starts_with("Z/"); }
 
 /// The longer of two clocks' times. The steady clock does not count the sleep of a laptop.
@@ -69,6 +71,11 @@ LineAdapter::Played LineAdapter::play(const Script& script, milliseconds timeout
   return played;
 }
 
+std::string LineAdapter::finish() {
+  const std::string failure = process_ ? process_->finish() : "";
+  return failure.empty() ? "" : failure + quoted_output("stderr", process_->stderr_tail());
+}
+
 void LineAdapter::start() {
   try {
     process_ = std::make_unique<support::Process>(options_.command, options_.limits);
@@ -76,14 +83,20 @@ void LineAdapter::start() {
     throw AdapterError(error.what());
   }
   // An adapter that answers too many lines would shift all answers. Two topics reveal that.
-  const Script greeting{
-      true,
-      {Route{"T", {{"a", 1}}}, Update{"a", 0}, Select{"T"}, Route{"U", {{"b", 1}}}, Select{"U"}}};
+  // The calls are as plain as possible, so that a crash of the port comes later, as a finding.
+  const Script greeting{false,
+                        {Route{"T", {{"a", 4}}}, Select{"T"}, Route{"U", {{"b", 4}}}, Select{"U"}}};
+  std::future<void> notice;
+  std::promise<void> started;  // its destructor ends the wait
+  notice = std::async(std::launch::async, [this, done = started.get_future()] {
+    if (done.wait_for(kSlowStart) == std::future_status::timeout && options_.on_slow_start)
+      options_.on_slow_start();
+  });
   const Answers answers = exchange(lines_of(greeting), 2, options_.start_timeout).answers;
   const std::optional<model::Queue> last = queue_of(answers.back());
   if (last && last->broker == "b" && queue_of(answers.front())->broker == "a") return;
   throw AdapterError("the adapter got these lines:\n" + lines_of(greeting) +
-                     "The answers must be a/0 and b/0, but " +
+                     "The answers must be a queue of a and a queue of b, but " +
                      (last ? "they were " + support::join(answers, " and ") : answers.back()) +
                      "\n" + kHowToAnswer);
 }

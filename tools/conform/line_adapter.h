@@ -14,6 +14,8 @@ struct AdapterOptions {
   std::chrono::milliseconds start_timeout{60000};  ///< for the first answers after a start
   std::chrono::milliseconds timeout{10000};        ///< for each later answer
   support::ProcessLimits limits;
+  /// Called on another thread if the first answers take more than a few seconds.
+  std::function<void()> on_slow_start;
 };
 
 /// The adapter does not start, or does not follow the protocol.
@@ -37,6 +39,8 @@ class LineAdapter {
   /// Throws AdapterError if an isolation ends although no line `wait` has moved the clock.
   void check_that_the_clock_stands_still(const guarantees::IsolationRule& rule);
 
+  /// Closes the adapter's stdin. Returns how it has failed then, or an empty text.
+  std::string finish();
   /// The next script gets a new process.
   void restart() { process_.reset(); }
 

@@ -148,6 +148,17 @@ bool isolates_for_ever(const Player& play) {
   }
 }
 
+bool never_isolates(const Player& play) {
+  try {
+    // If a gets no message while b has failed, the port isolates the wrong broker.
+    return !avoids_a(play, {Update{"a", kLongestLatency}}) &&
+           !avoids_a(play, {Update{"a", 0, true, false}}) &&
+           !avoids_a(play, {Update{"b", 0, true, false}});
+  } catch (const NoTables&) {
+    return false;
+  }
+}
+
 std::optional<std::string> first_difference(const IsolationRule& port,
                                             const IsolationRule& expected, bool has_clock) {
   const auto differ = [&](Millis one, Millis other) {

@@ -20,6 +20,9 @@ guarantees::IsolationRule measure_tables(const guarantees::Player& play,
 /// Whether a failure still isolates a broker after the longest Wait.
 bool isolates_for_ever(const guarantees::Player& play);
 
+/// Whether a broker keeps getting messages after the worst updates.
+bool never_isolates(const guarantees::Player& play);
+
 /// Says in one sentence where the tables first differ. nullopt: they isolate alike.
 std::optional<std::string> first_difference(const guarantees::IsolationRule& port,
                                             const guarantees::IsolationRule& expected,

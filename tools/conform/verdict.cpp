@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "conform/tables.h"
+#include "proptests/guarantees/java_defects.h"
 #include "proptests/guarantees/java_release.h"
 
 namespace sidestep::conform {
@@ -15,15 +16,17 @@ namespace {
 constexpr std::size_t kPlaysOfAFixedScenario = 4, kPlaysOfASavedScenario = 30, kReplays = 100;
 /// A scenario is too slow only if it is so in each of these plays.
 constexpr int kPlaysOnASlowMachine = 3;
-/// The first number picks the scenarios that are worth shrinking. The second one decides the
-/// origin.
-constexpr std::size_t kFewStartsOfJava = 100, kManyStartsOfJava = 3000;
-/// So many scenarios for a guarantee may shrink to a finding that is already known.
-constexpr std::size_t kMostShrinksInVain = 30;
 /// Each crash or hang costs a new start of the adapter.
 constexpr std::size_t kMostFailuresToShrink = 30, kMostFailuresAfterAFinding = 20;
 /// The timeout once the port is known to hang. A finding is confirmed with the user's timeout.
 constexpr std::chrono::milliseconds kShortTimeout{250};
+
+/// A bug that breaks the first guarantee usually breaks the second one, too.
+constexpr std::pair<Guarantee, Guarantee> kConsequences[] = {
+    {Guarantee::exists, Guarantee::returns},
+    {Guarantee::exists, Guarantee::shares},
+    {Guarantee::returns, Guarantee::shares},
+    {Guarantee::avoids, Guarantee::last_resort}};
 
 class Trial {
  public:
@@ -34,6 +37,8 @@ class Trial {
 
   Verdict run() {
     const std::vector<NamedScenario> saved = saved_scenarios();
+    verdict_.never_isolates = options_.rule.isolates() && never_isolates(player_);
+    if (verdict_.never_isolates) return verdict_;
     if (options_.has_clock) adapter_.check_that_the_clock_stands_still(options_.rule);
     verdict_.ignores_the_clock = options_.has_clock && isolates_for_ever(player_);
     compare_tables();
@@ -53,12 +58,14 @@ class Trial {
                                "an input of the corpus", 1);
     }
     examine_random_scenarios();
+    verdict_.failed_exit = adapter_.finish();
 
     std::ranges::sort(verdict_.findings, {}, [](const PortFinding& finding) {
       return std::pair(finding.is_inherited, finding.guarantee());
     });
-    if (!options_.has_clock && explains_own_findings(other_rule()))
+    if (!options_.has_clock && options_.rule.isolates() && explains_own_findings(other_rule()))
       verdict_.better_rule = other_name();
+    report_each_bug_once();
     return verdict_;
   }
 
@@ -155,7 +162,7 @@ class Trial {
       const std::vector<Breach> breaches = judge(verdict_.rule, script, *answers);
       for (const Breach& breach : breaches) {
         if (breach.guarantee != Guarantee::answers)
-          note_breach(scenario, script, breach.guarantee, source);
+          note_breach(scenario, script, breach, source);
         else if (!has_finding(Guarantee::answers, false))
           note_failure(scenario, {script, *answers, breach}, has_hung, source);
       }
@@ -164,37 +171,39 @@ class Trial {
     return true;
   }
 
-  /// Whether the scenario may shrink to a finding of an origin that the guarantee does not have
-  /// yet. Java's defect must not hide an own bug that breaks the same guarantee.
-  bool may_be_new(const Script& script, Guarantee guarantee) {
-    const bool has_own = has_finding(guarantee, false),
-               has_inherited = has_finding(guarantee, true);
-    if (!has_own && !has_inherited) return true;
-    if ((has_own && has_inherited) || shrinks_in_vain_[guarantee] >= kMostShrinksInVain)
-      return false;
-    const std::size_t starts = has_own ? 1 : kFewStartsOfJava;
-    return java_breaks(options_.release.behaviour, verdict_.rule, script, guarantee, starts) ==
-           has_own;
-  }
-
-  /// The shrunk scenario decides the origin. In a long scenario, Java may break the guarantee with
-  /// only a few of its starts.
-  void note_breach(const Scenario& scenario, const Script& script, Guarantee guarantee,
+  /// Java's defect must not hide an own bug that breaks the same guarantee. So an own finding
+  /// replaces an inherited one, and shrinking keeps the origin.
+  void note_breach(const Scenario& scenario, const Script& script, const Breach& breach,
                    const std::string& source) {
-    if (!may_be_new(script, guarantee)) return;
-    const Search search{player_, verdict_.rule, guarantee};
+    const Guarantee guarantee = breach.guarantee;
+    if (has_finding(guarantee, false)) return;
+    const model::Behaviour java = options_.release.behaviour;
+    const bool inherited = is_inherited(java, verdict_.rule, script, breach);
+    if (has_finding(guarantee, inherited)) return;
+    const auto has_same_origin = [&](const Script& other, const Breach& found) {
+      return is_inherited(java, verdict_.rule, other, found) == inherited;
+    };
+    const Search search{player_, verdict_.rule, guarantee, has_same_origin};
     const std::optional<Evidence> again = search.in(script, kReplays);
     if (!again) {
-      if (!has_finding(guarantee, true) && !has_finding(guarantee, false)) ++verdict_.not_repeated;
+      ++verdict_.not_repeated;
       return;
     }
-    const Evidence shrunk = search.shrink(scenario, *again);
-    const bool is_inherited = java_breaks(options_.release.behaviour, verdict_.rule, shrunk.script,
-                                          guarantee, kManyStartsOfJava);
-    if (has_finding(guarantee, is_inherited))
-      ++shrinks_in_vain_[guarantee];
-    else
-      verdict_.findings.push_back({shrunk, is_inherited, source});
+    drop_finding(guarantee);
+    verdict_.findings.push_back({search.shrink(scenario, *again), inherited, source});
+  }
+
+  void drop_finding(Guarantee guarantee) {
+    std::erase_if(verdict_.findings,
+                  [&](const PortFinding& finding) { return finding.guarantee() == guarantee; });
+  }
+
+  void report_each_bug_once() {
+    for (const auto& [cause, consequence] : kConsequences) {
+      if (!has_finding(cause, false) || !has_finding(consequence, false)) continue;
+      drop_finding(consequence);
+      verdict_.consequences[consequence] = cause;
+    }
   }
 
   std::optional<Evidence> failure_in_a_new_process(const Script& script) {
@@ -234,7 +243,6 @@ class Trial {
   LineAdapter adapter_;
   const Player player_ = [this](const Script& script) { return play(script); };
   Verdict verdict_;
-  std::map<Guarantee, std::size_t> shrinks_in_vain_;
   std::size_t most_failures_ = kMostFailuresToShrink + kMostFailuresAfterAFinding;
   bool is_impatient_ = false;
 };
@@ -242,10 +250,5 @@ class Trial {
 }  // namespace
 
 Verdict judge_port(const VerdictOptions& options) { return Trial(options).run(); }
-
-bool java_breaks(model::Behaviour release, const IsolationRule& rule, const Script& script,
-                 Guarantee guarantee, std::size_t starts) {
-  return Search{java_player(release, rule), rule, guarantee}.in(script, starts).has_value();
-}
 
 }  // namespace sidestep::conform

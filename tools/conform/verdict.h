@@ -27,7 +27,7 @@ struct VerdictOptions {
 
 struct PortFinding {
   guarantees::Evidence evidence;
-  /// The release breaks the guarantee in the same scenario. Otherwise the finding is the port's
+  /// The release breaks the guarantee in such situations, too. Otherwise the finding is the port's
   /// own.
   bool is_inherited = false;
   std::string source;  ///< such as "scenario 7 of seed 1"
@@ -42,7 +42,11 @@ struct Verdict {
   std::optional<std::string> other_tables;
   /// Set if the port behaves like the other one of `classic` and `modern`: that name.
   std::optional<std::string> better_rule;
-  std::vector<PortFinding> findings;  ///< at most one for each guarantee and origin; own ones first
+  std::vector<PortFinding> findings;  ///< at most one for each guarantee; own ones first
+  /// Guarantees that are broken, too, each with the own finding that probably causes this.
+  std::map<guarantees::Guarantee, guarantees::Guarantee> consequences;
+  bool never_isolates = false;  ///< although the rule does; nothing else was judged
+  std::string failed_exit;      ///< how the adapter has failed at the end of its input, if it has
 
   struct {
     std::uint64_t fixed = 0, saved = 0, corpus = 0, random = 0;
@@ -58,10 +62,5 @@ struct Verdict {
 
 /// Throws AdapterError, and FormError for a saved file.
 Verdict judge_port(const VerdictOptions& options);
-
-/// Whether Java breaks the guarantee in this script, with one of so many starts of its counters.
-bool java_breaks(model::Behaviour release, const guarantees::IsolationRule& rule,
-                 const guarantees::Script& script, guarantees::Guarantee guarantee,
-                 std::size_t starts);
 
 }  // namespace sidestep::conform

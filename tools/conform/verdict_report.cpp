@@ -5,6 +5,7 @@
 
 #include "common/junit.h"
 #include "conform/tables.h"
+#include "proptests/guarantees/java_defects.h"
 #include "proptests/guarantees/java_release.h"
 #include "support/text.h"
 
@@ -13,8 +14,6 @@ namespace sidestep::conform {
 using namespace guarantees;
 
 namespace {
-
-constexpr std::size_t kStartsOfALaterRelease = 300;
 
 std::string finding_name(const PortFinding& finding) {
   return std::string(text_of(finding.guarantee()).name);
@@ -26,14 +25,15 @@ std::string indented(const std::string& text) {
   return lines + "\n";
 }
 
-std::string scenarios(std::uint64_t n) {
-  return std::to_string(n) + (n == 1 ? " scenario" : " scenarios");
-}
+std::string scenarios(std::uint64_t n) { return support::counted(n, "scenario"); }
 
 }  // namespace
 
 bool VerdictReport::applies(Guarantee guarantee) const {
-  return guarantee != Guarantee::last_resort || verdict_.rule.is_modern;
+  if (guarantee == Guarantee::last_resort && !verdict_.rule.is_modern) return false;
+  const bool is_about_isolation =
+      guarantee == Guarantee::avoids || guarantee == Guarantee::last_resort;
+  return !is_about_isolation || verdict_.rule.isolates();
 }
 
 std::set<std::string> VerdictReport::found() const {
@@ -80,8 +80,8 @@ std::string VerdictReport::later_releases(const PortFinding& finding) const {
     if (later->behaviour == later[-1].behaviour) continue;
     const IsolationRule own = isolation_rule_of(later->behaviour);
     const IsolationRule& rule = own.is_modern == verdict_.rule.is_modern ? verdict_.rule : own;
-    const bool has_it = java_breaks(later->behaviour, rule, finding.evidence.script,
-                                    finding.guarantee(), kStartsOfALaterRelease);
+    const bool has_it =
+        is_inherited(later->behaviour, rule, finding.evidence.script, finding.evidence.breach);
     if (!has_it && without.empty()) without = later->name;
     if (has_it && !without.empty() && again.empty()) again = later->name;
   }
@@ -101,11 +101,11 @@ std::string VerdictReport::finding_text(const PortFinding& finding) const {
 
 std::string VerdictReport::result_of(Guarantee guarantee) const {
   if (!applies(guarantee)) return "does not apply";
-  std::vector<std::string> origins;
   for (const PortFinding& finding : verdict_.findings)
     if (finding.guarantee() == guarantee)
-      origins.emplace_back(finding.is_inherited ? "inherited" : "own");
-  if (!origins.empty()) return "broken: " + support::join(origins, ", ");
+      return finding.is_inherited ? "broken: inherited" : "broken: own";
+  if (verdict_.consequences.contains(guarantee))
+    return "broken: see " + std::string(text_of(verdict_.consequences.at(guarantee)).name);
   return verdict_.judged.total() == 0 ? "not judged" : "holds";
 }
 
@@ -118,6 +118,8 @@ std::string VerdictReport::summary() const {
     text += "; to go on: --seed " + std::to_string(options_.seed) + " --from " +
             std::to_string(verdict_.next);
   text += "\n";
+  if (!verdict_.failed_exit.empty())
+    text += "At the end of its input, the adapter " + verdict_.failed_exit + "\n";
   if (verdict_.was_cut_short)
     text += "The run ended early, because the adapter failed too often.\n";
   if (verdict_.ignores_the_clock)
@@ -133,7 +135,7 @@ std::string VerdictReport::summary() const {
   if (verdict_.need_a_clock > 0)
     text += "Not played: " + scenarios(verdict_.need_a_clock) +
             " of the saved ones can run only with --clock.\n";
-  if (!options_.has_clock)
+  if (!options_.has_clock && verdict_.rule.isolates())
     text +=
         "Not checked: how long an isolation lasts, and what happens after its end. For that, let\n"
         "the adapter move the port's clock, and add --clock.\n";
@@ -182,7 +184,8 @@ void VerdictReport::write_junit(const std::string& suite, const std::string& fil
   };
   for (const GuaranteeText& one : kGuarantees) {
     support::JUnitTest& test = tests.emplace_back(support::JUnitTest{suite, std::string(one.name)});
-    if (!applies(one.guarantee) || verdict_.judged.total() == 0)
+    if (!applies(one.guarantee) || verdict_.consequences.contains(one.guarantee) ||
+        verdict_.judged.total() == 0)
       test.skipped = result_of(one.guarantee);
     for (const PortFinding& finding : verdict_.findings) {
       if (finding.guarantee() != one.guarantee) continue;

@@ -14,6 +14,7 @@ export const SCENARIOS = {
     wait(30000),
     ...send(4),
   ],
+  "A hot queue": [make("a", "slow"), ...send(19)],
   pickOneAtLeast: [make("a", "slow"), make("b", "slow"), make("c", "slow"), ...send(4)],
   "A retry breaks the invariant": [make("a", "dead"), ...send(1)],
 };

@@ -165,6 +165,11 @@ class Site(unittest.TestCase):
                 ("a/0 b/0 b/1 c/0 c/1 a/0 a/1", "in turn, a/1", []),
             ),
             (
+                "A hot queue",
+                ("a/0" + " b/0 b/0 b/1 c/0 c/1 b/0" * 3, "b/0", ["shares"]),
+                ("a/0" + " b/0 b/1 c/0 c/1" * 4 + " b/0 b/1", "b/1", []),
+            ),
+            (
                 "pickOneAtLeast",
                 ("a/0 b/0 c/0 a/1", "pickOneAtLeast takes the best broker", []),
                 ("a/0 b/0 c/0 c/1", "never calls pickOneAtLeast", []),
