@@ -34,7 +34,7 @@ def libfuzzer(name, log, *arguments):
 
 
 def run(program, file, **environment):
-    """The bytes of stdout and stderr. An input that hangs has told its scenario until then."""
+    """The bytes of stdout and stderr. An input that hangs has printed its scenario until then."""
     command = ["timeout", str(SLOWEST_INPUT), program, file]
     done = subprocess.run(command, capture_output=True, env=os.environ | environment)
     return done.stdout, done.stderr

@@ -1,4 +1,4 @@
-// What all harnesses share: how they report a broken property, where they tell their scenario, the
+// What all harnesses share: how they report a broken property, where they print their scenario, the
 // planted faults, and the events in a fuzzer's bytes.
 #pragma once
 

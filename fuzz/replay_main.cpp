@@ -1,7 +1,7 @@
 // Runs a harness without a fuzzer, so that every build can replay a corpus.
 //
 //   sidestep_NAME_replay FOLDER   runs each input, and stops at the first that fails
-//   sidestep_NAME_replay FILE     runs one input, and tells its scenario
+//   sidestep_NAME_replay FILE     runs one input, and prints its scenario
 #include <algorithm>
 
 #include "fuzz/replay.h"

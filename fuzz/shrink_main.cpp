@@ -1,7 +1,7 @@
 // sidestep_NAME_shrink FILE prints the bytes of a simpler input that still breaks a property, or
 // still crashes. An input that passes stays as it is.
 //
-// It counts the lines of the scenario. libFuzzer's minimizer counts bytes, but fewer bytes may tell
+// It counts the lines of the scenario. libFuzzer's minimizer counts bytes, but fewer bytes may give
 // a longer scenario. Each try runs in a child process, because it may crash.
 #include <fcntl.h>
 #include <sys/wait.h>
@@ -29,7 +29,7 @@ struct Ending {
   std::ptrdiff_t lines = 0;  ///< of the scenario
 };
 
-[[noreturn]] void tell_scenario(const std::string& input, int out) {
+[[noreturn]] void print_scenario(const std::string& input, int out) {
   dup2(out, STDOUT_FILENO);
   dup2(open("/dev/null", O_WRONLY), STDERR_FILENO);
   alarm(kSecondsForOneTry);
@@ -41,7 +41,7 @@ Ending ending_of(const std::string& input) {
   std::array<int, 2> ends{};
   const pid_t child = pipe(ends.data()) == 0 ? fork() : -1;
   if (child < 0) throw std::system_error(errno, std::generic_category(), "can't start a child");
-  if (child == 0) tell_scenario(input, ends[1]);
+  if (child == 0) print_scenario(input, ends[1]);
   close(ends[1]);
   Ending ending;
   std::array<char, 4096> text{};

@@ -18,7 +18,7 @@ SIDESTEP = "build/release/bin/sidestep"
 REPORT = pathlib.Path("build/report")
 PAGE = pathlib.Path("docs/test-your-port.md")
 JAVA = "tests/external/jars"
-LINE = "{:<28} {:<7} {:<16} {}"
+LINE = "{:<28} {:<12} {:<16} {}"
 
 
 def output_of(*command):
@@ -37,6 +37,14 @@ def adapter_of(software):
     if software.startswith("Java"):
         output_of(f"{JAVA}/build.sh", version)
         return [f"{JAVA}/run.sh", version]
+    if software.startswith("rocketmq-client-go"):
+        # The benchmark's module pins the client and its dependencies.
+        module, program = ROOT / "bench/clients/go", ROOT / "build/go-selector"
+        if f"rocketmq-client-go/v2 v{version}\n" not in (module / "go.mod").read_text():
+            sys.exit(f"{module}/go.mod does not have {software}")
+        source = ROOT / "examples/go-selector/adapter.go"
+        subprocess.run(["go", "build", "-o", program, source], cwd=module, check=True)
+        return [program]
     return [output_of("tests/external/rust-crate/build.sh", version).strip()]
 
 
