@@ -115,7 +115,9 @@ def fuzz(programs, name, seconds, merges):
     print(f"{name}: nothing found in {int(runs):,} runs, which reach {int(features):,} features")
     if merges:
         # The tests replay each input, so only a new edge counts, and not a new count of an edge.
-        if libfuzzer(name, log, "-set_cover_merge=1", "-use_counters=0", corpus, new):
+        # Ports replay the corpus of `guarantees`, and their bugs are not at the edges of our code.
+        counters = f"-use_counters={int(name == 'guarantees')}"
+        if libfuzzer(name, log, "-set_cover_merge=1", counters, corpus, new):
             sys.exit(f"{name}: the merge has failed; see {log}")
         print(f"{name}: {corpus} has {len(list(corpus.iterdir()))} inputs now")
     return None

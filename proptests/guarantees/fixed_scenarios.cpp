@@ -58,6 +58,8 @@ std::vector<NamedScenario> situations(const IsolationRule& rule) {
       {"a retry after a failure", {true, {kThreeBrokers, fails(kA), retries_after(kA)}}},
       {"a retry while another broker is isolated",
        {true, {kThreeBrokers, fails(kA), fails(kB), retries_after(kA)}}},
+      {"a retry after a healthy broker while another is isolated",
+       {true, {kThreeBrokers, fails(kB), retries_after(kA)}}},
       {"a quick answer during an isolation",
        {true, {kTwoBrokers, fails(kA), Update{kA, kQuick}, kFirstAttempts}}},
       {"a slow answer during an isolation",

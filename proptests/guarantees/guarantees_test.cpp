@@ -62,8 +62,9 @@ TEST(Guarantees, EachReleaseBreaksThoseThatThePageNames) {
   EXPECT_EQ(broken_by("5.2.0"), "");
 }
 
-RC_GTEST_PROP(Guarantees, a_release_has_no_own_finding, (std::uint32_t seed)) {
-  support::SeededRandom random(seed, 0);
+RC_GTEST_PROP(Guarantees, a_release_has_no_own_finding, ()) {
+  const auto any_seed = rc::gen::resize(rc::kNominalSize, rc::gen::arbitrary<std::uint32_t>());
+  support::SeededRandom random(*rc::gen::noShrink(any_seed), 0);
   const model::Behaviour release =
       random.of({model::v4_0_0, model::v4_8_0, model::v4_9_8, model::v5_1_1, model::v5_1_4});
   const IsolationRule rule = isolation_rule_of(release);
