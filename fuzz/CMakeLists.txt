@@ -83,18 +83,18 @@ endfunction()
 # The caller of build.sh may have set it for the whole build.
 if(SIDESTEP_SANITIZE AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
   sidestep_fuzz_options("-fsanitize=fuzzer-no-link;-ffunction-sections"
-    core protocol support producer properties guarantees public_classes strict_model_harness classic_harness guarantees_harness properties_harness model_harness
+    protocol support producer properties guarantees public_classes strict_model_harness classic_harness guarantees_harness properties_harness model_harness
       protocol_harness session_harness sockets_harness)
 endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang AND (SIDESTEP_SANITIZE OR CMAKE_CXX_FLAGS MATCHES "fuzzer-no-link"))
   sidestep_fuzz_options("-fsanitize-coverage-ignorelist=${CMAKE_CURRENT_SOURCE_DIR}/not_covered.txt"
-    core support producer properties model_harness session_harness sockets_harness)
+    support producer properties model_harness session_harness sockets_harness)
   sidestep_fuzz_options("-O2"
     model_calls strict_model properties)
 endif()
 # Comparisons are traced only where inputs have magic words. Tracing costs up to half of the speed.
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang AND NOT MSVC)
   sidestep_fuzz_options("-fno-sanitize-coverage=trace-cmp"
-    core producer properties strict_model_harness properties_harness model_harness
+    producer properties strict_model_harness properties_harness model_harness
       session_harness sockets_harness)
 endif()
