@@ -160,7 +160,8 @@ class TopicPublishInfo {
   /// The same route as before changes nothing [RT-6]. Another route makes a new list, whose
   /// counters start at random numbers. An open Send keeps the old list [SL-19].
   void set_route(const Route& route) { set_queues(detail::queues_of(route)); }
-  /// Does the same for any list of queues.
+  /// Does the same for any list of queues. Like Java, Classic's fallback assumes that a broker's
+  /// n queues have the ids 0 to n - 1 [SE-12].
   void set_queues(QueueList queues) {
     detail::check_queues(queues);
     auto info = std::make_shared<Info>(state(), std::move(queues));
@@ -303,6 +304,7 @@ class MQFaultStrategy {
   /// `broker_names` has the broker name of each of your 1 to 65536 queues, in your order; the cost
   /// grows with their number. Where Classic would overwrite an entry with queue k of a broker
   /// [SE-12], you get the position of that broker's k-th queue, and your list stays as it is.
+  /// For the `reset_index` of a Modern retry, unset `index.value`.
   std::size_t select_position(std::ranges::input_range auto&& broker_names, ThreadLocalIndex& index,
                               std::string_view last_broker_name, Time now) {
     const core::Millis time = detail::millis(now);
@@ -473,7 +475,7 @@ class Send {
   /// Answers Step::query: after set_route(), or with a failure. A late answer counts as timer().
   Step looked_up(Time now, std::optional<RouteQueryFailure> failure = {}) {
     const core::Millis time = checked_time(now);
-    if (end_ || query_ == Query::none) return timer(now);
+    if (end_ || query_ == Query::none || time > deadline_) return timer(now);
     const detail::Lock lock(state().mutex);
     return try_to_find_topic_publish_info(time, failure);
   }

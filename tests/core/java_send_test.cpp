@@ -92,6 +92,15 @@ TYPED_TEST(JavaSend, EndsWithoutARoute) {
   EXPECT_EQ(result_of(send.looked_up(kStart + 3s)), Result(Ending::call_timeout, 0, 0));
 }
 
+// [SL-18]
+TYPED_TEST(JavaSend, MakesNoAttemptIfTheRouteComesAfterTheTimeout) {
+  this->topic.set_route({});
+  Send send(this->strategy, this->topic, {.queries_routes = true});
+  send.start(kStart);
+  this->topic.set_route({{"a", 1}});
+  EXPECT_EQ(result_of(send.looked_up(kStart + 4s)), Result(Ending::call_timeout, 0, 0));
+}
+
 // [SL-19]
 TYPED_TEST(JavaSend, KeepsItsListWhenTheRouteAndTheStrategyAreGone) {
   auto client = std::make_unique<Client<TypeParam>>();

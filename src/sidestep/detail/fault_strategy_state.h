@@ -85,10 +85,10 @@ class SharedState {
     const core::BrokerId broker = names.hold(name);
     items_.resize(names.size());
     lots_.resize(names.size());
-    lots_[broker] = draw_lot(broker);
     table().fault_item_table = items_.data();
     table().brokers = static_cast<core::BrokerId>(items_.size());
     if constexpr (kIsClassic<Rule>) table().lots = lots_.data();
+    lots_[broker] = draw_lot(broker);  // last, because the user's function may throw
     return broker;
   }
 
