@@ -33,7 +33,7 @@ std::string words_for(const Call& call, const IsolationRule& rule) {
   if (const auto* update = std::get_if<Update>(&call)) {
     return update->broker + (update->failed ? " fails" : " answers") + " after " +
            std::to_string(update->latency) + " ms" +
-           (rule.is_modern && !update->reachable ? ", and is unreachable" : "");
+           (rule.is_modern && !update->reachable ? ", and is marked unreachable" : "");
   }
   if (const auto* wait = std::get_if<Wait>(&call)) return std::to_string(wait->time) + " ms pass";
   const auto& route = std::get<Route>(call);

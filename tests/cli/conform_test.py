@@ -36,9 +36,7 @@ HOT_QUEUE = [
 ]
 # The finding -> the bug.
 BUGS = {
-    "answers": [
-        ("or topic.next_queue(lambda b: True)", "or topic.queues[len(topic.queues) // 2 * 2]")
-    ],
+    "answers": [("or topic.next_queue(lambda b: True)", "or topic.queues[len(topic.queues)]")],
     "exists": [("MessageQueue(b, i) for", "MessageQueue(b, i + (n > 3)) for")],
     "avoids": [("max(self.isolated_until[broker], end)", "end")],
     "moves-on": [(FIRST_PASS, "now >= self.isolated_until[b]")],

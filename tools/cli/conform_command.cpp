@@ -179,8 +179,7 @@ void add_conform(CLI::App& app, int& exit_code) {
   const auto arguments = std::make_shared<ConformArguments>();
   command
       ->add_option("--rule", arguments->rule,
-                   "what the port copies: classic, modern, a Java release, or round-robin if it "
-                   "never isolates")
+                   "what the port copies: classic, modern, a Java release, round-robin")
       ->required()
       ->check(not_empty())
       ->type_name("NAME");

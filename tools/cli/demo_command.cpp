@@ -62,9 +62,8 @@ void add_demo(CLI::App& app, int& /*exit_code*/) {
   CLI::App* command = app.add_subcommand("demo", "Watch traffic leave a slow broker and return");
   const auto rule = std::make_shared<std::string>("strict");
   command
-      ->add_option(
-          "--rule", *rule,
-          "classic, modern or strict; classic-off and modern-off have the latency switch off")
+      ->add_option("--rule", *rule,
+                   "classic, modern or strict; switch off: classic-off, modern-off")
       ->capture_default_str()
       ->type_name("NAME");
   command->callback([rule] { run_demo(*rule); });

@@ -61,7 +61,7 @@ std::string property_text(const proptests::Property& property) {
   return "Property " + CLI::detail::trim_copy(page.substr(begin, end - begin)) + "\n";
 }
 
-/// The sections of spec/classic.md and spec/modern.md on a Java class or method, such as
+/// The sections of classic.md, modern.md and send.md on a Java class or method, such as
 /// pickOneAtLeast or MQFaultStrategy.updateFaultItem(). A method may have several. A name without a
 /// section of its own, such as a field, gets the sections that mention it.
 std::vector<std::string> java_name_texts(const std::string& subject) {
@@ -70,15 +70,17 @@ std::vector<std::string> java_name_texts(const std::string& subject) {
   if (name.empty()) return {};
   std::vector<std::string> own, mentions;
   for (const auto& [file, page] : built_in_pages()) {
-    if (file != "classic.md" && file != "modern.md") continue;
+    if (file != "classic.md" && file != "modern.md" && file != "send.md") continue;
     for (std::size_t at = page.find("\n##"), end = 0; at != std::string::npos; at = end) {
       end = page.find("\n##", at + 1);
       const std::size_t begin = page.find(' ', at) + 1;
       const std::string section = page.substr(begin, end - begin);
       const std::string text = "spec/" + file + ": " + CLI::detail::trim_copy(section) + "\n";
-      if (section.substr(0, section.find_first_of("(\n")) == name)
+      const std::string heading = section.substr(0, section.find_first_of("(\n"));
+      if (heading == name)
         own.push_back(text);
-      else if (section.find('`' + name + '`') != std::string::npos)
+      else if (heading.ends_with(": " + name) ||
+               section.find('`' + name + '`') != std::string::npos)
         mentions.push_back(text);
     }
   }
@@ -128,7 +130,7 @@ int run_explain(const ExplainArguments& arguments) {
   const std::vector<std::string> texts = texts_about(arguments.subject, arguments.seed);
   if (texts.empty())
     throw FormError(arguments.subject + ": neither a file, an id, nor a Java name of " +
-                    "spec/classic.md or spec/modern.md; see: sidestep list --help");
+                    "the specification; see: sidestep list --help");
   std::cout << support::join(texts, "\n");
   return kExitSuccess;
 }
