@@ -70,7 +70,7 @@ struct Producer {
   MessageQueue send_default_impl(auto&& send, const std::string& body) {
     // 1. Validate the message.
     if (const auto error = validate_message(topic, std::ssize(body)))
-      throw std::invalid_argument(error->part + " " + error->problem);
+      throw std::invalid_argument(std::string(error->part) + " " + error->problem);
     // 2. Find the route. If the name server fails, a cached route stays in use.
     if (masters.empty() || now() >= route_expires) update_route();
     if (masters.empty()) throw std::runtime_error(name_server + " gave no route for " + topic);
