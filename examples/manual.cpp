@@ -94,13 +94,13 @@ void use_java_rule(Settings& settings) {
 }
 
 /// Returns whether the message is stored. Throws if only a person can help.
-bool send_again_if_safe(Producer& producer, const Message& message) {
+bool send_with_resends(Producer& producer, Message message) {
   for (int i = 0; i < 3; ++i) {
     const SendResult result = producer.send(message);
     if (result.ok()) return true;
     if (result.error->kind == SendErrorKind::invalid_message)
       throw std::invalid_argument(result.error->text);
-    if (result.may_be_stored) return false;  // a second send might store the message twice
+    message = result.messages.at(0);  // with its id, so that consumers can recognize a duplicate
     std::this_thread::sleep_for(std::chrono::seconds(1));  // servers need time to restart
   }
   return false;
@@ -126,8 +126,8 @@ int main(int argc, char** argv) {
   send_several(producer, topic);
   send_later(producer, topic);
   send_without_an_answer(producer, topic);
-  std::cout << (send_again_if_safe(producer, {.topic = topic, .body = "hello"}) ? "stored"
-                                                                                : "not stored")
+  std::cout << (send_with_resends(producer, {.topic = topic, .body = "hello"}) ? "stored"
+                                                                               : "not stored")
             << "\n";
   producer.shutdown();
   return send_in_bulk(settings, topic) == 0 ? 0 : 1;

@@ -80,7 +80,7 @@ class TroubledRun {
     Send& send = sends_[body];
     send.mode = one_of({core::Mode::sync, core::Mode::async, core::Mode::oneway});
     send.timeout = one_of({0ms, 300ms, 3000ms, 3000ms, 3000ms});
-    producer::Call call{.messages = {{.topic = one_of({"T", "T", "T", "new"}), .body = body}},
+    producer::Call call{.message = {.topic = one_of({"T", "T", "T", "new"}), .body = body},
                         .mode = send.mode};
     call.options.timeout = send.timeout;
     if (random_() % 5 == 0) call.options.queue = MessageQueue{one_of({"a", "nobody"}), 0};

@@ -40,7 +40,7 @@ TEST(Lifetime, Report_7111_AnAttemptThatTimedOutLeavesNothingPending) {
   DirectClient client(sim.environment, {}, {sim.name_server.address()});
   for (std::size_t i = 0; i < 2; ++i) sim.broker(i).freeze(true);
   for (const core::Mode mode : {core::Mode::sync, core::Mode::async, core::Mode::oneway})
-    client.send({{{.topic = "T", .body = "x"}}, false, mode},
+    client.send({.message = {.topic = "T", .body = "x"}, .mode = mode},
                 [&ended](const SendResult&) { ++ended; });
   sim.environment.run_for(500);
   EXPECT_EQ(ended, 1);

@@ -124,6 +124,25 @@ TEST(Linger, WhatABatchCannotHoldGoesAloneAndAtOnce) {
     EXPECT_EQ(result.ok(), !body.empty() && body != "bad") << body;
 }
 
+// [PR-46]
+TEST(Linger, APropertyThatBrokersIgnoreInABatchIsNeverBatched) {
+  for (const std::string name : {"__LITE_TOPIC", "_SYS_MSG_PRIORITY_"}) {
+    Lingering fixture;
+    for (const char* body : {"1", "2"})
+      fixture.send({.topic = "T", .body = body, .properties = {{name, "1"}}});
+    for (const char* body : {"3", "4"})
+      fixture.send({.topic = "T", .body = body, .properties = {{"_own", "1"}}});
+    fixture.sim.producer->async_send_batch(
+        {{.topic = "T", .body = "5"}, {.topic = "T", .body = "6", .properties = {{name, "1"}}}}, {},
+        fixture.keep("batch"));
+    fixture.sim.environment.run_for(20);
+    EXPECT_EQ(fixture.requests(), "1 2 [3 4]");
+    EXPECT_EQ(fixture.results.at("batch").error.value().text,
+              "messages[1].properties." + name +
+                  ": brokers ignore it in a batch; send this message alone");
+  }
+}
+
 TEST(Linger, AKeyKeepsItsOrderAcrossLoneMessagesAndRetries) {
   Lingering fixture({.linger = 20ms, .batch_size = 200});
   fixture.sim.environment.set_latency(1);
@@ -268,9 +287,7 @@ TEST(Linger, TheErrorOfABatchIsThatOfEachMessage) {
 
 TEST(Linger, ABatchThatIsTooLargeIsSplitUntilOnlyOversizedMessagesFail) {
   const std::pair<std::int32_t, std::string> refusals[] = {
-      {1, "java.lang.RuntimeException: message body size exceeded"},
-      {1, "no"},
-      {kMessageIllegal, ""}};
+      {1, "java.lang.RuntimeException: message body size exceeded"}, {kMessageIllegal, ""}};
   for (const auto& refusal : refusals) {
     Lingering fixture({.async_timeout = 30s, .async_retries = 30, .linger = 5ms});
     fixture.sim.broker(0).react([&refusal](const protocol::Command& request) {
@@ -294,6 +311,47 @@ TEST(Linger, ABatchThatIsTooLargeIsSplitUntilOnlyOversizedMessagesFail) {
     std::erase_if(stored, [](char c) { return c == '[' || c == ']'; });
     EXPECT_EQ(stored, expected) << "each message once, and in order";
   }
+}
+
+// [PR-71] The code 1 may follow a stored message.
+TEST(Linger, SplitBatchesStoreAtMostThreeCopies) {
+  for (const std::int32_t every_second : {kSystemError, kMessageIllegal}) {
+    int requests = 0, copies = 0;  // of the first message
+    Lingering fixture({.async_timeout = 30s, .linger = 5ms});
+    fixture.sim.broker(0).react([&](const protocol::Command& request) {
+      if (request.body.find("first") == std::string::npos) return test_cluster::Reaction{};
+      const std::int32_t code = ++requests % 2 == 0 ? every_second : kSystemError;
+      copies += code == kSystemError ? 1 : 0;
+      return test_cluster::Reaction{.kind = test_cluster::Reaction::Kind::refuse, .code = code};
+    });
+    fixture.send("first");
+    for (int i = 0; i < 63; ++i) fixture.send(std::to_string(i).c_str());
+    fixture.sim.environment.run_for(30000);
+    EXPECT_EQ(copies, 3) << every_second;
+    EXPECT_TRUE(fixture.results.at("first").may_be_stored);
+  }
+}
+
+// [PR-68]
+TEST(Linger, AResendKeepsTheMessageId) {
+  Lingering fixture;
+  fixture.sim.broker(0).slow_down(4000);
+  for (const char* body : {"1", "2"}) fixture.send(body);
+  fixture.send({.topic = "T", .body = "3", .delay_level = 1});
+  fixture.sim.producer->async_send_batch({{.topic = "T", .body = "4"}, {.topic = "T", .body = "5"}},
+                                         {}, fixture.keep("4"));
+  fixture.sim.environment.run_for(20000);
+  fixture.sim.broker(0).slow_down(0);
+  const auto failed = std::exchange(fixture.results, {});
+  for (const char* body : {"1", "2", "3"}) fixture.send(failed.at(body).messages.at(0));
+  fixture.sim.producer->async_send_batch(failed.at("4").messages, {}, fixture.keep("4"));
+  fixture.sim.environment.run_for(20);
+  ASSERT_EQ(fixture.requests(), "3 [4 5] [1 2] 3 [4 5] [1 2]");
+  const auto& stored = fixture.sim.broker(0).stored();
+  for (std::size_t i = 1; i <= 3; ++i)
+    EXPECT_EQ(stored[i].properties + stored[i].body, stored[i + 3].properties + stored[i + 3].body);
+  for (const auto& [body, result] : failed)
+    EXPECT_EQ(fixture.results.at(body).message_id, result.message_id);
 }
 
 // [PR-48] [PR-23]

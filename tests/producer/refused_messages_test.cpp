@@ -39,8 +39,8 @@ struct StartedProducer {
 // [PR-44]
 TEST(Refused, PropertiesThatRocketMqItselfUses) {
   StartedProducer fixture;
-  for (const std::string name : {"TRAN_MSG", "REAL_TOPIC", "PGROUP", "INNER_NUM", "UNIQ_KEY",
-                                 "1ST_POP_TIME", "__RMQ.TRANSIENT.X"}) {
+  for (const std::string name :
+       {"TRAN_MSG", "REAL_TOPIC", "PGROUP", "INNER_NUM", "1ST_POP_TIME", "__RMQ.TRANSIENT.X"}) {
     const SendError error = fixture.error({.topic = "T", .body = "x", .properties = {{name, "1"}}});
     EXPECT_EQ(error.part, "properties." + name);
     EXPECT_EQ(error.text,
@@ -49,8 +49,16 @@ TEST(Refused, PropertiesThatRocketMqItselfUses) {
   }
   EXPECT_EQ(fixture.error({.topic = "T", .body = "x", .properties = {{"DELAY", "1"}}}).text,
             "properties.DELAY: reserved: set Message::delay_level instead");
+  EXPECT_EQ(fixture.error({.topic = "T", .body = "x", .properties = {{"UNIQ_KEY", "1"}}}).text,
+            "properties.UNIQ_KEY: reserved: set Message::id instead");
   EXPECT_EQ(fixture.sim.name_server.requests(), 0U);
   EXPECT_TRUE(fixture.sim.send({.topic = "T", .body = "x", .properties = {{"TRAN", "1"}}}).ok());
+}
+
+// [PR-68]
+TEST(Refused, AMalformedMessageId) {
+  for (const std::string& id : {std::string(31, 'A'), std::string(32, '\2')})
+    EXPECT_EQ(StartedProducer().error({.topic = "T", .body = "x", .id = id}).part, "id");
 }
 
 // [PR-44]

@@ -94,6 +94,44 @@ TEST(Restarts, TheWaitEndsWithItsCauseAndAMistypedTopicDoesNotWait) {
   }
 }
 
+// [PR-72]
+TEST(Restarts, AnUnwritableTopicHarmsNeitherOtherTopicsNorTheNameServer) {
+  for (const producer::Settings& settings :
+       {producer::Settings{.max_in_flight = 100, .window = 8},
+        producer::Settings{.max_bytes_in_flight = 1000, .linger = 5ms}}) {
+    for (const producer::Selector& selector : {producer::Selector(), producer::by_key("k")}) {
+      OneBroker sim(settings);
+      sim.name_server.set_route("U", sim.route_with_only_a_slave());
+      for (Millis at = 0; at < 5000; at += 10)
+        sim.after(at, [&] {
+          sim.producer->async_send({.topic = "U", .body = "ten bytes."}, {.selector = selector},
+                                   [](auto) {});
+        });
+      EXPECT_EQ(sim.stored_of_500(), 500U);
+      EXPECT_EQ(sim.producer->counters().failed[SendErrorKind::no_route], 500U);
+      EXPECT_LT(sim.name_server.requests(), 70U) << "in 36 s";
+    }
+  }
+}
+
+// [PR-72]
+TEST(Restarts, TheOnlyTopicMayFillTheSendQueue) {
+  OneBroker sim({.max_in_flight = 420});
+  sim.restart_with_route(sim.route_with_only_a_slave());
+  EXPECT_EQ(sim.stored_of_500(), 500U);
+}
+
+// [PR-72] [PR-23]
+TEST(Restarts, AShutdownCancelsSuspendedSends) {
+  OneBroker sim;
+  sim.name_server.set_route("U", sim.route_with_only_a_slave());
+  sim.after(2000, [&] { sim.producer->async_shutdown(0ms, [] {}); });
+  const SendResult result =
+      sim.send({.topic = "U", .body = "x"}, {.selector = producer::by_key("k")});
+  EXPECT_EQ(result.error.value().kind, SendErrorKind::cancelled);
+  EXPECT_EQ(result.time.route_query, 2s);
+}
+
 // [PR-73]
 TEST(Restarts, AForwarderThatClosesConnectionsUsesUpNoRetries) {
   OneBroker sim;
@@ -121,6 +159,35 @@ TEST(Restarts, TheCode1MayFollowAStoredMessage) {
     EXPECT_EQ(result.error.value().code, code);
     EXPECT_EQ(result.may_be_stored, code == kSystemError);
   }
+}
+
+auto page_cache_busy(Millis delay) {
+  return [delay](const protocol::Command&) {
+    return test_cluster::Reaction{
+        .kind = test_cluster::Reaction::Kind::refuse,
+        .delay = delay,
+        .code = kSystemError,
+        .remark = "[PC_SYNCHRONIZED]broker busy, start flow control for a while"};
+  };
+}
+
+// [PR-74]
+TEST(Restarts, SendsWaitForABrokerThatSaysBusyWithTheCode1) {
+  for (const milliseconds linger : {0ms, 100ms}) {
+    OneBroker sim({.linger = linger});
+    sim.broker(0).react(page_cache_busy(0));
+    sim.after(3000, [&] { sim.broker(0).react(nullptr); });
+    EXPECT_EQ(sim.stored_of_500(), 500U);
+  }
+}
+
+// [PR-74]
+TEST(Restarts, ALateBusyWithTheCode1MayFollowAStoredMessage) {
+  OneBroker sim;
+  sim.broker(0).react(page_cache_busy(2500));
+  const SendResult result = sim.send();
+  EXPECT_TRUE(result.may_be_stored);
+  EXPECT_EQ(result.attempts.size(), 3U);
 }
 
 }  // namespace

@@ -122,6 +122,24 @@ TEST(RouteUpdates, Report_6657_FollowsTheTemplateToOtherBrokers) {
   EXPECT_EQ(fixture.stored, (Shares{{"c", 4}}));
 }
 
+// [PR-25]
+TEST(RouteUpdates, KeyedSendsFollowTheTemplateToOtherBrokers) {
+  ChangingRoutes fixture(true);
+  const auto send_with_key = [&fixture] {
+    return fixture.sim.send({.topic = "T", .body = "x"}, {.selector = producer::by_key("k")});
+  };
+  EXPECT_TRUE(send_with_key().ok());
+  fixture.set_route(kTemplate, {2});
+  fixture.sim.environment.run_for(31000);
+  EXPECT_EQ(brokers_tried(send_with_key()), "c") << "after a poll";
+  fixture.set_route(kTemplate, {0});
+  fixture.sim.broker(2).react([](const protocol::Command&) {
+    return Reaction{.kind = Reaction::Kind::refuse, .code = kTopicNotExist};
+  });
+  EXPECT_EQ(fixture.send(1), 0);
+  EXPECT_EQ(brokers_tried(send_with_key()), "a") << "after the route query of a plain send";
+}
+
 // [PR-17] [ST-31]
 TEST(RouteUpdates, Report_6657_AnUnknownTopicErrorMakesTheSendFollowTheTemplate) {
   ChangingRoutes fixture(true);

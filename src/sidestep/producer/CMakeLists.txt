@@ -18,6 +18,7 @@ sidestep_library(producer
   routes/routes.cpp
   rule.cpp
   secure/signer.cpp
+  sends/outages.cpp
   sends/outcome.cpp
   sends/prepare.cpp
   sends/send_queue.cpp

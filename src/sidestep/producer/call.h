@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <span>
 #include <vector>
 
 #include "message.h"
@@ -10,10 +11,19 @@
 namespace sidestep::producer {
 
 struct Call {
-  std::vector<Message> messages;  ///< one message, or the messages of a batch
+  Message message{};  ///< unless `as_batch`
+  std::vector<Message> batch_messages{};
   bool as_batch = false;
   core::Mode mode = core::Mode::sync;
   SendOptions options{};
+
+  std::span<const Message> messages() const {
+    return as_batch ? std::span(batch_messages) : std::span(&message, 1);
+  }
+  std::vector<Message> take_messages() {
+    if (!as_batch) batch_messages.push_back(std::move(message));
+    return std::move(batch_messages);
+  }
 };
 
 /// Called exactly once.

@@ -71,10 +71,10 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
 
   /// The part of a send that runs on the caller's thread. `blocks`: the caller waits for the
   /// result.
-  void begin(SharedSend send, bool blocks, SendCallback done) {
+  void begin(SharedSend send, bool blocks, SendCallback&& done) {
     if (is_in_child())
       return done({.error = SendError{SendErrorKind::forked, 0, "", kForkedMessage},
-                   .messages = std::move(send->messages)});
+                   .messages = send->take_messages()});
     send->done = std::move(done);
     send->began = environment_.now();
     send->timeout = in_ms(std::clamp(send->options.timeout.value_or(timeout_of(settings_, blocks)),
@@ -86,7 +86,8 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     // The user's context may have stopped.
     if (blocks && was_shut_down_ && own_environment_ && !own_thread_)
       return queue_->refuse(*send, shut_down_error());
-    if (!was_shut_down_) send->result.error = ask_hook(settings_, send->messages);  // [PR-43]
+    if (settings_.validate && !was_shut_down_)
+      send->result.error = ask_hook(settings_, send->messages());  // [PR-43]
     compress(*send, settings_);
     queue_->push(send);
   }

@@ -19,7 +19,8 @@ std::size_t KeySelector::operator()(std::span<const MessageQueue> queues) const 
 }
 
 Message MessageRef::copy() const {
-  return {topic, body, tags, keys, delay_level, delay, deliver_at, wait_stored, flag, properties};
+  return {topic,      body,        tags, keys,       delay_level, delay,
+          deliver_at, wait_stored, flag, properties, id};
 }
 
 std::optional<MessageQueue> QueueRef::copy() const {

@@ -30,6 +30,9 @@ struct Message {
   bool wait_stored = true;  ///< the broker answers after flushing and replicating as configured
   std::int32_t flag = 0;    ///< free for the user
   protocol::Properties properties{};  ///< your own; names that RocketMQ itself uses are refused
+  /// Empty: the producer generates the message id. For a resend, the id of the earlier send, as in
+  /// SendResult::messages: 32 or 56 upper-case hex digits. [PR-68]
+  std::string id{};
 };
 
 /// Chooses a message queue: returns an index into `queues`, which is never empty. After any other

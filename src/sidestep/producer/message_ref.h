@@ -35,6 +35,7 @@ struct MessageRef {
   bool wait_stored = true;
   std::int32_t flag = 0;
   const protocol::Properties& properties = kEmpty<protocol::Properties>;
+  const std::string& id = kEmpty<std::string>;
 
   Message copy() const;
 };

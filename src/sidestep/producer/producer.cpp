@@ -75,25 +75,21 @@ bool Producer::flush(Duration limit) {
 void Producer::set_name_servers(const std::string& list) { impl_->set_name_servers(list); }
 
 SendResult Producer::send(Message message, SendOptions options) {
-  return wait_for(make_call(std::move(message), core::Mode::sync, std::move(options)));
+  return wait_for(
+      {.message = std::move(message), .mode = core::Mode::sync, .options = std::move(options)});
 }
 
 SendResult Producer::send_batch(std::vector<Message> messages, SendOptions options) {
-  return wait_for({std::move(messages), true, core::Mode::sync, std::move(options)});
+  return wait_for({{}, std::move(messages), true, core::Mode::sync, std::move(options)});
 }
 
 SendResult Producer::send_oneway(Message message, SendOptions options) {
-  return wait_for(make_call(std::move(message), core::Mode::oneway, std::move(options)));
+  return wait_for(
+      {.message = std::move(message), .mode = core::Mode::oneway, .options = std::move(options)});
 }
 
 Counters Producer::counters() const { return impl_->counters(); }
 std::size_t Producer::pending() const { return counters().in_flight; }
-
-Call Producer::make_call(Message message, core::Mode mode, SendOptions options) {
-  Call call{.messages = {}, .mode = mode, .options = std::move(options)};
-  call.messages.push_back(std::move(message));
-  return call;
-}
 
 SharedSend Producer::make_send(Call&& call) { return std::make_shared<Send>(std::move(call)); }
 

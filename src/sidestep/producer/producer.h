@@ -84,13 +84,15 @@ class Producer {
   /// which GCC 12 destroys twice.
   template <class Token>
   auto async_send(MessageRef message, OptionsRef options, Token&& token) {
-    return initiate(make_call(message.copy(), core::Mode::async, options.copy()),
-                    std::forward<Token>(token));
+    return initiate(
+        {.message = message.copy(), .mode = core::Mode::async, .options = options.copy()},
+        std::forward<Token>(token));
   }
   template <IsMessage M, class Token>
   auto async_send(M&& message, OptionsRef options, Token&& token) {
-    return initiate(make_call(std::forward<M>(message), core::Mode::async, options.copy()),
-                    std::forward<Token>(token));
+    return initiate(
+        {.message = std::forward<M>(message), .mode = core::Mode::async, .options = options.copy()},
+        std::forward<Token>(token));
   }
   /// The same without options.
   template <class Token>
@@ -103,18 +105,21 @@ class Producer {
   }
   template <class Token>
   auto async_send_batch(std::vector<Message> messages, OptionsRef options, Token&& token) {
-    return initiate({std::move(messages), true, core::Mode::async, options.copy()},
+    return initiate({{}, std::move(messages), true, core::Mode::async, options.copy()},
                     std::forward<Token>(token));
   }
   /// Completes when the request was handed to the socket.
   template <class Token>
   auto async_send_oneway(MessageRef message, OptionsRef options, Token&& token) {
-    return initiate(make_call(message.copy(), core::Mode::oneway, options.copy()),
-                    std::forward<Token>(token));
+    return initiate(
+        {.message = message.copy(), .mode = core::Mode::oneway, .options = options.copy()},
+        std::forward<Token>(token));
   }
   template <IsMessage M, class Token>
   auto async_send_oneway(M&& message, OptionsRef options, Token&& token) {
-    return initiate(make_call(std::forward<M>(message), core::Mode::oneway, options.copy()),
+    return initiate({.message = std::forward<M>(message),
+                     .mode = core::Mode::oneway,
+                     .options = options.copy()},
                     std::forward<Token>(token));
   }
   /// These do the same as shutdown() and flush(), without blocking. `token` is a completion token
@@ -148,8 +153,9 @@ class Producer {
   template <class Token>
   auto initiate(Call call, Token&& token) {
     return boost::asio::async_initiate<Token, void(SendResult)>(
-        [this](auto handler, Call pending_call) {
-          std::shared_ptr<Send> send = make_send(std::move(pending_call));
+        [this](auto handler, auto&& pending_call) {
+          std::shared_ptr<Send> send =
+              make_send(std::forward<decltype(pending_call)>(pending_call));
 #if BOOST_VERSION >= 107700
           if (auto slot = boost::asio::get_associated_cancellation_slot(handler);
               slot.is_connected())
@@ -160,8 +166,9 @@ class Producer {
         },
         token, std::move(call));
   }
-  static Call make_call(Message message, core::Mode mode, SendOptions options);
   static std::shared_ptr<Send> make_send(Call&& call);
+  /// A deferred operation keeps its call, because it may be started again.
+  static std::shared_ptr<Send> make_send(const Call& call) { return make_send(Call(call)); }
   /// Returns a function that ends the send early.
   std::function<void()> make_canceller(const std::shared_ptr<Send>& send);
   void begin(std::shared_ptr<Send> send, SendCallback done);

@@ -80,11 +80,12 @@ struct SendResult {
   std::optional<SendError> error{};
   /// After an error: an attempt reached a broker and got no valid answer, or the code 1 [PR-31].
   bool may_be_stored = false;
-  /// After an error: the message of the call, or those of its batch, for another send [PR-68].
+  /// After an error: the message of the call, or those of its batch, for another send. They keep
+  /// their ids, so that consumers can deduplicate [PR-68].
   std::vector<Message> messages{};
 
   SendStatus status = SendStatus::ok;
-  std::string message_id{};         ///< the unique id that the producer generated
+  std::string message_id{};         ///< Message::id, or the one that the producer generated
   std::string offset_message_id{};  ///< the id that the broker generated; empty for a oneway send
   MessageQueue queue{};             ///< where the message is stored
   std::int64_t queue_offset = 0;

@@ -1,5 +1,6 @@
 #include "protocol/message_id.h"
 
+#include <algorithm>
 #include <boost/algorithm/hex.hpp>
 #include <chrono>
 
@@ -36,6 +37,11 @@ std::string id(const ClientOrigin& origin, std::int64_t now, std::uint16_t count
 Result<std::string> message_id(const ClientOrigin& origin, std::int64_t now,
                                std::uint16_t counter) {
   return attempt([&] { return id(origin, now, counter); });
+}
+
+bool is_message_id(std::string_view text) {
+  const auto is_digit = [](char c) { return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'F'); };
+  return (text.size() == 32 || text.size() == 56) && std::ranges::all_of(text, is_digit);
 }
 
 }  // namespace sidestep::protocol

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "error.h"
@@ -24,5 +25,8 @@ struct ClientOrigin {
 /// messages within one millisecond. Errors: `out_of_range` for an address of another length or a
 /// negative `now`.
 Result<std::string> message_id(const ClientOrigin& origin, std::int64_t now, std::uint16_t counter);
+
+/// Whether the text has the form of such an id.
+bool is_message_id(std::string_view text);
 
 }  // namespace sidestep::protocol

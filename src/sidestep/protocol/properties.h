@@ -26,6 +26,10 @@ inline constexpr std::string_view kDelayMs = "TIMER_DELAY_MS";
 inline constexpr std::string_view kDeliverAt = "TIMER_DELIVER_MS";
 /// messages with the same key keep their order
 inline constexpr std::string_view kShardingKey = "__SHARDINGKEY";
+/// the lite topic, within the message's topic, whose consumers get the message
+inline constexpr std::string_view kLiteTopic = "__LITE_TOPIC";
+/// in a topic of the type PRIORITY, the broker chooses the message queue by this number
+inline constexpr std::string_view kPriority = "_SYS_MSG_PRIORITY_";
 /// the client's message id, see message_id.h
 inline constexpr std::string_view kUniqueKey = "UNIQ_KEY";
 }  // namespace property

@@ -135,7 +135,6 @@ void Routes::find_queues(const std::string& topic, QueuesCallback done) {
                  [this, topic, done](const RouteResult& template_route) {
                    if (const auto* none = std::get_if<RouteQueryFailure>(&template_route))
                      return done(*none);
-                   poll_with_template(topic, core::kTemplateTopic);
                    done(queue_lists_[topic]);
                  });
   });
@@ -146,6 +145,11 @@ bool Routes::has_queues(const std::string& topic) const {
   const auto* queues =
       known == queue_lists_.end() ? nullptr : std::get_if<SharedQueues>(&known->second);
   return queues && *queues && !(*queues)->empty();
+}
+
+bool Routes::has_writable_topic() const {
+  return std::ranges::any_of(queue_lists_,
+                             [this](const auto& list) { return has_queues(list.first); });
 }
 
 bool Routes::is_unwritable(const std::string& topic) const {
@@ -159,17 +163,17 @@ bool Routes::is_awaited(const std::string& topic) const {
   return found != topics_.end() && !found->second.waiting.empty() && !has_queues(topic);
 }
 
-bool Routes::publish(const std::string& topic, const RouteData& route) {
+std::optional<RouteError> Routes::publish(const std::string& topic, const RouteData& route) {
   auto built = to_publish_info(route);
   auto* info = std::get_if<PublishInfo>(&built);
   if (!info) {
     if (!has_queues(topic)) queue_lists_[topic] = std::get<RouteError>(built);
-    return false;
+    return std::get<RouteError>(built);
   }
   skipped_entries_[topic] = info->skipped;
   queue_lists_[topic] = std::make_shared<SharedQueues::element_type>(info->list.queues);
   rule_.set_queues(topic, std::move(info->list));  // [RT-1]
-  return true;
+  return std::nullopt;
 }
 
 std::optional<RouteError> Routes::error_in_route(const std::string& topic) const {
@@ -180,10 +184,9 @@ std::optional<RouteError> Routes::error_in_route(const std::string& topic) const
 }
 
 std::optional<RouteError> Routes::stand_in(const std::string& topic, const RouteData& route) {
-  const auto built = to_publish_info(from_template(route, template_queues_));
-  if (const auto* error = std::get_if<RouteError>(&built)) return *error;
-  rule_.set_queues(topic, std::get<PublishInfo>(built).list);
-  return std::nullopt;
+  if (has_queues(topic) && !template_of(topic)) return std::nullopt;
+  poll_with_template(topic, core::kTemplateTopic);
+  return publish(topic, from_template(route, template_queues_));
 }
 
 void Routes::poll_with_template(const std::string& topic, const std::string& fallback) {
@@ -287,7 +290,7 @@ bool Routes::apply(TopicState& entry, const RouteResult& found) {
   if (!route) return false;
   if (!entry.is_template) {
     if (has_queues(entry.topic) && has_empty_order(*route)) return false;
-    if (!publish(entry.topic, *route)) return false;
+    if (publish(entry.topic, *route).has_value()) return false;
     entry.polled = true;
   }
   if (brokers_.update(entry.topic, *route) && moved_) moved_();
@@ -334,8 +337,7 @@ void Routes::query_template(const std::string& topic, RouteCallback done) {
 void Routes::use_template(const std::string& topic, const std::string& fallback,
                           RouteCallback done) {
   query_template(fallback, [this, topic, done = std::move(done)](RouteResult& found) {
-    const auto* route = std::get_if<RouteData>(&found);
-    if (route && !has_queues(topic)) publish(topic, from_template(*route, template_queues_));
+    if (const auto* route = std::get_if<RouteData>(&found)) stand_in(topic, *route);
     done(found);
   });
 }

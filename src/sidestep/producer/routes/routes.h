@@ -60,21 +60,17 @@ class Routes {
   /// The callers get their results in the order of their calls [PR-43].
   void queues(const std::string& topic, QueuesCallback done);
   bool has_queues(const std::string& topic) const;
+  bool has_writable_topic() const;
   /// [PR-72] Whether the topic has a route of its own, but no writable queue there.
   bool is_unwritable(const std::string& topic) const;
   /// Whether sends wait for the first route of this topic.
   bool is_awaited(const std::string& topic) const;
-  /// Polls a topic that uses the template's route, because a broker will soon create the topic.
-  /// Until then, the template is polled, too, because its brokers may change [PR-17].
-  void poll_with_template(const std::string& topic, const std::string& fallback);
   /// The template whose route the topic uses, if it uses one.
   std::optional<std::string> template_of(const std::string& topic) const;
   /// Requests an early route query of a topic. No send waits for the result.
   void refresh(const std::string& topic);
   /// [PR-12] A send with a timeout of so many ms begins, and may need a route query.
-  void expect_send(const std::string& topic, Millis timeout) {
-    if (!has_queues(topic)) name_servers_.shorten_timeouts(timeout);
-  }
+  void expect_query(Millis timeout) { name_servers_.shorten_timeouts(timeout); }
   /// The name servers, and what was wrong with them during the last route query.
   NameServerStatus name_server_status() const {
     return {name_servers_.list(), name_servers_.errors()};
@@ -84,7 +80,8 @@ class Routes {
   std::string skipped_entries(const std::string& topic) const;
   /// Why the topic has no queues, if its latest route was refused.
   std::optional<RouteError> error_in_route(const std::string& topic) const;
-  /// [ST-17] Lets the rule choose from the template's queues. Returns why that is impossible.
+  /// [ST-17] Gives the template's queues to a topic without queues of its own. Returns why that is
+  /// impossible.
   std::optional<RouteError> stand_in(const std::string& topic, const RouteData& route);
   /// Stops polling.
   void stop();
@@ -121,8 +118,12 @@ class Routes {
   /// How long the topic's next route query has to wait, if two route queries are at least
   /// `min_interval` ms apart.
   Millis delay_until_next(const TopicState& entry, Millis min_interval) const;
-  /// Gives a route to the rule. Returns false if it is invalid, and the previous one stays [RT-7].
-  bool publish(const std::string& topic, const RouteData& route);
+  /// [PR-25] Sets the queue list of the rule and the selectors. After an error, the previous list
+  /// stays [RT-7].
+  std::optional<RouteError> publish(const std::string& topic, const RouteData& route);
+  /// Polls a topic that uses the template's route, because a broker will soon create the topic.
+  /// Until then, the template is polled, too, because its brokers may change [PR-17].
+  void poll_with_template(const std::string& topic, const std::string& fallback);
   /// Looks up a template, and uses its route for the topic.
   void use_template(const std::string& topic, const std::string& fallback, RouteCallback done);
   void on_answer(const std::string& topic, const NameServerResult& answer, bool was_doubted);

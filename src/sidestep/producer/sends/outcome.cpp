@@ -46,10 +46,6 @@ SendError error_of_route(const RouteError& error) {
   return {SendErrorKind::bad_route, 0, error.part, "the name server's route data is invalid"};
 }
 
-SendError nothing_to_write_to() {
-  return {SendErrorKind::no_route, 0, "", "the topic has no writable message queue"};
-}
-
 SendError out_of_time(const NameServerStatus& asked) {
   return {SendErrorKind::timed_out, 0, "",
           "the send timed out before its first attempt" + asked_of(asked)};
@@ -107,6 +103,11 @@ bool may_have_stored(const AttemptRecord& attempt) {
     case cancelled: return attempt.connected.has_value();
     default: return false;
   }
+}
+
+std::int32_t possible_copies(const Send& send) {
+  return send.earlier_copies +
+         static_cast<std::int32_t>(std::ranges::count_if(send.result.attempts, may_have_stored));
 }
 
 const char* text(SendErrorKind kind) {
@@ -204,6 +205,10 @@ SendError invalid(std::string part, const std::string& complaint) {
 
 SendError shut_down_error() {
   return {SendErrorKind::shut_down, 0, "", "the producer was shut down before the send"};
+}
+
+SendError nothing_to_write_to() {
+  return {SendErrorKind::no_route, 0, "", "the topic has no writable message queue"};
 }
 
 std::string explain_proxy(const std::string& remark) {

@@ -23,6 +23,7 @@ std::optional<SendError> no_queues(const QueuesResult* found, const NameServerSt
 /// The user's error for an invalid part of a message or its options. The text begins with the part.
 SendError invalid(std::string part, const std::string& complaint);
 SendError shut_down_error();
+SendError nothing_to_write_to();
 /// [PR-67] Adds the remedy to a server's remark, if the remark is a proxy's refusal of a kind of
 /// message.
 std::string explain_proxy(const std::string& remark);
@@ -35,5 +36,7 @@ void settle(Send& send, const core::SendEnd& finished, const Routes& routes);
 /// [PR-31] Whether the attempt has failed, although its broker may have the
 /// message.
 bool may_have_stored(const AttemptRecord& attempt);
+/// How many copies of the message its failed attempts may have stored, also in earlier batches.
+std::int32_t possible_copies(const Send& send);
 
 }  // namespace sidestep::producer

@@ -1,5 +1,6 @@
 #include "producer/sends/prepare.h"
 
+#include <algorithm>
 #include <boost/algorithm/string/join.hpp>
 
 #include "producer/sends/outcome.h"
@@ -24,7 +25,7 @@ constexpr std::pair<std::string_view, const char*> kMembers[] = {
     {property::kKeys, "keys"},         {property::kTags, "tags"},
     {property::kDelay, "delay_level"}, {property::kDelayMs, "delay"},
     {"TIMER_DELAY_SEC", "delay"},      {property::kDeliverAt, "deliver_at"},
-    {property::kWait, "wait_stored"}};
+    {property::kWait, "wait_stored"},  {property::kUniqueKey, "id"}};
 
 /// Thrown inside prepare(), which returns the error.
 struct Refused {
@@ -115,13 +116,47 @@ void add_delay(protocol::Properties& properties, const Message& message, const s
   if (set > 1) refuse(where + "delay", "set only one of delay_level, delay and deliver_at");
 }
 
-std::string_view wait_text(const Message& message) {
-  return message.wait_stored ? "true" : "false";
+bool is_delayed(const Message& message) {
+  return message.delay_level != 0 || message.delay != Duration::zero() ||
+         message.deliver_at != std::chrono::system_clock::time_point();
 }
 
+/// [PR-63] Returns a property of the message that brokers ignore in a batch, or an empty name.
+std::string_view unbatchable_property(const Message& message) {
+  for (const auto& [name, text] : message.properties) {
+    if (name == property::kLiteTopic || name == property::kPriority) return name;
+  }
+  return {};
+}
+
+// Every message has the properties UNIQ_KEY and WAIT. They are written straight into its request,
+// so that a message without other properties needs no text of its own.
+constexpr std::string_view kIdPrefix = "UNIQ_KEY\1";
+
+std::string_view wait_property(const Message& message) {
+  using namespace std::string_view_literals;
+  return message.wait_stored ? "WAIT\1true\2"sv : "WAIT\1false\2"sv;
+}
+
+void append_id_and_wait(std::string& properties, std::string_view id, const Message& message) {
+  properties.append(kIdPrefix).append(id).push_back('\2');
+  properties.append(wait_property(message));
+}
+
+std::size_t size_of_id_and_wait(std::string_view id, const Message& message) {
+  return kIdPrefix.size() + id.size() + 1 + wait_property(message).size();
+}
+
+/// Checks a message, and returns its properties without UNIQ_KEY and WAIT.
 std::string properties_of(const Message& message, std::string_view id, std::string_view key,
                           const std::string& where) {
   check_topic(message.topic, where);
+  if (!message.id.empty() && !protocol::is_message_id(message.id))
+    refuse(where + "id",
+           "must be empty, or the id of an earlier send: 32 or 56 upper-case hex digits");
+  if (message.tags.empty() && message.keys.empty() && message.properties.empty() && key.empty() &&
+      !is_delayed(message))
+    return {};
   check_words(message, where);
   protocol::Properties all = own_properties(message.properties, where);
   if (!message.keys.empty())
@@ -134,13 +169,11 @@ std::string properties_of(const Message& message, std::string_view id, std::stri
       refuse(where + "properties." + std::string(property::kShardingKey),
              "is set by by_key(); leave it out");
   }
-  std::string text = all.empty() ? std::string() : value(protocol::write_properties(all), where);
-  text.reserve(text.size() + id.size() + sizeof "UNIQ_KEY  WAIT false ");
-  protocol::append_property(text, property::kUniqueKey, id);
-  protocol::append_property(text, property::kWait, wait_text(message));
-  if (text.size() > kMostProperties)
+  std::string text = value(protocol::write_properties(all), where);
+  if (const std::size_t size = text.size() + size_of_id_and_wait(id, message);
+      size > kMostProperties)
     refuse(where + "properties",
-           "take " + std::to_string(text.size()) +
+           "take " + std::to_string(size) +
                " bytes with names, keys and tags, but brokers accept at most " +
                std::to_string(kMostProperties));
   return text;
@@ -156,8 +189,7 @@ std::string_view sharding_key(const Send& send) {
 /// only what all messages share, and no message id. A proxy looks for the key in the request
 /// [PR-67].
 std::string batch_properties(const Message& first, std::string_view key) {
-  std::string text;
-  protocol::append_property(text, property::kWait, wait_text(first));
+  std::string text(wait_property(first));
   if (!key.empty()) protocol::append_property(text, property::kShardingKey, key);
   return text;
 }
@@ -181,6 +213,9 @@ void check_batch(std::span<const Message> messages) {
     refuse_delay("delay_level", messages[i].delay_level);
     refuse_delay("delay", in_ms(messages[i].delay));
     refuse_delay("deliver_at", in_ms(messages[i].deliver_at.time_since_epoch()));
+    if (const std::string_view name = unbatchable_property(messages[i]); !name.empty())
+      refuse(where + "properties." + std::string(name),
+             "brokers ignore it in a batch; send this message alone");
   }
 }
 
@@ -188,7 +223,7 @@ void check_batch(std::span<const Message> messages) {
 
 void compress(Send& send, const Settings& settings) {
   if (send.as_batch) return;
-  const std::string& body = send.messages.front().body;
+  const std::string& body = send.message.body;
   const auto size = static_cast<std::int64_t>(body.size());
   // validation refuses larger messages later
   if (size <= settings.compress_above || size > settings.max_message_size) return;
@@ -205,7 +240,6 @@ void compress(Send& send, const Settings& settings) {
 }
 
 std::optional<SendError> ask_hook(const Settings& settings, std::span<const Message> messages) {
-  if (!settings.validate) return std::nullopt;
   std::optional<std::string> complaint;
   for (std::size_t i = 0; i < messages.size() && !complaint; ++i) {
     try {
@@ -229,35 +263,40 @@ std::optional<SendError> Preparer::prepare(Send& send, Millis now) {
     return std::move(refused.error);
   }
   send.facts.topic =
-      protocol::in_namespace(settings_.name_space, send.messages.front().topic);  // [PR-35]
+      protocol::in_namespace(settings_.name_space, send.messages().front().topic);  // [PR-35]
   send.facts.max_message_size = settings_.max_message_size;
   send.fields.born = now;
   return std::nullopt;
 }
 
 void Preparer::prepare_one(Send& send, Millis now) {
-  Message& message = send.messages.front();
-  send.result.message_id = next_id(now);
+  Message& message = send.message;
+  send.result.message_id = message.id.empty() ? next_id(now) : message.id;
   send.fields.properties = properties_of(message, send.result.message_id, sharding_key(send), {});
   send.fields.flag = message.flag;
   send.facts.body_size = std::ssize(message.body);
   if (send.fields.sys_flag == 0) send.body.swap(message.body);
+  send.size_in_batch = protocol::kBatchOverhead + send.body.size() + send.fields.properties.size() +
+                       size_of_id_and_wait(send.result.message_id, message);
 }
 
 /// A batch is not compressed, because brokers split it without decompressing.
 void Preparer::prepare_batch(Send& send, Millis now) {
-  check_batch(send.messages);
+  check_batch(send.batch_messages);
   std::vector<protocol::BatchMessage> parts;
-  for (const Message& message : send.messages) {
-    const std::string& id = next_id(now);
+  for (Message& message : send.batch_messages) {
+    if (message.id.empty()) message.id = next_id(now);
+    const std::string& id = message.id;
     const std::string where = "messages[" + std::to_string(parts.size()) + "].";
     send.result.message_id += (parts.empty() ? "" : ",") + id;
     parts.push_back(
         {message.flag, message.body, properties_of(message, id, sharding_key(send), where)});
+    append_id_and_wait(parts.back().properties, id, message);
   }
   send.body = value(protocol::write_batch(parts), "");
-  send.fields.properties = batch_properties(send.messages.front(), sharding_key(send));
+  send.fields.properties = batch_properties(send.batch_messages.front(), sharding_key(send));
   send.facts.body_size = std::ssize(send.body);
+  send.size_in_batch = send.body.size();
 }
 
 /// Within one ms, ids differ only in their last four digits.
@@ -270,37 +309,32 @@ const std::string& Preparer::next_id(Millis now) {
   return id_;
 }
 
-std::size_t size_in_batch(const Send& send) {
-  return protocol::kBatchOverhead + send.body.size() + send.fields.properties.size();
-}
-
 /// The properties of the request may repeat the key, and count for the limit of each message.
 bool suits_batch(const Send& send) {
   if (send.mode != core::Mode::async || send.as_batch || send.fields.sys_flag != 0) return false;
-  const Message& message = send.messages.front();
-  if (message.delay_level != 0 || in_ms(message.delay) != 0 ||
-      in_ms(message.deliver_at.time_since_epoch()) != 0)
-    return false;
+  if (is_delayed(send.message) || !unbatchable_property(send.message).empty()) return false;
   return !send.body.empty() && !send.topic().starts_with("%RETRY%") &&
          send.fields.properties.size() <= kMostProperties / 2;
 }
 
 SharedSend join(std::vector<SharedSend> parts, std::size_t bytes) {
   const Send& first = *parts.front();
-  auto batch =
-      std::make_shared<Send>(Call{{}, true, core::Mode::async, {.queue = first.options.queue}});
+  auto batch = std::make_shared<Send>(
+      Call{.as_batch = true, .mode = core::Mode::async, .options = {.queue = first.options.queue}});
   batch->facts = first.facts;
   batch->facts.body_size = static_cast<std::int64_t>(bytes);
   batch->body.reserve(bytes);
   std::string_view key = sharding_key(first);
+  std::string properties;
   for (const SharedSend& part : parts) {
     part->body_at = static_cast<std::uint32_t>(batch->body.size() + protocol::kBatchBodyOffset);
+    properties = part->fields.properties;
+    append_id_and_wait(properties, part->result.message_id, part->message);
     protocol::append_to_batch(batch->body, part->fields.flag, std::exchange(part->body, {}),
-                              part->fields.properties);
+                              properties);
     if (!key.empty() && key != sharding_key(*part)) key = {};
   }
-  batch->fields = {.born = first.fields.born,
-                   .properties = batch_properties(first.messages.front(), key)};
+  batch->fields = {.born = first.fields.born, .properties = batch_properties(first.message, key)};
   batch->parts = std::move(parts);
   return batch;
 }
@@ -330,9 +364,11 @@ protocol::Result<std::string> Preparer::head(const Send& send, const std::string
     known = heads_.emplace(Heads::key_type(key), std::move(*prepared)).first;
   }
   const protocol::SendHead& head = known->second;
+  fields_ = send.fields;
+  if (!send.as_batch) append_id_and_wait(fields_.properties, send.result.message_id, send.message);
   const std::string signature =
-      signer_.signs() ? signer_.signature(head.signed_bytes(send.fields, send.body)) : "";
-  return head.encode(send.fields, opaque, send.body.size(), signature);
+      signer_.signs() ? signer_.signature(head.signed_bytes(fields_, send.body)) : "";
+  return head.encode(fields_, opaque, send.body.size(), signature);
 }
 
 }  // namespace sidestep::producer

@@ -11,14 +11,12 @@ namespace sidestep::producer {
 /// user's thread, not on the thread that all sends share.
 void compress(Send& send, const Settings& settings);
 
-/// Calls the user's validation for each message. Returns the complaint, if there is one; an
-/// exception is a complaint, too.
+/// Calls the user's validation, which must be set, for each message. Returns the complaint, if
+/// there is one; an exception is a complaint, too.
 std::optional<SendError> ask_hook(const Settings& settings, std::span<const Message> messages);
 
-/// [PR-63] Whether brokers take the message of a prepared send in a batch, and how many bytes it
-/// has there.
+/// [PR-63] Whether brokers take the message of a prepared send in a batch.
 bool suits_batch(const Send& send);
-std::size_t size_in_batch(const Send& send);
 /// Makes one prepared send of several that suit a batch. `bytes`: the sum of their sizes.
 SharedSend join(std::vector<SharedSend> parts, std::size_t bytes);
 
@@ -52,6 +50,7 @@ class Preparer {
   std::string id_;      ///< the latest message id …
   Millis id_time_ = 0;  ///< … and its time
   Heads heads_;
+  protocol::SendFields fields_;  ///< of the latest head; a member, so that its memory is reused
 };
 
 }  // namespace sidestep::producer

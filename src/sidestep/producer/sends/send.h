@@ -2,7 +2,8 @@
 //
 // send_queue.cpp accepts a send on the caller's thread, and gives the caller its result. sends.cpp
 // does everything in between, on the producer's thread. Only a send that must wait for others, or
-// for a batch, also passes through windows.cpp.
+// for a batch, also passes through windows.cpp. One whose topic has no writable queue waits in
+// outages.cpp.
 #pragma once
 
 #include <boost/intrusive/list_hook.hpp>
@@ -47,6 +48,7 @@ using UserWork = std::function<std::function<void()>()>;
 enum class Stage : std::uint8_t {
   admitted,     ///< the producer's thread
   routing,      ///< the topic's queues, before the rule is asked
+  suspended,    ///< the end of its topic's outage [PR-72]
   selecting,    ///< the selector of a blocking send
   waiting,      ///< its turn in a window
   batched,      ///< the result of its batch
@@ -76,9 +78,12 @@ struct OpenAttempt {
   }
 };
 
-/// The hooks put it into a window and into the queue of deadlines.
+using SendQueueHook = boost::intrusive::list_base_hook<boost::intrusive::tag<class SendQueue>>;
+
+/// The hooks put it into the send queue, a window or an outage, and the queue of deadlines.
 struct Send : Call,
               std::enable_shared_from_this<Send>,
+              SendQueueHook,
               boost::intrusive::list_base_hook<>,
               boost::intrusive::set_base_hook<> {
   explicit Send(Call&& call) : Call(std::move(call)) {}
@@ -104,15 +109,16 @@ struct Send : Call,
   bool is_refused = false;                       ///< it is in the queue only for its callback
   std::uint64_t number = 0;  ///< later sends have higher numbers; 0: not in the queue
   std::size_t bytes = 0;
-  std::list<SharedSend>::iterator place;
+  SharedSend self;  ///< keeps it alive while it is in a SendList
 
   // What all attempts share: see prepare.h.
   struct Facts {
     std::string topic;
     std::int64_t body_size = 0, max_message_size = 0;
   } facts;
-  protocol::SendFields fields;
+  protocol::SendFields fields;  ///< the properties of a single message lack its id and WAIT
   std::string body;
+  std::size_t size_in_batch = 0;  ///< in bytes
 
   // Only the producer's thread uses the rest.
   Stage stage = Stage::admitted;
@@ -142,6 +148,7 @@ struct Send : Call,
   std::uint32_t body_at = 0;      ///< where that batch has the message's body
   /// The most messages that a batch with this one may have. It shrinks if a broker refuses a batch.
   std::uint32_t max_parts = UINT32_MAX;
+  std::int32_t earlier_copies = 0;  ///< how many copies those refused batches may have stored
   SendResult result;
 };
 

@@ -26,13 +26,17 @@ constexpr std::size_t kPlacesPerWake = 256;
 
 /// Not null during the callback of a refusal: the refused sends whose callbacks this thread calls
 /// afterwards.
-thread_local std::list<SharedSend>* next_refusals = nullptr;
+thread_local SendList* next_refusals = nullptr;
+
+std::size_t record_bytes(std::size_t sends) {
+  return (sends - std::min(sends, kFreeRecords)) * kRecordBytes;
+}
 
 /// Sets the bytes that a send counts with, and returns the size of its messages. The send keeps its
 /// messages for the result, so whatever the request holds in another form counts twice.
 std::size_t measure(Send& send) {
   std::size_t bodies = 0, properties = 0;
-  for (const Message& message : send.messages) {
+  for (const Message& message : send.messages()) {
     bodies += message.body.size();
     properties += message.tags.size();
     for (const std::string& key : message.keys) properties += key.size();
@@ -48,9 +52,9 @@ void deliver(Send& send) {
     error->part = in_brief(error->part);
     error->text = in_brief(error->text, kMaxErrorText);
     // The body is copied, because a socket may still be writing it.
-    if (!send.as_batch && send.messages.front().body.empty())
-      send.messages.front().body = send.body;
-    send.result.messages = std::move(send.messages);
+    if (!send.as_batch && send.message.body.empty()) send.message.body = send.body;
+    if (!send.as_batch && send.message.id.empty()) send.message.id = send.result.message_id;
+    send.result.messages = send.take_messages();
   }
   send.stage = Stage::ended;
   std::exchange(send.done, nullptr)(std::move(send.result));
@@ -87,7 +91,7 @@ void SendQueue::close() {
 void SendQueue::push(const SharedSend& send) {
   const bool is_too_large = measure(*send) > max_bytes_;
   SendList node;
-  send->place = node.insert(node.end(), send);
+  node.adopt(send);
   std::unique_lock lock(mutex_);
   if (send->blocks) return enter(node, *send);
   if (!is_too_large) {
@@ -113,8 +117,8 @@ void SendQueue::push(const SharedSend& send) {
 
 bool SendQueue::fits(const Send& send, std::size_t spare) const {
   const std::size_t count = counters_.in_flight;
-  const std::size_t records = (count - std::min(count, kFreeRecords)) * kRecordBytes;
-  return count == 0 || (count + spare < max_count_ && bytes_ + records + send.bytes <= max_bytes_);
+  return count == 0 ||
+         (count + spare < max_count_ && bytes_ + record_bytes(count) + send.bytes <= max_bytes_);
 }
 
 /// Only the wake-up can throw, and it comes first. So a caller without memory leaves nothing behind
@@ -122,9 +126,9 @@ bool SendQueue::fits(const Send& send, std::size_t spare) const {
 void SendQueue::enter(SendList& from, Send& send) {
   if (next_ == sends_.end()) {
     wake_();
-    next_ = send.place;
+    next_ = from.iterator_to(send);
   }
-  sends_.splice(sends_.end(), from, send.place);
+  sends_.take_from(from, send);
   send.number = ++last_number_;
   send.service = service_;
   (send.is_refused ? refused_bytes_ : bytes_) += send.bytes;
@@ -142,14 +146,14 @@ void SendQueue::wait_for_room(std::unique_lock<std::mutex>& lock, SendList& from
   if (send.number > 0) return;
   send.result.time.total =
       std::chrono::floor<milliseconds>(std::chrono::steady_clock::now() - start);
-  from.splice(from.end(), blocked_, send.place);
+  from.take_from(blocked_, send);
   admit_blocked();  // a smaller send may have waited for this one
 }
 
 /// Whoever frees a place gives it to the first blocked caller, so that no caller starves.
 void SendQueue::admit_blocked(std::size_t spare) {
-  while (!blocked_.empty() && fits(*blocked_.front(), spare)) {
-    enter(blocked_, *blocked_.front());
+  while (!blocked_.empty() && fits(blocked_.front(), spare)) {
+    enter(blocked_, blocked_.front());
     admitted_.notify_all();
   }
 }
@@ -174,13 +178,13 @@ void SendQueue::refuse(Send& send, SendError error) {
     ~Refusing() { next_refusals = before; }
   } refusing;
   deliver(send);
-  for (; !refusing.next.empty(); refusing.next.pop_front()) deliver(*refusing.next.front());
+  for (; !refusing.next.empty(); refusing.next.drop_first()) deliver(refusing.next.front());
 }
 
 std::vector<SharedSend> SendQueue::take(std::size_t most) {
   std::vector<SharedSend> taken;
   const std::lock_guard lock(mutex_);
-  for (; next_ != sends_.end() && taken.size() < most; ++next_) taken.push_back(*next_);
+  for (; next_ != sends_.end() && taken.size() < most; ++next_) taken.push_back(next_->self);
   if (next_ != sends_.end()) wake_();
   return taken;
 }
@@ -215,9 +219,9 @@ void SendQueue::end(Send& send) {
     thrown = std::current_exception();
   }
   lock.lock();
-  ended.splice(ended.end(), sends_, send.place);
+  ended.take_from(sends_, send);
   Flushes ready;
-  while (!flushes_.empty() && (sends_.empty() || sends_.front()->number > flushes_.front().first))
+  while (!flushes_.empty() && (sends_.empty() || sends_.front().number > flushes_.front().first))
     ready.splice(ready.end(), flushes_, flushes_.begin());
   lock.unlock();
   for (const auto& [last, done] : ready) done();
@@ -231,6 +235,10 @@ void SendQueue::on_all_ended(std::function<void()> done) {
   if (!sends_.empty()) return flushes_.push_back({last_number_, std::move(done)});
   lock.unlock();
   done();
+}
+
+bool SendQueue::exceeds_half(std::size_t count, std::size_t bytes) const {
+  return count > max_count_ / 2 || bytes + record_bytes(count) > max_bytes_ / 2;
 }
 
 std::uint64_t SendQueue::last_number() const {

@@ -2,6 +2,7 @@
 // its call until its callback has returned. Any thread may use the queue.
 #pragma once
 
+#include <boost/intrusive/list.hpp>
 #include <condition_variable>
 #include <limits>
 #include <mutex>
@@ -11,6 +12,22 @@
 #include "producer/settings.h"
 
 namespace sidestep::producer {
+
+/// A list that owns its sends, and allocates nothing.
+struct SendList : boost::intrusive::list<Send, boost::intrusive::base_hook<SendQueueHook>> {
+  ~SendList() {
+    while (!empty()) drop_first();
+  }
+  void adopt(const SharedSend& send) {
+    send->self = send;
+    push_back(*send);
+  }
+  void take_from(SendList& other, Send& send) { splice(end(), other, other.iterator_to(send)); }
+  void drop_first() {
+    const SharedSend first = std::move(front().self);
+    pop_front();
+  }
+};
 
 class SendQueue {
  public:
@@ -35,12 +52,13 @@ class SendQueue {
   /// [PR-41] Calls `done` once every send that has begun by now has ended: at once if there is
   /// none, else on the thread that ends the last.
   void on_all_ended(std::function<void()> done);
+  /// Whether so many sends, with this sum of Send::bytes, take more than half of the queue.
+  bool exceeds_half(std::size_t count, std::size_t bytes) const;
   std::uint64_t last_number() const;
   Counters counters() const;
   void set_isolated(std::set<std::string> brokers);
 
  private:
-  using SendList = std::list<SharedSend>;
   /// Each flush has the number of the last send that it waits for.
   using Flushes = std::list<std::pair<std::uint64_t, std::function<void()>>>;
 

@@ -14,6 +14,9 @@ namespace {
 using DeadlineHook = boost::intrusive::set_base_hook<>;
 
 constexpr std::int32_t kAsyncRetries = 2;  ///< [PR-70]
+/// [PR-74] A busy broker refuses a message at once. A DLedger group 4.x gives the same response for
+/// a message that it has stored, but only after waiting 2.5 s for its followers.
+constexpr milliseconds kPromptRefusal{1000};
 
 /// [PR-71] Whether brokers may take the same message later.
 bool is_transient(const SendError& error) {
@@ -95,11 +98,14 @@ void Sends::start(Send& send) {
   if (send.is_cancelled) return give_up(send, cancelled(true, false));
   if (auto error = preparer_.prepare(send, environment_.wall_clock()))
     return give_up(send, std::move(*error));
-  routes_.expect_send(send.topic(), send.timeout);
+  resume_if_over(send.topic());
+  const bool has_queues = routes_.has_queues(send.topic());
+  if (!has_queues) routes_.expect_query(send.timeout);
   const std::optional<MessageQueue>& queue = send.options.queue;
+  const bool joins_others =  // [PR-49] [PR-72]
+      !has_queues && (routes_.is_awaited(send.topic()) || waits_out_outage(send, now()));
   const bool needs_route =
-      send.options.selector ||
-      (queue ? !brokers_.master(queue->broker_name) : routes_.is_awaited(send.topic()));  // [PR-49]
+      send.options.selector || (queue ? !brokers_.master(queue->broker_name) : joins_others);
   if (!needs_route) return enqueue(send);
   // [PR-21] begin() refuses an invalid message without a route query
   refusal_of(send) ? begin(send) : find_queue(send);
@@ -109,6 +115,7 @@ void Sends::start(Send& send) {
 /// user named.
 void Sends::find_queue(Send& send) {
   send.stage = Stage::routing;
+  if (waits_out_outage(send, now())) return suspend(send);
   begin_route_query(send, send.deadline());
   routes_.queues(send.topic(),
                  during_route_query(send, [this](Send& waiting, const QueuesResult& found) {
@@ -120,16 +127,14 @@ void Sends::find_queue(Send& send) {
 /// its place among the async sends.
 void Sends::on_queues(Send& send, const QueuesResult* found) {
   end_route_query(send);
+  if (waits_out_outage(send, now())) return suspend(send);
+  resume_if_over(send.topic());  // earlier sends go first
   const Selector& selector = send.options.selector;
   const auto* queues = found != nullptr ? std::get_if<SharedQueues>(found) : nullptr;
   // a queue that the user named need not be in the list [ST-17]
   if (!selector && queues) return enqueue(send);
-  if (auto error = no_queues(found, routes_.name_server_status())) {
-    // [PR-72] All waiting sends ask again, in their order.
-    const bool waits = has_rounds(settings_, send.mode) && routes_.is_unwritable(send.topic()) &&
-                       has_time_for_a_round(send, now());
-    return waits ? find_queue(send) : give_up(send, std::move(*error));
-  }
+  if (auto error = no_queues(found, routes_.name_server_status()))
+    return give_up(send, std::move(*error));
   if (!send.run_on_caller || selector.target<KeySelector>())
     return selected(send, call_selector(selector, **queues));
   send.stage = Stage::selecting;
@@ -207,8 +212,6 @@ void Sends::query_route(Send& send, bool of_template, Millis due) {
         }));
   }
   auto take = during_route_query(send, [this, of_template](Send& waiting, RouteResult& found) {
-    if (of_template && std::holds_alternative<RouteData>(found))
-      routes_.poll_with_template(waiting.topic(), core::kTemplateTopic);
     take_route(waiting, found, of_template);
   });
   if (of_template) return routes_.query_template(core::kTemplateTopic, std::move(take));
@@ -321,10 +324,8 @@ void Sends::answered(OpenAttempt& attempt, const ResponseOrError& reply) {
     if (!error.code) return fail(attempt, ObservationKind::undecodable, protocol::describe(error));
     attempt.send.remarks.emplace_back(
         attempt.index, signer_.explain(error.text).value_or(explain_proxy(error.text)));
-    const bool is_automatic_batch = !attempt.send.parts.empty();
-    return observe(
-        attempt, ObservationKind::broker_error,
-        is_automatic_batch ? code_for_batch(attempt.send, command.code, error.text) : command.code);
+    return observe(attempt, ObservationKind::broker_error,
+                   effective_code(attempt, command.code, error.text));
   }
   // the message is stored, so the send will succeed [ST-27] [PR-59]
   SendResult& result = attempt.send.result;
@@ -335,6 +336,22 @@ void Sends::answered(OpenAttempt& attempt, const ResponseOrError& reply) {
   result.region = std::move(answer->region);
   result.recall_handle = std::move(answer->recall_handle);
   observe(attempt, ObservationKind::answer, command.code);
+}
+
+/// The code 1 has many causes, which only its remark tells apart.
+std::int32_t Sends::effective_code(const OpenAttempt& attempt, std::int32_t code,
+                                   std::string_view remark) const {
+  if (code != core::kSystemError) return code;
+  const Send& send = attempt.send;
+  // [PR-63] The rule would try the same batch again.
+  if (!send.parts.empty() && remark.find("size exceeded") != remark.npos)
+    return core::kMessageIllegal;
+  // [PR-74] Java's rules get the code that the Java client gets.
+  const bool is_busy =
+      std::holds_alternative<StrictRule>(settings_.rule) &&
+      remark.find("broker busy") != remark.npos &&
+      send.age_at(now()) - send.result.attempts[attempt.index].started < kPromptRefusal;
+  return is_busy ? core::kSystemBusy : code;
 }
 
 void Sends::fail(OpenAttempt& attempt, ObservationKind what, const std::string& remark) {
@@ -398,8 +415,7 @@ void Sends::finish(Send& send, const Step& last) {
 /// stored it use them up.
 std::int32_t Sends::retries_left(const Send& send) const {
   if (send.mode != core::Mode::async) return settings_.retries;
-  const auto copies = std::ranges::count_if(send.result.attempts, may_have_stored);
-  return settings_.async_retries.value_or(kAsyncRetries) - static_cast<std::int32_t>(copies);
+  return settings_.async_retries.value_or(kAsyncRetries) - possible_copies(send);
 }
 
 /// A round without time for its answers would hide the cause, and might store the message.
@@ -416,7 +432,7 @@ bool Sends::back_off(Send& send) {
   if (!is_transient(*error) &&
       !(may_be_due_to_the_route(*error) && routes_.is_unwritable(send.topic())))
     return false;
-  send.back_off = std::clamp(2 * send.back_off, core::kFirstBackOff, core::kLongestBackOff);
+  send.back_off = next_back_off(send.back_off);
   // Sends that were refused together must not return together.
   const Millis jitter =
       static_cast<std::uint32_t>(environment_.random_number()) % (send.back_off / 2);
@@ -428,6 +444,10 @@ bool Sends::back_off(Send& send) {
   if (send.window == nullptr) occupy(window_of(send), send);
   arm(send, due);
   return true;
+}
+
+Millis Sends::next_back_off(Millis previous) {
+  return std::clamp(2 * previous, core::kFirstBackOff, core::kLongestBackOff);
 }
 
 void Sends::cancel(Send& send) {
@@ -466,6 +486,7 @@ void Sends::end(Send& send, Millis at) {
     free_slots_.push_back(send.slot);
     held = std::move(slots_[static_cast<std::size_t>(send.slot)]);
   }
+  if (send.stage == Stage::suspended) leave_outage(send);
   disarm(send);
   end_route_query(send);
   send.result.time.total = send.age_at(at);
@@ -519,14 +540,19 @@ void Sends::on_timer() {
 void Sends::expire(Send& send) {
   switch (send.stage) {
     case Stage::routing: return on_queues(send, nullptr);
+    case Stage::suspended: return give_up(send, nothing_to_write_to());
     case Stage::selecting:
       return give_up(send, {SendErrorKind::timed_out, 0, "selector",
                             "the send timed out before its selector returned"});
     case Stage::waiting:
+      if (routes_.is_unwritable(send.topic())) return give_up(send, nothing_to_write_to());
       return give_up(send, {SendErrorKind::timed_out, 0, "",
                             "the send timed out in the queue, because the brokers did not answer "
                             "the earlier ones in time; send more slowly, or raise the timeout"});
-    case Stage::backing_off: return begin_round(send);
+    case Stage::backing_off:
+      if (!waits_out_outage(send, now() + send.back_off)) return begin_round(send);
+      routes_.refresh(send.topic());  // [PR-72] a round would make a route query of its own
+      return arm(send, now() + send.back_off);
     case Stage::batched:
       if (send.wakes_at < send.deadline()) return wait_for_batch(send);
       return end_part_early(send, {SendErrorKind::no_answer, 0, "",

@@ -39,6 +39,13 @@ struct Window {
   }
 };
 
+/// [PR-72] The sends that wait until their topic has a writable queue again.
+struct Outage {
+  boost::intrusive::list<Send> suspended;  ///< in call order; never empty
+  Millis back_off = 0;
+  std::unique_ptr<Timer> next_query;
+};
+
 /// The other parts of the producer. They must outlive the sends.
 struct SendTools {
   Environment& environment_;
@@ -103,6 +110,9 @@ class Sends : SendTools {
   void send_heartbeat_first(OpenAttempt& attempt, OpenConnection opened);
   void handed_over(OpenAttempt& attempt);
   void answered(OpenAttempt& attempt, const ResponseOrError& reply);
+  /// The code that the rule and the user get for a broker's error response.
+  std::int32_t effective_code(const OpenAttempt& attempt, std::int32_t code,
+                              std::string_view remark) const;
   void fail(OpenAttempt& attempt, ObservationKind what, const std::string& remark);
   /// Does the same, but not at once: if many attempts fail before they begin, the calls would nest
   /// too deeply.
@@ -114,6 +124,7 @@ class Sends : SendTools {
   void finish(Send& send, const Step& last);
   /// [PR-71] Lets a failed send wait for another round, if that may help. Returns whether it does.
   bool back_off(Send& send);
+  static Millis next_back_off(Millis previous);
   void stop(Send& send);
   /// Ends a send that the rule does not have.
   void give_up(Send& send, SendError error);
@@ -126,6 +137,15 @@ class Sends : SendTools {
   void on_timer();
   void expire(Send& send);
   void probe_connections(const OpenAttempt& overdue);
+
+  // outages.cpp
+  /// Whether the send's topic has no writable queue, and the send can wait until then for one.
+  bool waits_out_outage(const Send& send, Millis until) const;
+  void suspend(Send& send);
+  void query_during_outage(const std::string& topic);
+  /// Lets the topic's suspended sends go on if its outage is over.
+  void resume_if_over(const std::string& topic);
+  void leave_outage(Send& send);
 
   // windows.cpp
   /// Begins a send now, or when its turn has come.
@@ -144,8 +164,6 @@ class Sends : SendTools {
   SharedSend take_next(Window& window, const std::unordered_set<std::int32_t>& busy);
   /// Replaces the limit that a message had in its window.
   void wait_for_batch(Send& part);
-  /// The code that the rule gets for the error that a broker has answered to a batch.
-  static std::int32_t code_for_batch(const Send& batch, std::int32_t code, std::string_view remark);
   /// Lets the messages of a refused batch wait again, for batches of half the size.
   void split(Send& batch);
   /// Gives each message of a batch its result.
@@ -167,7 +185,9 @@ class Sends : SendTools {
   Millis timer_at_ = 0;           ///< … this time, which is never after the first deadline
   ByTarget<Window, std::int32_t>::Map windows_;  ///< none is empty, except `filling_`
   const Window* filling_ = nullptr;
-  std::uint64_t hurried_ = 0;  ///< see hurry()
+  std::uint64_t hurried_ = 0;                               ///< see hurry()
+  std::map<std::string, std::shared_ptr<Outage>> outages_;  ///< by topic
+  std::size_t suspended_count_ = 0, suspended_bytes_ = 0;   ///< of all outages
 };
 
 }  // namespace sidestep::producer

@@ -26,8 +26,8 @@ std::size_t largest_batch(const Settings& settings) {
 }
 
 bool may_share_batch(const Send& a, const Send& b) {
-  return a.may_join && b.may_join &&
-         a.messages.front().wait_stored == b.messages.front().wait_stored;
+  return a.may_join && b.may_join && a.earlier_copies == b.earlier_copies &&
+         a.message.wait_stored == b.message.wait_stored;
 }
 
 void add_keys(const Send& request, std::unordered_set<std::int32_t>& keys) {
@@ -75,7 +75,7 @@ void Sends::enqueue(Send& send) {
   if (send.mode != core::Mode::async && !send.options.queue) return begin(send);
   const Millis left = send.deadline() - now();
   send.may_join = settings_.linger > Duration::zero() && left > 0 && suits_batch(send) &&
-                  size_in_batch(send) <= largest_batch(settings_);
+                  send.size_in_batch <= largest_batch(settings_);
   Window& window = window_of(send);
   const bool has_room = window.is_ordered ? window.active.empty() : !window.is_full();
   if (!send.may_join && window.waiting.empty() && has_room) {
@@ -95,7 +95,7 @@ void Sends::wait_in(Window& window, Send& send) {
   window.waiting.insert(had_turn ? window.waiting.begin() : window.waiting.end(), send);
   send.goes_first = had_turn;
   if (send.blocks) move_ahead(window, send.key);
-  window.bytes += size_in_batch(send);
+  window.bytes += send.size_in_batch;
   const bool lingers = send.may_join && !had_turn && send.number > hurried_;
   window.due = std::min(
       window.due, lingers ? send.began + std::min(in_ms(settings_.linger), send.timeout / 3) : 0);
@@ -138,7 +138,7 @@ void Sends::leave_window(Send& send, bool is_confirmed) {
   Window& window = *std::exchange(send.window, nullptr);
   if (send.stage == Stage::waiting) {
     window.waiting.erase(window.waiting.iterator_to(send));
-    window.bytes -= size_in_batch(send);
+    window.bytes -= send.size_in_batch;
   } else {
     const auto place = window.active.iterator_to(send);
     const bool overtakes = is_confirmed && !window.is_ordered;
@@ -218,11 +218,11 @@ SharedSend Sends::take_next(Window& window, const std::unordered_set<std::int32_
     }
     max_parts = std::min<std::size_t>(max_parts, send.max_parts);
     const bool fits =
-        parts.size() < max_parts && bytes + size_in_batch(send) <= largest_batch(settings_);
+        parts.size() < max_parts && bytes + send.size_in_batch <= largest_batch(settings_);
     if (!parts.empty() && !(fits && may_share_batch(*parts.front(), send))) break;
     parts.push_back(send.shared_from_this());
     next = window.waiting.erase(next);
-    bytes += size_in_batch(send);
+    bytes += send.size_in_batch;
     timeout = std::max(timeout, send.timeout);
     deadline = std::max(deadline, send.deadline());
   }
@@ -230,6 +230,7 @@ SharedSend Sends::take_next(Window& window, const std::unordered_set<std::int32_
   if (parts.size() < 2) return parts.empty() ? nullptr : parts.front();
   SharedSend batch = join(std::move(parts), bytes);
   batch->may_join = true;
+  batch->earlier_copies = batch->parts.front()->earlier_copies;
   batch->timeout = timeout;
   batch->began = deadline - timeout;
   for (const SharedSend& part : batch->parts) {
@@ -246,16 +247,6 @@ void Sends::wait_for_batch(Send& part) {
     arm(part, part.deadline());
 }
 
-/// [PR-63] Brokers answer the code 1 to a batch that is too large, but also if they are broken. The
-/// rule would try the same batch again and again. So it gets the code for an illegal message if the
-/// remark names the size, or if the batch has got the code 1 before.
-std::int32_t Sends::code_for_batch(const Send& batch, std::int32_t code, std::string_view remark) {
-  if (code != core::kSystemError) return code;
-  const bool is_repeated =
-      std::ranges::count(batch.result.attempts, code, &AttemptRecord::code) > 0;
-  return is_repeated || remark.find("size exceeded") != remark.npos ? core::kMessageIllegal : code;
-}
-
 /// The halves go first and in their order. In the end, a message that is to blame fails alone.
 void Sends::split(Send& batch) {
   const auto half = static_cast<std::uint32_t>(batch.parts.size() + 1) / 2;
@@ -264,6 +255,7 @@ void Sends::split(Send& batch) {
     if (part.stage != Stage::batched) continue;
     take_back(batch, part);
     part.max_parts = half;
+    part.earlier_copies = possible_copies(batch);
     part.result.may_be_stored |= batch.result.may_be_stored;
     wait_in(window_of(part), part);
   }
@@ -274,7 +266,7 @@ void Sends::end_parts(Send& batch, Millis at) {
   batch.stage = Stage::ended;
   const SendResult& whole = batch.result;
   const std::int32_t code = whole.error ? whole.error->code : 0;
-  if (code == core::kMessageIllegal || code == core::kSystemError) return split(batch);
+  if (code == core::kMessageIllegal && retries_left(batch) >= 0) return split(batch);
   std::string_view ids = whole.offset_message_id;
   auto offset = static_cast<std::uint64_t>(whole.queue_offset);  // a server may send any number
   for (const SharedSend& part : std::exchange(batch.parts, {})) {
