@@ -67,7 +67,7 @@ nav:
       - spec/producer.md
       - docs/wire-format.md
       - spec/releases.md
-          - spec/reports.md
+      - spec/reports.md
       - CHANGELOG.md
   - How it is checked:
       - docs/testing.md
