@@ -100,7 +100,9 @@ bool send_with_resends(Producer& producer, Message message) {
     if (result.ok()) return true;
     if (result.error->kind == SendErrorKind::invalid_message)
       throw std::invalid_argument(result.error->text);
-    message = result.messages.at(0);  // with its id, so that consumers can recognize a duplicate
+    if (result.messages.empty()) break;  // the io_context is gone
+    // The returned message has its id, so that consumers can recognize a duplicate.
+    message = result.messages.front();
     std::this_thread::sleep_for(std::chrono::seconds(1));  // servers need time to restart
   }
   return false;

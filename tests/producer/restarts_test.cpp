@@ -121,6 +121,66 @@ TEST(Restarts, TheOnlyTopicMayFillTheSendQueue) {
   EXPECT_EQ(sim.stored_of_500(), 500U);
 }
 
+// [PR-72]
+TEST(Restarts, NoRoomIsKeptForAnIdleTopicOfTheSameMasterOrWithWaitForRoom) {
+  for (const bool wait_for_room : {false, true}) {
+    OneBroker sim({.max_in_flight = 420, .wait_for_room = wait_for_room});
+    sim.publish("U", 2);
+    ASSERT_TRUE(sim.send({.topic = "U", .body = "x"}).ok());
+    if (!wait_for_room) sim.name_server.set_route("U", sim.route_with_only_a_slave());
+    sim.restart_with_route(sim.route_with_only_a_slave());
+    EXPECT_EQ(sim.stored_of_500(), 500U) << wait_for_room;
+  }
+}
+
+/// The producer has used the topic U, which is read-only now. The broker refuses all messages.
+struct ReadOnlyTopic : OneBroker {
+  ReadOnlyTopic() : OneBroker({.max_in_flight = 100}) {
+    publish("U", 2);
+    EXPECT_TRUE(send({.topic = "U", .body = "x"}).ok());
+    environment.run_for(2000);
+    RouteData route = route_on({0});
+    route.queue_datas->front().perm = 4;
+    name_server.set_route("U", route);
+    broker(0).react([](const protocol::Command&) {
+      return test_cluster::Reaction{.kind = test_cluster::Reaction::Kind::refuse,
+                                    .code = kNoPermission};
+    });
+  }
+};
+
+// [PR-72]
+TEST(Restarts, TheBacklogOfAnUnwritableTopicCountsTowardsItsHalf) {
+  ReadOnlyTopic sim;
+  for (int burst = 0; burst < 2; ++burst) {
+    for (int i = 0; i < 50; ++i) sim.producer->async_send({.topic = "U", .body = "x"}, [](auto) {});
+    sim.environment.run_for(500);
+  }
+  EXPECT_EQ(sim.producer->pending(), 50U);
+}
+
+// [PR-72]
+TEST(Restarts, ASendToANamedQueueOfAReadOnlyTopicFailsAtOnce) {
+  ReadOnlyTopic sim;
+  ASSERT_FALSE(sim.send({.topic = "U", .body = "x"}).ok());
+  const SendResult result = sim.send({.topic = "U", .body = "x"}, {.queue = {{"a", 0}}});
+  EXPECT_EQ(result.error.value().code, kNoPermission);
+  EXPECT_LT(result.time.total, 1s);
+}
+
+// [PR-72]
+TEST(Restarts, ASendWithTimeForOnlyOneAttemptNoticesTheRecovery) {
+  producer::Settings settings;
+  settings.async_timeout = settings.attempt_timeout = 3s;
+  OneBroker sim(settings);
+  sim.name_server.set_route("U", sim.route_with_only_a_slave());
+  ASSERT_FALSE(sim.send({.topic = "U", .body = "x"}).ok());
+  sim.environment.run_for(1000);
+  sim.publish("U", 2);
+  sim.environment.run_for(10000);
+  EXPECT_TRUE(sim.send({.topic = "U", .body = "x"}).ok());
+}
+
 // [PR-72] [PR-23]
 TEST(Restarts, AShutdownCancelsSuspendedSends) {
   OneBroker sim;

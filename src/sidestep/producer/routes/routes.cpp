@@ -204,6 +204,13 @@ void Routes::refresh(const std::string& topic) {
   schedule(found->second, delay_until_next(found->second, intervals_.min_between));
 }
 
+void Routes::poll_now() {
+  for (auto& [topic, entry] : topics_) {
+    if (has_queues(topic) && !entry.in_flight && entry.waiting.empty())
+      schedule(entry, delay_until_next(entry, intervals_.min_between));
+  }
+}
+
 std::string Routes::skipped_entries(const std::string& topic) const {
   const auto found = skipped_entries_.find(topic);
   return found == skipped_entries_.end() ? "" : boost::algorithm::join(found->second, ", ");

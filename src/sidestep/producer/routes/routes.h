@@ -69,6 +69,8 @@ class Routes {
   std::optional<std::string> template_of(const std::string& topic) const;
   /// Requests an early route query of a topic. No send waits for the result.
   void refresh(const std::string& topic);
+  /// Brings the next poll of each topic with queues forward.
+  void poll_now();
   /// [PR-12] A send with a timeout of so many ms begins, and may need a route query.
   void expect_query(Millis timeout) { name_servers_.shorten_timeouts(timeout); }
   /// The name servers, and what was wrong with them during the last route query.

@@ -9,24 +9,23 @@ bool Sends::waits_out_outage(const Send& send, Millis until) const {
   // a queue that the user named need not be in the list [ST-17]
   const std::optional<MessageQueue>& queue = send.options.queue;
   if (queue && !send.options.selector && brokers_.master(queue->broker_name)) return false;
-  return has_time_for_a_round(send, until);
+  return has_time_for_a_round(send, until + 1);  // a wait of 0 ms would see no route query
 }
 
-/// Half of the send queue is kept for the topics that work, if there are any.
+/// Half of the send queue is kept for the topics that work, if there are any. A user of
+/// `wait_for_room` has asked to be blocked instead of losing sends.
 void Sends::suspend(Send& send) {
-  if (queue_.exceeds_half(suspended_count_ + 1, suspended_bytes_ + send.bytes) &&
-      routes_.has_writable_topic()) {
+  if (!settings_.wait_for_room && queue_.is_over_half_full() && routes_.has_writable_topic()) {
     routes_.refresh(send.topic());
     return give_up(send, nothing_to_write_to());
   }
   if (!outages_.contains(send.topic())) {
+    if (outages_.empty()) routes_.poll_now();  // idle topics may have lost the same master
     outages_.emplace(send.topic(), std::make_shared<Outage>());
     query_during_outage(send.topic());
   }
   send.stage = Stage::suspended;
   outages_.at(send.topic())->suspended.push_back(send);
-  ++suspended_count_;
-  suspended_bytes_ += send.bytes;
   begin_route_query(send, send.deadline() - attempt_timeout_of(settings_, send.mode, send.timeout));
 }
 
@@ -55,8 +54,6 @@ void Sends::leave_outage(Send& send) {
   suspended.erase(suspended.iterator_to(send));
   if (suspended.empty()) outages_.erase(send.topic());
   send.stage = Stage::routing;
-  --suspended_count_;
-  suspended_bytes_ -= send.bytes;
 }
 
 }  // namespace sidestep::producer

@@ -237,8 +237,10 @@ void SendQueue::on_all_ended(std::function<void()> done) {
   done();
 }
 
-bool SendQueue::exceeds_half(std::size_t count, std::size_t bytes) const {
-  return count > max_count_ / 2 || bytes + record_bytes(count) > max_bytes_ / 2;
+bool SendQueue::is_over_half_full() const {
+  const std::lock_guard lock(mutex_);
+  const std::size_t count = counters_.in_flight;
+  return count > max_count_ / 2 || bytes_ + record_bytes(count) > max_bytes_ / 2;
 }
 
 std::uint64_t SendQueue::last_number() const {

@@ -52,8 +52,7 @@ class SendQueue {
   /// [PR-41] Calls `done` once every send that has begun by now has ended: at once if there is
   /// none, else on the thread that ends the last.
   void on_all_ended(std::function<void()> done);
-  /// Whether so many sends, with this sum of Send::bytes, take more than half of the queue.
-  bool exceeds_half(std::size_t count, std::size_t bytes) const;
+  bool is_over_half_full() const;
   std::uint64_t last_number() const;
   Counters counters() const;
   void set_isolated(std::set<std::string> brokers);

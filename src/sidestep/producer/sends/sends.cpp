@@ -429,6 +429,9 @@ bool Sends::has_time_for_a_round(const Send& send, Millis start) const {
 bool Sends::back_off(Send& send) {
   const std::optional<SendError>& error = send.result.error;
   if (!error || !has_rounds(settings_, send.mode) || retries_left(send) < 0) return false;
+  // [PR-72] Nothing limits how many sends to a named queue would wait for a read-only topic.
+  const SendOptions& options = (send.parts.empty() ? send : *send.parts.front()).options;
+  if (options.queue && !options.selector && error->code == core::kNoPermission) return false;
   if (!is_transient(*error) &&
       !(may_be_due_to_the_route(*error) && routes_.is_unwritable(send.topic())))
     return false;

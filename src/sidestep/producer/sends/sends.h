@@ -187,7 +187,6 @@ class Sends : SendTools {
   const Window* filling_ = nullptr;
   std::uint64_t hurried_ = 0;                               ///< see hurry()
   std::map<std::string, std::shared_ptr<Outage>> outages_;  ///< by topic
-  std::size_t suspended_count_ = 0, suspended_bytes_ = 0;   ///< of all outages
 };
 
 }  // namespace sidestep::producer
