@@ -1,6 +1,6 @@
 # `strict` against the Java client in small clusters. ./dev test --long runs the whole grid.
 
-sidestep_optimize_for_tests(1)
+sidestep_optimize_for_tests(2)  # CMake would drop a second -O1, and leave the -O0 of tests
 
 add_executable(harm_test grid_test.cpp run.cpp)
 target_link_libraries(harm_test PRIVATE sidestep::core GTest::gtest_main sidestep_warnings)
