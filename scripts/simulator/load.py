@@ -2,7 +2,7 @@
 simulator.
 
     load.py SIDESTEP                    the named scenarios; the exit code is 1 if a limit is missed
-    load.py SIDESTEP --random FOLDER    also 300 random scenarios with all rivals, and 500 with
+    load.py SIDESTEP --random FOLDER    also 900 random scenarios with all rivals, and 3,000 with
                                         Java's default. FOLDER gets their results; results that it
                                         has already are used again
     load.py … --write                   also updates the tables of docs/simulator.md: with --random
@@ -16,8 +16,8 @@ import sys
 
 from results import NOISE, ROOT, markdown, named, output, read, simulate, verdict, write
 
-SEEDS, EACH = (101, 102, 103), 100  # never tune the rule with these seeds
-TAIL_SEED, TAIL, PIECE = 104, 500, 100  # rare losses need many scenarios; nor tune with this seed
+SEEDS, EACH = (101, 102, 103), 300  # never tune the rule with these seeds
+TAIL_SEED, TAIL, PIECE = 104, 3000, 100  # rare losses need many scenarios; nor tune with this seed
 BAD_LOSS = 5  # points of failed messages, beyond those of Java
 JAVA, RIVALS = "modern-off", ("round-robin", "kafka", "envoy", "peak-ewma")
 # Why `strict` loses badly in a scenario of TAIL_SEED, by its number.
