@@ -124,7 +124,7 @@ class Site(unittest.TestCase):
         wanted = {
             "index.html": "img",
             "docs/rule.html": ".mermaid svg",
-            "docs/findings.html": "article:has(table) img",
+            "docs/findings.html": ":has(table) ~ * img",
         }
         for name, viewport in {"phone": PHONE, "desktop": DESKTOP}.items():
             tab = self.tab(viewport)
@@ -166,8 +166,8 @@ class Site(unittest.TestCase):
             ),
             (
                 "A hot queue",
-                ("a/0" + " b/0 b/0 b/1 c/0 c/1 b/0" * 3, "b/0", ["shares"]),
-                ("a/0" + " b/0 b/1 c/0 c/1" * 4 + " b/0 b/1", "b/1", []),
+                ("…" + " b/0 b/0 b/1 c/0 c/1 b/0" * 2, "b/0", ["shares"]),
+                ("…" + " c/0 c/1 b/0 b/1" * 3, "b/1", []),
             ),
             (
                 "pickOneAtLeast",
@@ -281,7 +281,7 @@ class Site(unittest.TestCase):
         for change in (
             lambda: tab.get_by_role("slider", name="Load").fill("70"),
             lambda: tab.select_option("#trouble", "slow"),
-            lambda: tab.select_option("#left", "modern"),
+            lambda: tab.select_option("#left", "classic"),
             lambda: tab.fill("#left_isolation", "0 0 500 500 500 500 500"),
             lambda: tab.select_option("#right", "classic"),
             lambda: tab.uncheck("#right_switch"),
@@ -317,7 +317,9 @@ class Site(unittest.TestCase):
         ):
             with self.subTest(settings):
                 tab.goto(f"{self.address}docs/playground.html?{settings}")
-                self.assertIn(f".json: {self.settled(tab)}\n", self.native(tab).stderr)
+                # The command adds the path to a strategy's error, which WebAssembly can't catch.
+                path = "[0].settings." if settings.startswith("left_latency") else ""
+                self.assertIn(f".json: {path}{self.settled(tab)}\n", self.native(tab).stderr)
                 expect(tab.locator(".plots canvas")).to_have_count(0)
 
     def test_a_change_ends_a_long_run_of_the_playground(self):
