@@ -37,7 +37,7 @@ inline bool is_system_topic(std::string_view topic) {
   return std::ranges::count(kTopics, topic) > 0;
 }
 
-/// What is wrong with the name of a topic; nullopt if it is valid.
+/// Validates a topic name. Returns the error, or nullopt if the name is valid.
 inline std::optional<std::string_view> validate_topic(std::string_view topic) {
   constexpr std::string_view kLegal =
       "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789%|_-";

@@ -13,9 +13,9 @@ namespace {
 
 using test_cluster::Reaction;
 
-class TroubledRun {
+class RandomFaultRun {
  public:
-  TroubledRun(const producer::Settings& settings, unsigned seed)
+  RandomFaultRun(const producer::Settings& settings, unsigned seed)
       : random_(seed), is_classic_(std::holds_alternative<producer::ClassicRule>(settings.rule)) {
     sim_.publish("TBW102", 2);
     sim_.environment.set_latency(1);
@@ -116,8 +116,9 @@ TEST(JavaTroubles, EachSendEndsOnceInTimeAndHonestly) {
   for (unsigned seed = 0; seed < 32; ++seed) {
     SCOPED_TRACE(seed);
     const bool on = seed % 2 == 0;
-    const int succeeded = TroubledRun({.rule = producer::ClassicRule{on}}, seed).check_sends(80) +
-                          TroubledRun({.rule = producer::ModernRule{on}}, seed).check_sends(80);
+    const int succeeded =
+        RandomFaultRun({.rule = producer::ClassicRule{on}}, seed).check_sends(80) +
+        RandomFaultRun({.rule = producer::ModernRule{on}}, seed).check_sends(80);
     EXPECT_GT(succeeded, 16);
     EXPECT_LT(succeeded, 144);
   }

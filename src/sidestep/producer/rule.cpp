@@ -136,7 +136,7 @@ class JavaRound final : public Round {
 
  private:
   /// [PR-59] Java wraps the cause of a failure, and may hide that a broker has stored the message.
-  /// So the reports decide what the user is told.
+  /// So the result is derived from the outcomes of the attempts.
   void note(std::int32_t attempt, ObservationKind what, std::int32_t code) {
     if (what == ObservationKind::answer) result_ = {Ending::answered, code, attempt};
     if (result_ && result_->ending == Ending::answered) return;

@@ -50,7 +50,7 @@ Each column is a kind of trouble, and a cell shows its worst case. ✓ is good, 
 Plain text is *weak*: users suffer. **Bold text** is *broken*: the client's own maintainers would \
 call it a bug. † marks a failure that real servers have not shown.
 
-The counts are kinds of trouble, so one missing retry does not count in every case that it spoils. \
+The counts are kinds of fault, so one missing retry does not count in every case that it spoils. \
 The client with the fewest broken kinds comes first; then the weak kinds decide. \
 Our producer was developed with these cases, and the other clients were not.
 
