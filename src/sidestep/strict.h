@@ -125,7 +125,8 @@ class Send {
     request.mode = options.oneway ? core::Mode::oneway : core::Mode::sync;
     request.retry_not_ok = options.retry_not_ok;
     request.explicit_queue = named_.has_value();
-    attempts_.reserve(2);  // enough for a send without a retry
+    attempts_.reserve(3);  // enough for a send without a retry
+    make_room();
     topic_ = strategy_.add(topic);
     if (named_) request.queue = {strategy_.hold(entry().route.owner_of(*named_)), named_->queue_id};
     ++entry().sends;
@@ -192,6 +193,9 @@ class Send {
   std::span<const core::AttemptState> made() const {
     return {attempts_.data(), static_cast<std::size_t>(state_.attempts)};
   }
+  /// Each step of the rule needs a free slot for an attempt. The second slot is for the step in the
+  /// destructor, which must not allocate.
+  void make_room() { attempts_.resize(static_cast<std::size_t>(state_.attempts) + 2); }
   void require_started() const {
     detail::require(state_.phase != core::SendPhase::idle, "send", "is new; call start() first");
   }
@@ -206,7 +210,7 @@ class Send {
     using enum core::SendActionKind;
     now_ = now;
     follow_named_queue();
-    attempts_.resize(static_cast<std::size_t>(state_.attempts) + 1);  // room for one more
+    make_room();
     core::SendAction action = step_rule(event);
     Step next;
     while (action.kind == select || (action.kind == route_query && !queries_routes_)) {
@@ -220,7 +224,7 @@ class Send {
     if (action.kind == route_query)
       next.query = action.from_template ? Query::template_topic : Query::topic;
     if (action.kind == attempt) {
-      const core::AttemptState& last = attempts_.back();
+      const core::AttemptState& last = made().back();
       strategy_.names.hold(last.queue.broker);
       if (!named_ && last.repeats > 0)  // [ST-33]
         queues_.push_back(queues_[static_cast<std::size_t>(last.repeats - 1)]);
