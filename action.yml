@@ -1,7 +1,7 @@
 # Checks a RocketMQ client in GitHub Actions: docs/test-your-port.md, docs/test-your-client.md
 # Its script has run on Debian, but GitHub has never run it.
 name: sidestep
-description: Check how a RocketMQ client copes with sick brokers
+description: Check how a RocketMQ client copes with unhealthy brokers
 inputs:
   command:
     description: the command that starts your program, or your adapter

@@ -8,11 +8,10 @@ BenchWorld::BenchWorld(const WorldShape& shape) {
     for (std::uint32_t id = 0; id < each; ++id)
       queues.push_back({broker, static_cast<std::int32_t>(id)});
     const bool isolated = broker < shape.isolated, reachable = !isolated || shape.reachable;
-    const core::AttemptResult trouble =
+    const core::AttemptResult fault =
         reachable ? core::AttemptResult::busy : core::AttemptResult::failed;
     items_.push_back(core::record_result(core::record_attempt({}, {kNow - 10, 0}),
-                                         isolated ? trouble : core::AttemptResult::stored, 10,
-                                         kNow));
+                                         isolated ? fault : core::AttemptResult::stored, 10, kNow));
   }
   turn_.build(queues);
   marks_.resize(shape.brokers);

@@ -3,9 +3,9 @@
 //
 //   blocking_producer HOST:PORT TOPIC classic|modern|strict
 #include <sidestep/fault_strategy.h>
-#include <sidestep/protocol/answers.h>
 #include <sidestep/protocol/decoder.h>
 #include <sidestep/protocol/requests.h>
+#include <sidestep/protocol/responses.h>
 #include <sidestep/publish_info.h>
 #include <sidestep/strict.h>
 #include <sidestep/validation.h>
@@ -100,7 +100,7 @@ struct Producer {
         transport.call(name_server, to_command(protocol::RouteRequest{topic}), now() + 3s);
     const auto* response = std::get_if<protocol::Command>(&reply);
     if (response == nullptr) return;
-    const auto route = protocol::read_route_answer(*response);
+    const auto route = protocol::read_route_response(*response);
     if (!route || !route->broker_datas) return;
     const auto info = to_publish_info(*route);
     if (std::holds_alternative<RouteError>(info)) return;
@@ -126,8 +126,8 @@ struct Producer {
     const auto reply = transport.call(masters[step.broker], to_command(request), step.deadline);
     if (const auto* failure = std::get_if<ObservationKind>(&reply)) return {*failure, 0};
     const auto& response = std::get<protocol::Command>(reply);
-    const auto stored = protocol::read_send_answer(response);
-    if (stored) return {answer, response.code};
+    const auto stored = protocol::read_send_response(response);
+    if (stored) return {core::ObservationKind::response, response.code};
     if (stored.error().kind == protocol::ErrorKind::refused) return {broker_error, response.code};
     return {undecodable, 0};
   }

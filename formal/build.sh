@@ -32,11 +32,11 @@ closed() {
 
 # check_assumptions LIST
 check_assumptions() {
-  local planted name
+  local injected name
   closed "$1" || { cat assumptions.txt >&2; die "a theorem rests on an axiom or on an unfinished proof"; }
-  for planted in "$formal"/planted/*.v; do  # the check itself must work
-    cp "$planted" .
-    name=$(basename "$planted")
+  for injected in "$formal"/injected/*.v; do  # the check itself must work
+    cp "$injected" .
+    name=$(basename "$injected")
     compile "$name"
     if closed "$(theorems "$name")"; then die "the check for axioms accepted $name"; fi
     rm "$name" "${name}o"

@@ -6,7 +6,7 @@ add_library(sidestep_replay_main OBJECT replay_main.cpp)
 target_include_directories(sidestep_replay_main PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(sidestep_replay_main PRIVATE sidestep_warnings)
 
-# sidestep_fuzz(SUBJECT FAULTS LIBRARY SOURCE… [INPUTS FOLDER] [ENVIRONMENT NAME=VALUE]): a harness that can plant FAULTS faults. The tests
+# sidestep_fuzz(SUBJECT FAULTS LIBRARY SOURCE… [INPUTS FOLDER] [ENVIRONMENT NAME=VALUE]): a harness that can inject FAULTS faults. The tests
 # replay its corpus, or only this folder of the corpus. These inputs must reveal each fault.
 function(sidestep_fuzz subject faults library)
   cmake_parse_arguments(PARSE_ARGV 3 test "" "INPUTS;ENVIRONMENT" "")
@@ -22,7 +22,7 @@ function(sidestep_fuzz subject faults library)
   foreach(fault RANGE 1 ${faults})
     set(test fuzz.${subject}.fault${fault})
     add_test(NAME ${test} COMMAND sidestep_${subject}_replay ${corpus})
-    set_property(TEST ${test} PROPERTY ENVIRONMENT SIDESTEP_PLANTED=${fault} ${test_ENVIRONMENT})
+    set_property(TEST ${test} PROPERTY ENVIRONMENT SIDESTEP_INJECTED=${fault} ${test_ENVIRONMENT})
     set_property(TEST ${test} PROPERTY PASS_REGULAR_EXPRESSION "found: ")
   endforeach()
 

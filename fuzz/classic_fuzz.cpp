@@ -1,4 +1,4 @@
-// The statements about the classic algorithm hold at each step of every history. Planted fault n
+// The statements about the classic algorithm hold at each step of every history. Injected bug n
 // makes statement n false.
 #include "fuzz/harness.h"
 #include "proptests/classic_statements.h"
@@ -14,8 +14,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
   proptests::play_classic(bytes, [](proptests::Classic state, proptests::ClassicCall call) {
     for (const auto& [name, holds, false_with] : proptests::statements::kAll) {
-      const bool is_planted = planted == static_cast<int>(false_with);
-      state.fault = is_planted ? false_with : proptests::ClassicFault::none;
+      const bool is_injected = injected == static_cast<int>(false_with);
+      state.fault = is_injected ? false_with : proptests::ClassicFault::none;
       if (holds(state, call) == false)
         throw PropertyViolation(std::string(name) + " is false with " + state.in_words());
     }

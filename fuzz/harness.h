@@ -1,5 +1,5 @@
 // What all harnesses share: how they report a broken property, where they print their scenario, the
-// planted faults, and the events in a fuzzer's bytes.
+// injected bugs, and the events in a fuzzer's bytes.
 #pragma once
 
 #include <cstdlib>
@@ -31,10 +31,10 @@ inline void require(bool holds, const char* property,
 /// Gets the scenario of an input while it runs. Null while nobody reads it, as in a fuzzer.
 inline std::ostream* scenario_out = nullptr;
 
-/// The fault that the harness plants between itself and the code: 1, 2 and so on, from
-/// SIDESTEP_PLANTED. 0: none. The tests check that the corpus reveals each.
-inline const int planted = [] {
-  const char* const number = std::getenv("SIDESTEP_PLANTED");
+/// The fault that the harness injects between itself and the code: 1, 2 and so on, from
+/// SIDESTEP_INJECTED. 0: none. The tests check that the corpus reveals each.
+inline const int injected = [] {
+  const char* const number = std::getenv("SIDESTEP_INJECTED");
   return number == nullptr ? 0 : std::atoi(number);
 }();
 

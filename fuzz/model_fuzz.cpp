@@ -23,13 +23,14 @@ enum Bug {
 /// The call as the classes get it.
 Call with_injected_bug(Call call, const ModelProducer& model) {
   const Route& old_route = model.versions[model.current[call.topic]].route;
-  if (planted == keeps_old_route && !old_route.empty()) call.route = old_route;
-  if (planted == acts_before_it_throws && call.kind == Call::bad_argument) call.kind = Call::update;
-  if (planted == forgets_last_broker) call.last.clear();
-  if (planted == counter_never_overflows && call.number == INT32_MAX) --call.number;
-  if (planted == ignores_latency && call.kind == Call::update) call.time = 0;
-  if (planted == threads_share_a_counter && call.kind == Call::select) call.thread = 0;
-  if (planted == one_retry_too_many && call.options.retries == 2) call.options.retries = 3;
+  if (injected == keeps_old_route && !old_route.empty()) call.route = old_route;
+  if (injected == acts_before_it_throws && call.kind == Call::bad_argument)
+    call.kind = Call::update;
+  if (injected == forgets_last_broker) call.last.clear();
+  if (injected == counter_never_overflows && call.number == INT32_MAX) --call.number;
+  if (injected == ignores_latency && call.kind == Call::update) call.time = 0;
+  if (injected == threads_share_a_counter && call.kind == Call::select) call.thread = 0;
+  if (injected == one_retry_too_many && call.options.retries == 2) call.options.retries = 3;
   return call;
 }
 

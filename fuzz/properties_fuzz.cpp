@@ -13,13 +13,13 @@ enum Bug { ignores_refusals = 1, one_retry_too_many, blames_for_missing_topic, a
 
 /// The event as the classes get it.
 Event with_injected_bug(Event event) {
-  if (auto* begin = std::get_if<Begin>(&event); begin && planted == one_retry_too_many)
+  if (auto* begin = std::get_if<Begin>(&event); begin && injected == one_retry_too_many)
     ++begin->retries;
   if (auto* seen = std::get_if<Report>(&event)) {
-    if (planted == ignores_refusals && seen->what == ObservationKind::connect_refused)
+    if (injected == ignores_refusals && seen->what == ObservationKind::connect_refused)
       seen->what = ObservationKind::no_time;
-    if (planted == blames_for_missing_topic && seen->code == 17) seen->code = 14;
-    if (planted == any_status_is_ok && seen->what == ObservationKind::answer) seen->code = 0;
+    if (injected == blames_for_missing_topic && seen->code == 17) seen->code = 14;
+    if (injected == any_status_is_ok && seen->what == ObservationKind::response) seen->code = 0;
   }
   return event;
 }
@@ -52,7 +52,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const bool runs_twice = size > 0 && data[0] == 255;  // for the property that compares two runs
   History history{settings_of(scenario), {}};
   CheckedDriver checked{history.settings, scenario_out};
-  if (planted != 0) checked.injected_bug = with_injected_bug;
+  if (injected != 0) checked.injected_bug = with_injected_bug;
   run(scenario, limits_of(scenario), [&](const Event& event) {
     const Action action = checked.step(event).action;
     if (!checked.check.first_broken().empty())

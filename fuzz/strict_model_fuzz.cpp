@@ -22,11 +22,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   CheckedDriver classes{model.settings, scenario_out};
   classes.injected_bug = [&](Event event) {
     auto* const route = std::get_if<SetRoute>(&event);
-    if (planted == keeps_old_route && route && model.topics.contains(route->topic))
+    if (injected == keeps_old_route && route && model.topics.contains(route->topic))
       route->list = model.topics[route->topic].list;
     // A latency counts from the hand-over.
     const auto* const seen = std::get_if<Report>(&event);
-    if (planted == ignores_latency && seen && !model.sends.at(seen->slot).begin.oneway)
+    if (injected == ignores_latency && seen && !model.sends.at(seen->slot).begin.oneway)
       classes.driver.step(Report{seen->slot, seen->attempt, ObservationKind::handed_off});
     return event;
   };
@@ -34,7 +34,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     random.read(bytes.next());
     compare_step(model, classes, random_event(random, model));
     if (random.percent(3)) {
-      if (planted == acts_before_it_throws) classes.driver.step(SetCursor{"T", 0});
+      if (injected == acts_before_it_throws) classes.driver.step(SetCursor{"T", 0});
       call_with_bad_argument(model, classes.driver, random);
     }
     compare_states(model, classes.driver);

@@ -74,7 +74,7 @@ struct FaultItem {
 /// Java's MQFaultStrategy with its fault table. The caller sets `now` and `thread` between calls.
 struct Strategy {
   Behaviour behaviour;
-  bool latency_switch;
+  bool send_latency_fault_enable;
   /// The first value of a counter, or the random number of a reset.
   std::function<std::int32_t()> random;
   /// Stands for Java's shuffle: the broker with the lower lot comes first.
@@ -88,7 +88,7 @@ struct Strategy {
 
   /// [FT-1] [FT-4] [FT-5] MQFaultStrategy.updateFaultItem
   void update(const std::string& broker, Millis latency, bool failed, bool reachable) {
-    if (!latency_switch) return;
+    if (!send_latency_fault_enable) return;
     const auto above = table.upper_bound(failed ? latency_of_a_failure(behaviour) : latency);
     isolate(broker, latency, above == table.begin() ? 0 : std::prev(above)->second, reachable);
   }
@@ -131,8 +131,8 @@ struct Strategy {
   /// MQFaultStrategy.selectOneMessageQueue. The topic must have a queue. `last` is the broker of
   /// the previous attempt, or empty. `reset` is Java's resetIndex.
   Queue select(Topic& topic, const std::string& last, bool reset) {
-    const std::optional<Queue> queue = !latency_switch      ? select_in_turn(topic, last)
-                                       : behaviour < v5_1_4 ? select_classic(topic, last)
+    const std::optional<Queue> queue = !send_latency_fault_enable ? select_in_turn(topic, last)
+                                       : behaviour < v5_1_4       ? select_classic(topic, last)
                                                             : select_modern(topic, last, reset);
     return queue ? *queue : next_queue(topic);
   }

@@ -58,12 +58,12 @@ class Send {
     }
 
     // [SL-50]
-    const bool is_error = what != answer && what != handed_off && what != interrupted;
+    const bool is_error = what != response && what != handed_off && what != interrupted;
     const bool is_own_error = result.ending == Ending::client_error;
     strategy.update(attempt.queue.broker, strategy.now - attempt.start,
                     is_error && !(is_modern_ && is_own_error), what != broker_error);
 
-    const bool wants_better_status = what == answer && code != 0 && options_.retry_not_ok;
+    const bool wants_better_status = what == response && code != 0 && options_.retry_not_ok;
     if (wants_better_status) stored_ = result;
 
     if (!is_error && !wants_better_status)
@@ -106,7 +106,7 @@ class Send {
   /// [SL-12] What a single attempt returns or throws.
   static End result_of(ObservationKind what, std::int32_t code) {
     switch (what) {
-      case answer: return {Ending::answered, code};
+      case response: return {Ending::stored, code};
       case handed_off: return {Ending::handed_over};
       case broker_error: return {Ending::broker_error, code};
       case interrupted: return {Ending::interrupted};

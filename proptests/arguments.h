@@ -25,8 +25,8 @@ inline std::pair<ObservationKind, std::int32_t> random_result(support::Random& r
   using enum ObservationKind;
   const auto any = static_cast<ObservationKind>(random.between(0, static_cast<int>(handed_off)));
   const auto what =
-      random.of({answer, answer, broker_error, broker_error, connect_refused, any, any});
-  if (what == answer) return {what, random.of({0, 0, 0, 0, 10, 11, 12})};
+      random.of({response, response, broker_error, broker_error, connect_refused, any, any});
+  if (what == response) return {what, random.of({0, 0, 0, 0, 10, 11, 12})};
   if (what != broker_error) return {what, 0};
   return {what, random.of({1, 1, 2, 3, 13, 14, 16, 17, 29, 204, 205, 215, 1500, -1})};
 }
@@ -81,10 +81,10 @@ std::vector<BadCall> bad_calls_of_sends(auto new_send, auto* send, std::int32_t 
       {{"a second start", "send", [=] { send->start(now); }},
        {"timer", "now", [=] { send->timer(Time(bad)); }},
        {"report", "now", [=] { send->report(attempts, connect_refused, 0, Time(bad)); }},
-       {"report of attempt 0", "attempt", [=] { send->report(0, answer, 0, now); }},
-       {"report", "attempt", [=] { send->report(attempts + 1, answer, 0, now); }},
+       {"report of attempt 0", "attempt", [=] { send->report(0, response, 0, now); }},
+       {"report", "attempt", [=] { send->report(attempts + 1, response, 0, now); }},
        {"report", "what", [=] { send->report(attempts, ObservationKind{255}, 0, now); }},
-       {"report of an answer", "code", [=] { send->report(attempts, answer, 1, now); }},
+       {"report of an answer", "code", [=] { send->report(attempts, response, 1, now); }},
        {"report of an error", "code", [=] { send->report(attempts, broker_error, 0, now); }},
        {"report of silence", "code", [=] { send->report(attempts, silent, 1, now); }}});
   return calls;

@@ -39,7 +39,7 @@ RC_GTEST_PROP(Classic, picks_from_the_better_half, ()) { check_random_history();
 RC_GTEST_PROP(Classic, chosen_queue_exists, ()) { check_random_history(); }
 RC_GTEST_PROP(Classic, available_brokers_take_turns, ()) { check_random_history(); }
 
-TEST(Classic, a_planted_fault_makes_each_statement_false) {
+TEST(Classic, an_injected_bug_makes_each_statement_false) {
   for (const statements::Statement& statement : statements::kAll) {
     std::mt19937_64 random(1);
     bool is_false = false;

@@ -17,7 +17,7 @@ std::string text(const auto&... parts) {
 
 inline const char* name_of(core::ObservationKind what) {
   constexpr std::array kNames{
-      "answer",      "broker_error", "connect_refused", "connect_timed_out", "name_not_resolved",
+      "response",    "broker_error", "connect_refused", "connect_timed_out", "name_not_resolved",
       "send_failed", "undecodable",  "closed_fresh",    "closed_reused",     "silent",
       "no_address",  "no_time",      "bad_argument",    "flow_control",      "interrupted",
       "cancelled",   "handed_off"};
@@ -26,7 +26,7 @@ inline const char* name_of(core::ObservationKind what) {
 }
 
 inline const char* name_of(core::Ending ending) {
-  constexpr std::array kNames{"answered",     "handed_over",    "client_error",
+  constexpr std::array kNames{"stored",       "handed_over",    "client_error",
                               "broker_error", "remoting_error", "call_timeout",
                               "interrupted",  "cancelled",      "unchecked"};
   static_assert(kNames.size() - 1 == static_cast<std::size_t>(core::Ending::unchecked));

@@ -9,12 +9,12 @@
 
 #include "measure.h"
 #include "producer/io/address.h"
-#include "protocol/answers.h"
 #include "protocol/batch.h"
 #include "protocol/decoder.h"
 #include "protocol/frame.h"
 #include "protocol/header.h"
 #include "protocol/requests.h"
+#include "protocol/responses.h"
 
 namespace sidestep::bench {
 namespace {
@@ -62,8 +62,9 @@ class BareClient {
     names.write(*protocol::encode(protocol::to_command(protocol::RouteRequest{section.topic})));
     protocol::Decoder decoder;
     decoder.feed(names.read());
-    const auto answer = decoder.next();
-    const auto route = protocol::read_route_answer(answer ? answer->value() : protocol::Command{});
+    const auto response = decoder.next();
+    const auto route =
+        protocol::read_route_response(response ? response->value() : protocol::Command{});
     if (!route)
       throw std::runtime_error("the topic has no route: " + protocol::describe(route.error()));
     const std::string properties = "UNIQ_KEY\x01" + std::string(32, 'A') + "\x02WAIT\x01true\x02";

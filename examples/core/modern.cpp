@@ -8,7 +8,7 @@ const auto now = std::chrono::steady_clock::now;
 // Your transport goes here, and returns by the deadline. This one finds broker-a down.
 ObservationKind send_to(const sidestep::MessageQueue& queue, sidestep::Time /*deadline*/) {
   if (queue.broker_name == "broker-a") return ObservationKind::connect_refused;
-  return ObservationKind::answer;
+  return ObservationKind::response;
 }
 
 int main() {

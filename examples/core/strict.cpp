@@ -15,7 +15,7 @@ struct Result {
 // This one finds broker-a down.
 Result send_to(const sidestep::MessageQueue& queue, sidestep::Time /*deadline*/) {
   if (queue.broker_name == "broker-a") return {ObservationKind::connect_refused};
-  return {ObservationKind::answer};
+  return {ObservationKind::response};
 }
 
 int main() {

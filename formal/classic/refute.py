@@ -1,4 +1,4 @@
-"""Plants faults in a copy of src/sidestep/core/classic.h. Each makes one theorem false.
+"""Injects faults in a copy of src/sidestep/core/classic.h. Each makes one theorem false.
 
 usage: refute.py FOLDER
 """
@@ -6,7 +6,7 @@ import pathlib
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
-from planting import Fault, refute_all  # noqa: E402
+from injection import Fault, refute_all  # noqa: E402
 
 FAULTS = [
     Fault(

@@ -116,7 +116,7 @@ Qed.
 
 (* `result` matches the outsider's news for this observation, once a repeated rejection and a stalled attempt count as neutral. *)
 Definition classifies what code result :=
-  (result =? R.stored) || (result =? R.unsafe) = (what =? ObservationKind.answer) /\
+  (result =? R.stored) || (result =? R.unsafe) = (what =? ObservationKind.response) /\
   forall a now r,
   r = (if (result =? R.rejected) && returns a || (result =? R.unanswered) && stalled a then R.neutral else result) ->
     means (news_of a what code now) a now r.

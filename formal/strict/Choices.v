@@ -22,15 +22,15 @@ Record view_ok : Prop := {
   has_marks : forall b, 0 <= tried b /\ (V.is_retry view = false -> tried b = 0) }.
 Hypothesis Ok : view_ok.
 
-Definition beside seat := value (threshold_beside (item (id_at seat)) time (V.tolerance view)).
+Definition beside seat := value (threshold_from (item (id_at seat)) time (V.tolerance view)).
 Definition threshold := value (threshold_of view).
 #[global] Arguments threshold : simpl never. #[global] Arguments threshold_of : simpl never.
 
-(* threshold_beside() meets its specification for each broker of the view. *)
+(* threshold_from() meets its specification for each broker of the view. *)
 Lemma beside_spec seat :
-  gives (threshold_beside (item (id_at seat)) time (V.tolerance view))
+  gives (threshold_from (item (id_at seat)) time (V.tolerance view))
         (is_beside (item (id_at seat)) time (V.tolerance view)).
-Proof. pose proof (has_ranges Ok). eapply threshold_beside_spec; [apply Ok|lia..]. Qed.
+Proof. pose proof (has_ranges Ok). eapply threshold_from_spec; [apply Ok|lia..]. Qed.
 
 Definition is_calm_standard s := is_standard (item (id_at s)) = true /\ busy_lately (item (id_at s)) time = false.
 

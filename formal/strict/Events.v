@@ -157,7 +157,7 @@ Lemma note_failure_spec this n i what code : follows this n -> 0 <= i < count (l
   gives (StrictSend_note_failure this i what code) (fun next => follows next n /\ exists stale now later final error error_code unsafe,
     state next = S.set_unsafe_status (S.set_error_code (S.set_error (S.set_is_final (S.set_refresh_at_end (S.set_refresh_now (S.set_stale st
                    stale) now) later) final) error) error_code) unsafe /\
-    unsafe = (if what =? ObservationKind.answer then code else S.unsafe_status st) /\
+    unsafe = (if what =? ObservationKind.response then code else S.unsafe_status st) /\
       (Ending.handed_over < S.error st -> Ending.handed_over < error) /\
     (S.is_final st = true -> final = true) /\
     final = S.is_final st || is_final (is_named (the_send n)) what code /\
@@ -211,7 +211,7 @@ Proof.
             (if again then Some a else None) passed SendAction.default Queue.default (fun _ => false))) as Calm by calm.
   apply aside in Kind, Branch, Branch0. execute.
   { eapply gives_then; [exact (finish_spec _ heard _ _ Next)|]. intros [action next] (Finish & Ends & Code & Phase & Done). left.
-    apply finishes_well; [reflexivity|exact Finish|exact Phase|rewrite Ends; exact Done|cbn; now replace (SendEvent.what e =? ObservationKind.answer) with true
+    apply finishes_well; [reflexivity|exact Finish|exact Phase|rewrite Ends; exact Done|cbn; now replace (SendEvent.what e =? ObservationKind.response) with true
       by lia|lia]. }
   { replace again with true in * by (subst again; lia). assert (SendEvent.what e = ObservationKind.broker_error /\
       SendEvent.code e = 1500) as [What Code] by lia. clear Branch1. destruct Returns as [Returns].

@@ -8,9 +8,9 @@ Definition two_brokers := Turn.make (array_of (TurnEntry.make 0 0 0) [TurnEntry.
 
 Definition begins id time := Event id 0 time (value (send_begin (SendRequest.set_cached SendRequest.default Cached.queues))).
 Definition sees id time what code := Event id 0 time (value (send_observed what code 0)).
-Definition stored id time latency := [begins id time; sees id (time + latency) ObservationKind.answer 0].
+Definition stored id time latency := [begins id time; sees id (time + latency) ObservationKind.response 0].
 (* Broker a is not available, and the retry goes to b. *)
-Definition a_fails := [begins 1 0; sees 1 5 ObservationKind.broker_error 14; sees 1 10 ObservationKind.answer 0].
+Definition a_fails := [begins 1 0; sees 1 5 ObservationKind.broker_error 14; sees 1 10 ObservationKind.response 0].
 
 Definition attempt_at queue :=
   (SendAction.set_limit (SendAction.set_kind SendAction.default SendActionKind.attempt) 1000, Queue.make queue queue).
@@ -54,7 +54,7 @@ Proof. now vm_compute. Qed.
 Definition waits := (SendAction.set_limit (SendAction.set_kind SendAction.default SendActionKind.wait) 100, Queue.default).
 Example other_status_is_worth_hedging :
   forbids any_stored_message_counts waits
-    (stored 1 0 5 ++ [begins 2 5; sees 2 10 ObservationKind.answer 10; begins 3 10; Event 3 0 2900 (value send_timer)]).
+    (stored 1 0 5 ++ [begins 2 5; sees 2 10 ObservationKind.response 10; begins 3 10; Event 3 0 2900 (value send_timer)]).
 Proof. now vm_compute. Qed.
 Example final_error_ends_the_send : forbids hopeless_send_ends waits [begins 1 0; sees 1 5 ObservationKind.broker_error 13].
 Proof. now vm_compute. Qed.
@@ -72,11 +72,11 @@ Definition promises_c events :=
   forallb (fun m => is_promising m three_brokers c) moments &&
   existsb (fun m => does m SendActionKind.finish && (count (log (send_at m)) =? 3)) moments = true.
 Definition timer time := Event 4 0 time (value send_timer).
-Example two_of_three_are_silent : promises_c [timer 1015; timer 2015; timer 2115; sees 4 2120 ObservationKind.answer 0].
+Example two_of_three_are_silent : promises_c [timer 1015; timer 2015; timer 2115; sees 4 2120 ObservationKind.response 0].
 Proof. now vm_compute. Qed.
 Example two_of_three_are_dead :
   promises_c [sees 4 16 ObservationKind.connect_refused 0; sees 4 17 ObservationKind.connect_refused 0;
-              sees 4 22 ObservationKind.answer 0].
+              sees 4 22 ObservationKind.response 0].
 Proof. now vm_compute. Qed.
 
 (* `safe` can be false: this call overflows. *)

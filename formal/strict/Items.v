@@ -130,11 +130,11 @@ Definition is_beside i now tolerance t :=
    (busy_lately i now = false -> t = 2 * expected i now + tolerance)).
 #[global] Arguments is_beside i now tolerance t /.
 
-(* threshold_beside() gives twice the expected cost plus the tolerance, or at least that if the broker was busy.
+(* threshold_from() gives twice the expected cost plus the tolerance, or at least that if the broker was busy.
    A broker that is no standard (ST-7) sets no threshold. *)
-Lemma threshold_beside_spec count i now tolerance :
+Lemma threshold_from_spec count i now tolerance :
   in_range count i -> is_time now -> 1 <= tolerance <= 1000000 ->
-  gives (threshold_beside i now tolerance) (is_beside i now tolerance).
+  gives (threshold_from i now tolerance) (is_beside i now tolerance).
 Proof.
   unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since i) now).
   enter. execute; simplify; arithmetic.
@@ -190,6 +190,6 @@ Proof.
   intros Range Now Count T. destruct (isolation_spec count i t now Range Now T) as [Safe Duration]. unfold in_range in Range.
   enter. execute. eexists. split; [exact Duration|]. simplify. lia.
 Qed.
-#[global] Arguments is_isolated : simpl never. #[global] Arguments threshold_beside : simpl never.
+#[global] Arguments is_isolated : simpl never. #[global] Arguments threshold_from : simpl never.
 #[global] Arguments record_attempt : simpl never. #[global] Arguments record_result : simpl never.
 #[global] Arguments record_hand_over : simpl never.

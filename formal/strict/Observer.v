@@ -97,7 +97,7 @@ Inductive news := Result (r : result) | Declined | Unanswered | Nothing.
 Definition news_of (a : attempt) what code now :=
   let wait := waited (since a) now in
   let least := if stalled a then 0 else wait in
-  if what =? ObservationKind.answer then Result (if code =? 0 then Stored least wait else Unsafe least wait)
+  if what =? ObservationKind.response then Result (if code =? 0 then Stored least wait else Unsafe least wait)
   else if what =? ObservationKind.broker_error then
     if code =? 1 then (if returns a then Nothing else Result Rejected)
     else if code =? 2 then Result Busy else if code =? 14 then Result Failed else Declined
@@ -149,7 +149,7 @@ Definition end_attempt i what code now (n : notes) :=
   {| brokers := update (brokers n) (target a)
                        (note_end (is_oneway s) (news_of a what code now) a now (selections n) (brokers n (target a)));
      selections := selections n;
-     usual_wait := if what =? ObservationKind.answer then (if stalled a then 0 else waited (since a) now)
+     usual_wait := if what =? ObservationKind.response then (if stalled a then 0 else waited (since a) now)
                    else usual_wait n;
      the_send := with_attempts (update (attempts s) i (closed a (is_refusal what code))) s |}.
 

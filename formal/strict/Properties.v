@@ -144,7 +144,7 @@ Fixpoint reached log :=
   end.
 (* The latest store status that a broker gave. *)
 Fixpoint status log :=
-  match log with [] => None | Ended what code :: l => if what =? ObservationKind.answer then Some code else status l | _ :: l => status l end.
+  match log with [] => None | Ended what code :: l => if what =? ObservationKind.response then Some code else status l | _ :: l => status l end.
 
 (* Whether an error is final, that is, not transient. The codes 204 and 205 are retried only at another broker. *)
 Definition is_final (named : bool) what code :=
@@ -207,8 +207,8 @@ Definition one_honest_result :=
   if negb (fits m) then does m SendActionKind.ignore
   else if does m SendActionKind.finish then
     match status (log s) with
-    | Some code => ends_as Ending.answered && (SendEnd.code (SendAction.end_ (action m)) =? code)
-    | None => negb (ends_as Ending.answered) && Bool.eqb (ends_as Ending.handed_over) handed_over
+    | Some code => ends_as Ending.stored && (SendEnd.code (SendAction.end_ (action m)) =? code)
+    | None => negb (ends_as Ending.stored) && Bool.eqb (ends_as Ending.handed_over) handed_over
     end
   else
     (does m SendActionKind.wait || does m SendActionKind.route_query || does m SendActionKind.attempt) &&
@@ -233,7 +233,7 @@ Fixpoint doubts_route log :=
   | _ :: l => doubts_route l
   end.
 
-Definition fails := does m SendActionKind.finish && negb (ends_as Ending.answered || ends_as Ending.handed_over || aborts (event m)).
+Definition fails := does m SendActionKind.finish && negb (ends_as Ending.stored || ends_as Ending.handed_over || aborts (event m)).
 (* A send that names no queue has a route, an untried broker, an attempt left, at least 10 ms left, and no final error. *)
 Definition can_try_another_broker :=
   negb (is_named s) && ((SendRequest.cached (request s) =? Cached.queues) || was_routed (log s)) && negb (had_final_error (is_named s) (log s)) &&
@@ -388,7 +388,7 @@ Definition is_promising first_list good :=
   has_usual_settings first_list && is_punctual && is_undisturbed &&
   keeps_list first_list good && stores_promptly good && has_seen_no_overload good.
 
-Definition ends_only_as_stored := does m SendActionKind.finish ==> ends_as Ending.answered.
+Definition ends_only_as_stored := does m SendActionKind.finish ==> ends_as Ending.stored.
 
 End AtAMoment.
 

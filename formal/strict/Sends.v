@@ -201,10 +201,10 @@ Lemma finishes_well selected m action next :
   fits m = true -> SendAction.kind action = SendActionKind.finish -> S.phase (state next) = SendPhase.done ->
     follows m next (note_finish ending (now m) (noted m)) ->
   match status (log s) with
-  | Some code => ending = Ending.answered /\ SendEnd.code (SendAction.end_ action) = code
-  | None => ending <> Ending.answered /\ (ending =? Ending.handed_over) = is_oneway s && is_hand_over (event m)
+  | Some code => ending = Ending.stored /\ SendEnd.code (SendAction.end_ action) = code
+  | None => ending <> Ending.stored /\ (ending =? Ending.handed_over) = is_oneway s && is_hand_over (event m)
   end ->
-  (Ending.answered <= ending <= Ending.handed_over \/ aborts (event m) = true \/ (some_attempt s is_open = true -> time_left_at m <= 0) /\
+  (Ending.stored <= ending <= Ending.handed_over \/ aborts (event m) = true \/ (some_attempt s is_open = true -> time_left_at m <= 0) /\
     is_stuck m) ->
   acts_well selected m (action, next).
 Proof.

@@ -1,4 +1,4 @@
-"""Plants faults in a copy of src/sidestep/core, and checks that the proofs can't accept them.
+"""Injects faults in a copy of src/sidestep/core, and checks that the proofs can't accept them.
 
 usage: refute.py FOLDER WRONG_RULES
 
@@ -14,7 +14,7 @@ import sys
 from fractions import Fraction
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
-from planting import ROOT, is_refuted, prepare, translate  # noqa: E402
+from injection import ROOT, is_refuted, prepare, translate  # noqa: E402
 
 MOST_BROKERS = 17  # of a scenario
 WORDING = [

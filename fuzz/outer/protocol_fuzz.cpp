@@ -38,9 +38,9 @@ DecoderOutput decode(std::string_view stream, std::size_t most) {
   while (!stream.empty() && !all.error) {
     std::string_view piece = stream.substr(0, most < stream.size() ? 1 + random() % most : most);
     stream.remove_prefix(piece.size());
-    if (planted == 1 && decoder.pending() == 4) piece.remove_prefix(1);
+    if (injected == 1 && decoder.pending() == 4) piece.remove_prefix(1);
     decoder.feed(piece);
-    if (planted == 3 && decoder.pending() == 6)
+    if (injected == 3 && decoder.pending() == 6)
       announced = std::string(announced_length(given, given.size() - stream.size() - 6), ' ');
     for (auto next = decoder.next();; next = decoder.next()) {
       if (!next) all.error = next.error();
@@ -55,16 +55,16 @@ DecoderOutput decode(std::string_view stream, std::size_t most) {
 /// Fault 2: the sign of a request id is lost.
 void check_written_again(const protocol::Command& command) {
   protocol::Command sent = command;
-  if (planted == 2) sent.opaque &= INT32_MAX;
+  if (injected == 2) sent.opaque &= INT32_MAX;
   const protocol::Result<std::string> frame = protocol::encode(sent);
   require(frame.has_value(), "a decoded command can't be encoded");
   const DecoderOutput again = decode(*frame, frame->size());
   require(again.commands.size() == 1 && again.commands[0] == command,
           "a command changes when it is written and read");
   protocol::Decoder decoder;
-  protocol::AnswerFields fields;
+  protocol::ResponseFields fields;
   decoder.feed(*frame);
-  require(decoder.next(&fields) && fields == protocol::AnswerFields::of(command.ext),
+  require(decoder.next(&fields) && fields == protocol::ResponseFields::of(command.ext),
           "the fields of an answer differ without a map");
 }
 

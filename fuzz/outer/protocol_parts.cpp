@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "protocol/answers.h"
 #include "protocol/batch.h"
 #include "protocol/compression.h"
 #include "protocol/frame.h"
 #include "protocol/message_id.h"
 #include "protocol/properties.h"
 #include "protocol/requests.h"
+#include "protocol/responses.h"
 #include "protocol/signature.h"
 #include "publish_info.h"
 #include "validation.h"
@@ -89,7 +89,7 @@ void check_validation(std::string_view topic, std::int64_t body_size) {
 
 void check_route(const protocol::Command& command, const RouteData& route) {
   for (const auto keys : {protocol::IntegerKeys::quoted, protocol::IntegerKeys::bare}) {
-    const auto again = protocol::read_route_answer(protocol::answer_to(command, route, keys));
+    const auto again = protocol::read_route_response(protocol::response_to(command, route, keys));
     require(again ? *again == route : again.error().kind == protocol::ErrorKind::missing,
             "a route changes when it is written and read");
   }
@@ -100,11 +100,12 @@ void check_route(const protocol::Command& command, const RouteData& route) {
 void check_answer(const protocol::Command& command) {
   const std::optional<protocol::Error> error = protocol::error_of(command);
   if (error) check_error(*error);
-  require(!error || !protocol::read_route_answer(command), "an error is read as a route");
-  const auto answer = protocol::read_send_answer(command);
-  if (!answer) return check_error(answer.error());
-  const auto again = protocol::read_send_answer(protocol::answer_to(command, *answer));
-  require(again.has_value() && *again == *answer, "an answer changes when it is written and read");
+  require(!error || !protocol::read_route_response(command), "an error is read as a route");
+  const auto response = protocol::read_send_response(command);
+  if (!response) return check_error(response.error());
+  const auto again = protocol::read_send_response(protocol::response_to(command, *response));
+  require(again.has_value() && *again == *response,
+          "an answer changes when it is written and read");
 }
 
 void check_properties(std::string_view text) {

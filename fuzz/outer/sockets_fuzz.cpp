@@ -45,9 +45,9 @@ void send(test_cluster::Cluster& cluster, producer::Producer& producer, const In
   const producer::Message message{.topic = record.x == 0 ? "unknown" : "T", .body = body};
   producer::SendResult result =
       producer.send(message, {.timeout = std::chrono::milliseconds(timeout_of(record))});
-  if (planted == 1 && result.error && result.error->code == core::kNoPermission)
+  if (injected == 1 && result.error && result.error->code == core::kNoPermission)
     result.error.reset();
-  if (planted == 2) result.may_be_stored = false;
+  if (injected == 2) result.may_be_stored = false;
   bool stored = false;
   cluster.with([&](test_cluster::Cluster& c) {
     for (std::size_t b = 0; b < kBrokers; ++b)

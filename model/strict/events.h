@@ -52,7 +52,7 @@ struct Begin {
 struct Report {
   std::int32_t slot = 0;
   std::int32_t attempt = 0;  ///< 0: the last one that is open
-  ObservationKind what = ObservationKind::answer;
+  ObservationKind what = ObservationKind::response;
   std::int32_t code = 0;
 };
 struct Timer {
@@ -92,7 +92,7 @@ struct Waiting {
   bool operator==(const Waiting&) const = default;
 };
 struct Finished {
-  Ending ending = Ending::answered;
+  Ending ending = Ending::stored;
   std::int32_t code = 0;
   std::int32_t attempts = 0;
   bool refresh = false;

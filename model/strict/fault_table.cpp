@@ -54,7 +54,7 @@ FaultItem item_of(const Producer& producer, const std::string& broker) {
 /// [ST-2]
 Result result_of(ObservationKind what, std::int32_t code) {
   switch (what) {
-    case ObservationKind::answer: return code == kSuccess ? Result::stored : Result::unsafe;
+    case ObservationKind::response: return code == kSuccess ? Result::stored : Result::unsafe;
     case ObservationKind::broker_error:
       if (code == kSystemError) return Result::rejected;
       if (code == kSystemBusy) return Result::busy;

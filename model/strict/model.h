@@ -49,7 +49,7 @@ struct FaultItem {
 
 /// What a send is waiting for. It waits for a fresh route [ST-31] and for the end of a back-off
 /// [ST-32] even with open attempts.
-enum class SendPhase { route, template_route, answer, fresh_route, back_off };
+enum class SendPhase { route, template_route, response, fresh_route, back_off };
 
 /// An attempt. Send::brokers has its broker.
 struct AttemptState {
@@ -81,8 +81,8 @@ struct Send {
   bool refresh = false;         ///< the next action asks for an early refresh of the route
   std::int64_t timer_at = 0;    ///< when the send needs a timer [ST-26]
   std::size_t failed_last = 0;  ///< the number of the attempt that failed last; 0: none
-  ObservationKind failure = ObservationKind::answer;  ///< how this attempt failed
-  bool error_is_final = false;                        ///< [ST-28]
+  ObservationKind failure = ObservationKind::response;  ///< how this attempt failed
+  bool error_is_final = false;                          ///< [ST-28]
   std::vector<std::string> refused{};  ///< the brokers that have refused the message [ST-29]
   bool refresh_at_end = false;  ///< the finish asks for an early refresh of the route [ST-30]
   bool was_overdue = false;     ///< the newest open attempt has waited for its limit before [ST-30]
@@ -96,7 +96,7 @@ struct Send {
   bool named() const { return begin.queue.has_value(); }
   std::int32_t made() const { return static_cast<std::int32_t>(attempts.size()); }
   bool waits_for_route() const {
-    return phase != SendPhase::answer && phase != SendPhase::back_off;
+    return phase != SendPhase::response && phase != SendPhase::back_off;
   }
 };
 
@@ -155,7 +155,7 @@ void use_choice(Producer& producer, Topic& topic, const Choice& choice);
 
 // ---- send.cpp ----
 Action start(Producer& producer, Send& send);
-Action resume(Producer& producer, Send& send, const LookedUp& answer);
+Action resume(Producer& producer, Send& send, const LookedUp& response);
 Action resume(Producer& producer, Send& send, const Report& seen);
 Action resume(Producer& producer, Send& send, const Timer&);
 

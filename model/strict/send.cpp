@@ -94,7 +94,7 @@ Action finish(Producer& producer, const Send& send, Ending ending, std::int32_t 
 /// [ST-27] A store status goes before any error.
 Action finish_unless_stored(Producer& producer, const Send& send, Ending ending,
                             std::int32_t code) {
-  if (send.stored_status) return finish(producer, send, Ending::answered, *send.stored_status);
+  if (send.stored_status) return finish(producer, send, Ending::stored, *send.stored_status);
   return finish(producer, send, ending, code);
 }
 
@@ -281,7 +281,7 @@ Action continue_send(Producer& producer, Send& send) {
     if (producer.now < send.delayed_until)
       return wait_for(producer, send, send.delayed_until - producer.now);
   }
-  send.phase = SendPhase::answer;
+  send.phase = SendPhase::response;
   if (open != nullptr && !is_overdue)
     return wait_for(producer, send, open->limit - wait_of(producer, *open));
   if (!can_start_attempt(producer, send)) return wait_for(producer, send, left(producer, send));
@@ -326,8 +326,8 @@ void remember_failure(Send& send, std::size_t number, ObservationKind what, std:
         what == ObservationKind::broker_error && (code == kSystemError || code == kSystemBusy);
     (can_wait ? send.refresh_at_end : send.refresh) = true;  // [ST-30]
   }
-  if (what == ObservationKind::answer) send.stored_status = code;      // [ST-27]
-  if (what == ObservationKind::answer || send.error_is_final) return;  // [ST-28]
+  if (what == ObservationKind::response) send.stored_status = code;      // [ST-27]
+  if (what == ObservationKind::response || send.error_is_final) return;  // [ST-28]
   send.error = error_of(what, code);
   send.error_is_final = is_final(what, code, send.named());
 }
@@ -350,21 +350,21 @@ Action start(Producer& producer, Send& send) {
   return query_first_route(producer, send, SendPhase::route);
 }
 
-Action resume(Producer& producer, Send& send, const LookedUp& answer) {
+Action resume(Producer& producer, Send& send, const LookedUp& response) {
   if (!send.waits_for_route()) return NoAction{};
   follow_named_queue(producer, send);
   notice_hold_up(producer, send);
-  const bool has_queues = !answer.failure && has_list(producer, send);
+  const bool has_queues = !response.failure && has_list(producer, send);
   if (send.phase == SendPhase::fresh_route) {
     if (has_queues) send.refused.clear();  // [ST-29]
-    send.phase = SendPhase::answer;
+    send.phase = SendPhase::response;
     return continue_send(producer, send);
   }
   if (has_queues) return continue_send(producer, send);
-  if (answer.failure == RouteQueryFailure::unknown_topic && send.phase == SendPhase::route)
+  if (response.failure == RouteQueryFailure::unknown_topic && send.phase == SendPhase::route)
     return query_first_route(producer, send, SendPhase::template_route);
   const std::int32_t code =
-      answer.failure == RouteQueryFailure::no_name_server ? kClientNoNameServer : kClientNoRoute;
+      response.failure == RouteQueryFailure::no_name_server ? kClientNoNameServer : kClientNoRoute;
   return finish(producer, send, Ending::client_error, code);  // [ST-17]
 }
 
@@ -388,9 +388,10 @@ Action resume(Producer& producer, Send& send, const Report& seen) {
   }
   close_attempt(producer, send, number, result_of(seen.what, seen.code));
   // [ST-27]
-  if (seen.what == ObservationKind::answer && (seen.code == kSuccess || !send.begin.retry_not_ok)) {
+  if (seen.what == ObservationKind::response &&
+      (seen.code == kSuccess || !send.begin.retry_not_ok)) {
     give_up_open_attempts(producer, send);
-    return finish(producer, send, Ending::answered, seen.code);
+    return finish(producer, send, Ending::stored, seen.code);
   }
   const bool may_repeat = !send.attempts[number - 1].is_repetition && !send.error_is_final &&
                           left(producer, send) >= kLeastTime;

@@ -96,7 +96,7 @@ std::string line_of(const Call& call) {
 }
 
 std::string lines_of(const Script& script) {
-  std::string lines = script.latency_switch ? "case on\n" : "case off\n";
+  std::string lines = script.send_latency_fault_enable ? "case on\n" : "case off\n";
   for (const Call& call : script.calls) lines += line_of(call) + "\n";
   return lines;
 }

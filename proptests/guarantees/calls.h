@@ -57,7 +57,7 @@ using Call = std::variant<Route, Update, Wait, Select>;
 
 /// All calls of one new strategy.
 struct Script {
-  bool latency_switch = true;
+  bool send_latency_fault_enable = true;
   std::vector<Call> calls;
   bool operator==(const Script&) const = default;
 };

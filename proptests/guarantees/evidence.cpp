@@ -89,7 +89,8 @@ Evidence Search::shrink(Scenario scenario, Evidence evidence, std::size_t most_s
 
 std::vector<std::string> in_words(const Evidence& evidence, const IsolationRule& rule) {
   std::vector<std::string> lines;
-  if (!evidence.script.latency_switch) lines.emplace_back("sendLatencyFaultEnable is off");
+  if (!evidence.script.send_latency_fault_enable)
+    lines.emplace_back("sendLatencyFaultEnable is off");
   std::span<const Call> calls = std::span(evidence.script.calls).first(evidence.breach.call + 1);
   std::span<const std::string> answers = evidence.answers;
   while (!calls.empty()) {

@@ -32,7 +32,7 @@ bool may_fall_back(model::Behaviour behaviour, const Cluster& cluster, const Sel
 
 Situation situation_of(model::Behaviour behaviour, const IsolationRule& rule, const Script& script,
                        const Breach& breach) {
-  if (!script.latency_switch) return Situation::switch_off;
+  if (!script.send_latency_fault_enable) return Situation::switch_off;
   Cluster cluster(rule, true);
   for (std::size_t i = 0; i <= breach.call; ++i) {
     cluster.apply(script.calls[i]);

@@ -41,10 +41,10 @@ std::string advice_for_unknown(const std::string& name) {
 /// Makes the calls of a script on the model.
 class JavaStrategy {
  public:
-  JavaStrategy(model::Behaviour behaviour, const IsolationRule& rule, bool latency_switch,
-               support::Random& random)
+  JavaStrategy(model::Behaviour behaviour, const IsolationRule& rule,
+               bool send_latency_fault_enable, support::Random& random)
       : rule_(rule),
-        strategy_{behaviour, latency_switch,
+        strategy_{behaviour, send_latency_fault_enable,
                   [&random] { return static_cast<std::int32_t>(random.below(1U << 30U)); },
                   [this](const std::string& broker) {
                     return lots_.try_emplace(broker, strategy_.random()).first->second;
@@ -116,7 +116,7 @@ IsolationRule isolation_rule_of(model::Behaviour behaviour) {
 Player java_player(model::Behaviour behaviour, const IsolationRule& rule) {
   const auto random = std::make_shared<support::SeededRandom>(1, 0);
   return [behaviour, rule, random](const Script& script) {
-    JavaStrategy strategy(behaviour, rule, script.latency_switch, *random);
+    JavaStrategy strategy(behaviour, rule, script.send_latency_fault_enable, *random);
     for (const Call& call : script.calls) std::visit(strategy, call);
     return std::optional(std::move(strategy.answers));
   };

@@ -18,7 +18,7 @@ void Cluster::apply(const Call& call) {
   if (const auto* route = std::get_if<Route>(&call)) routes_[route->topic] = route->brokers;
   if (const auto* wait = std::get_if<Wait>(&call)) now_ += wait->time;
   const auto* update = std::get_if<Update>(&call);
-  if (update == nullptr || !latency_switch_) return;
+  if (update == nullptr || !send_latency_fault_enable_) return;
 
   const Millis end =
       now_ + (update->failed ? rule_.after_failure : rule_.after_latency(update->latency));
@@ -90,7 +90,8 @@ struct Series {
 
 class Judge {
  public:
-  Judge(const IsolationRule& rule, bool latency_switch) : cluster_(rule, latency_switch) {}
+  Judge(const IsolationRule& rule, bool send_latency_fault_enable)
+      : cluster_(rule, send_latency_fault_enable) {}
 
   std::vector<Breach> watch(const std::vector<Call>& calls, const Answers& answers) {
     auto answer = answers.begin();
@@ -187,7 +188,7 @@ class Judge {
 }  // namespace
 
 std::vector<Breach> judge(const IsolationRule& rule, const Script& script, const Answers& answers) {
-  return Judge(rule, script.latency_switch).watch(script.calls, answers);
+  return Judge(rule, script.send_latency_fault_enable).watch(script.calls, answers);
 }
 
 }  // namespace sidestep::guarantees

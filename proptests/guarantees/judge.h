@@ -69,8 +69,8 @@ struct IsolationRule {
 /// All that the calls so far say about the brokers.
 class Cluster {
  public:
-  Cluster(IsolationRule rule, bool latency_switch)
-      : rule_(std::move(rule)), latency_switch_(latency_switch) {}
+  Cluster(IsolationRule rule, bool send_latency_fault_enable)
+      : rule_(std::move(rule)), send_latency_fault_enable_(send_latency_fault_enable) {}
 
   void apply(const Call& call);
 
@@ -91,7 +91,7 @@ class Cluster {
 
  private:
   IsolationRule rule_;
-  bool latency_switch_;
+  bool send_latency_fault_enable_;
   Millis now_ = 0;
   std::map<std::string, std::vector<Broker>> routes_;
   std::map<std::string, Millis> isolated_until_;

@@ -23,8 +23,8 @@ bool is_far_from_overflow(std::int32_t counter) {
 template <class Rule>
 class PublicStrategy {
  public:
-  PublicStrategy(bool latency_switch, support::Random& random)
-      : strategy_({.send_latency_fault_enable = latency_switch,
+  PublicStrategy(bool send_latency_fault_enable, support::Random& random)
+      : strategy_({.send_latency_fault_enable = send_latency_fault_enable,
                    .seed = static_cast<std::uint32_t>(random.below(1U << 30U))}),
         random_(random),
         now_(milliseconds(random.of<Millis>({0, 1000, 1'800'000'000'000}))) {}
@@ -84,7 +84,7 @@ class PublicStrategy {
 
 template <class Rule>
 std::optional<Answers> play_on(const Script& script, support::Random& random) {
-  PublicStrategy<Rule> strategy(script.latency_switch, random);
+  PublicStrategy<Rule> strategy(script.send_latency_fault_enable, random);
   try {
     for (const Call& call : script.calls) std::visit(strategy, call);
   } catch (const std::exception& error) {
@@ -95,13 +95,14 @@ std::optional<Answers> play_on(const Script& script, support::Random& random) {
 
 /// The number of selections before the first one that may reach a defect of `classic`.
 std::size_t selections_that_classic_keeps(const Script& script, Guarantee guarantee) {
-  Cluster cluster(isolation_rule_of(model::classic), script.latency_switch);
+  Cluster cluster(isolation_rule_of(model::classic), script.send_latency_fault_enable);
   std::size_t selections = 0;
   for (const Call& call : script.calls) {
     cluster.apply(call);
     const auto* select = std::get_if<Select>(&call);
     if (select == nullptr) continue;
-    if (script.latency_switch && (!select->last.empty() || cluster.alternatives(*select).empty()))
+    if (script.send_latency_fault_enable &&
+        (!select->last.empty() || cluster.alternatives(*select).empty()))
       break;
     const bool has_isolation = cluster.not_isolated(select->topic) != cluster.route(select->topic);
     if (guarantee == Guarantee::shares && has_isolation) break;

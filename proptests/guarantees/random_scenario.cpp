@@ -15,7 +15,7 @@ class Generator {
         rule_(rule),
         has_clock_(has_clock),
         scenario_{random_.percent(85), {}},
-        cluster_(rule, scenario_.latency_switch),
+        cluster_(rule, scenario_.send_latency_fault_enable),
         is_large_(random_.percent(6)),
         percent_of_retries_(random_.of<std::size_t>({0, 40, 80})) {
     topics_.resize(random_.of<std::size_t>({1, 1, 1, 2, 2, 3}));

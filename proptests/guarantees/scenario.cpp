@@ -80,7 +80,7 @@ std::string broker_name(int number) {
 }
 
 std::optional<Script> script_of(const Scenario& scenario) {
-  Script script{scenario.latency_switch, {}};
+  Script script{scenario.send_latency_fault_enable, {}};
   Routes routes;
   std::set<std::string> updated;
   for (const Step& step : scenario.steps) {

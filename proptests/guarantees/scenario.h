@@ -20,7 +20,7 @@ using Step = std::variant<Call, Rounds>;
 
 /// A script in a short form, which is easy to shrink.
 struct Scenario {
-  bool latency_switch = true;
+  bool send_latency_fault_enable = true;
   std::vector<Step> steps;
 };
 

@@ -79,8 +79,8 @@ Expectation expectation_for(const Cluster& cluster, const Rounds& rounds) {
 class TableCase {
  public:
   TableCase(const Scenario& scenario, const IsolationRule& rule)
-      : script_{scenario.latency_switch, {}} {
-    Cluster cluster(rule, scenario.latency_switch);
+      : script_{scenario.send_latency_fault_enable, {}} {
+    Cluster cluster(rule, scenario.send_latency_fault_enable);
     for (const Step& step : scenario.steps) {
       const auto* call = std::get_if<Call>(&step);
       if (call == nullptr) {
@@ -95,7 +95,7 @@ class TableCase {
   }
 
   std::string text(const std::string& name, const Player& java) const {
-    return std::string("case ") + (script_.latency_switch ? "on " : "off ") +
+    return std::string("case ") + (script_.send_latency_fault_enable ? "on " : "off ") +
            (is_passed_by(java) ? "java-passes " : "java-fails ") + name + "\n" + lines_;
   }
 

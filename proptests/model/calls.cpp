@@ -47,7 +47,7 @@ std::string ModelProducer::apply(const Call& call) {
       versions.emplace_back(call.route);
       break;
     case Call::set_counter: topic.send_which_queue[strategy.thread] = call.number; break;
-    case Call::set_switch: strategy.latency_switch = call.on; break;
+    case Call::set_switch: strategy.send_latency_fault_enable = call.on; break;
     case Call::set_tables: strategy.table = call.table; break;
     case Call::update: strategy.update(call.broker, call.time, call.failed, call.reachable); break;
     case Call::remove: strategy.items.erase(call.broker); break;
@@ -55,7 +55,7 @@ std::string ModelProducer::apply(const Call& call) {
     case Call::select: return text(public_queue(strategy.select(topic, call.last, call.reset)));
     case Call::select_in_turn: {
       model::Strategy switched_off = strategy;
-      switched_off.latency_switch = false;
+      switched_off.send_latency_fault_enable = false;
       return text(public_queue(switched_off.select(topic, call.last, false)));
     }
     case Call::start_send: {

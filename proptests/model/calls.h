@@ -43,7 +43,7 @@ struct Call {
   Route route{};
   model::LatencyTable table{};
   model::SendOptions options{};
-  ObservationKind what = ObservationKind::answer;
+  ObservationKind what = ObservationKind::response;
   std::int32_t code = 0;
 };
 

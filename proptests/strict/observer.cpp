@@ -26,7 +26,7 @@ BrokerNews news_of(const AttemptNotes& attempt, AttemptEnd end, Millis wait) {
     return BrokerNews{BrokerNews::result, {kind}};
   };
   switch (end.what) {
-    case ObservationKind::answer:
+    case ObservationKind::response:
       return {BrokerNews::result,
               {end.code == 0 ? BrokerResult::stored : BrokerResult::unsafe,
                attempt.stalled ? 0 : wait, wait}};
@@ -211,7 +211,7 @@ void Observer::note_observation(SendMoment& moment, const Report& event) {
   AttemptNotes* const attempt = open_attempt_of(send, event.attempt);
   if (moment.aborts || attempt == nullptr) return;
   moment.is_hand_over = event.what == ObservationKind::handed_off;
-  if (event.what == ObservationKind::answer)
+  if (event.what == ObservationKind::response)
     moment.usual_wait = usual_wait_ = attempt->stalled ? 0 : wait_of_attempt(*attempt, now_);
   if (!moment.is_hand_over) {
     end_attempt(send, *attempt, send.ends.emplace_back(AttemptEnd{event.what, event.code}));

@@ -76,7 +76,7 @@ struct AttemptNotes {
 };
 
 struct AttemptEnd {
-  ObservationKind what = ObservationKind::answer;
+  ObservationKind what = ObservationKind::response;
   std::int32_t code = 0;
 };
 

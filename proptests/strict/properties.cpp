@@ -150,9 +150,9 @@ Finding keeps_share(const SendMoment& m, Right right, const char* reason) {
                        " got none of the last " +
                        support::counted(topic.list.queues.size(), "first attempt") +
                        ", although its broker " + reason);
-    const bool had_trouble = b.has_declined() || !is_within(b.last, m.tolerance) ||
-                             (right == Right::recovered && !is_within(b.before, m.tolerance));
-    at_stake = at_stake || (passed_over > 0 && had_trouble);
+    const bool had_error = b.has_declined() || !is_within(b.last, m.tolerance) ||
+                           (right == Right::recovered && !is_within(b.before, m.tolerance));
+    at_stake = at_stake || (passed_over > 0 && had_error);
   }
   return holds_if_at_stake(at_stake);
 }
@@ -180,10 +180,10 @@ std::int64_t reached_attempts(const SendNotes& s) {
 
 /// The latest store status that a broker gave.
 std::optional<std::int32_t> store_status(const SendNotes& s) {
-  const auto answer = std::find_if(s.ends.rbegin(), s.ends.rend(), [](AttemptEnd end) {
-    return end.what == ObservationKind::answer;
+  const auto response = std::find_if(s.ends.rbegin(), s.ends.rend(), [](AttemptEnd end) {
+    return end.what == ObservationKind::response;
   });
-  return answer == s.ends.rend() ? std::nullopt : std::optional(answer->code);
+  return response == s.ends.rend() ? std::nullopt : std::optional(response->code);
 }
 
 /// The codes 204 and 205 are retried only at another broker.
@@ -206,7 +206,7 @@ bool is_refusal(AttemptEnd end) {
 
 bool fails(const SendMoment& m) {
   const auto* end = m.does<Finished>();
-  return end && end->ending != Ending::answered && end->ending != Ending::handed_over && !m.aborts;
+  return end && end->ending != Ending::stored && end->ending != Ending::handed_over && !m.aborts;
 }
 
 /// An error code, or a missing address, since the latest route query.
@@ -380,10 +380,10 @@ void keep_promising(const SendMoment& m) {
 
 Finding is_honest(const SendMoment& m, const Finished& end) {
   const std::optional<std::int32_t> status = store_status(m.send);
-  if (status && (end.ending != Ending::answered || end.code != *status))
+  if (status && (end.ending != Ending::stored || end.code != *status))
     return broken_by("a broker has stored the message with the status " + std::to_string(*status) +
                      ", but the send does not say so");
-  if (!status && end.ending == Ending::answered)
+  if (!status && end.ending == Ending::stored)
     return broken_by("the send reports \"stored\", but no broker has confirmed the message");
   if (!status && (end.ending == Ending::handed_over) != (m.send.request.oneway && m.is_hand_over))
     return broken_by(m.is_hand_over ? "the send does not report its hand-over"
@@ -459,7 +459,7 @@ Finding avoidance(const SendMoment& m) {
   };
   if (!needs_gap(*m.chosen)) return holds_if_at_stake(some_broker(m, needs_gap) != nullptr);
   return broken_by("broker " + m.chosen->name +
-                   (has_failed(*m.chosen) ? " has failed" : " is in trouble") +
+                   (has_failed(*m.chosen) ? " has failed" : " is in fault") +
                    ", but gets a first attempt " + in_ms(passed_since(m.chosen->tried_at, m.now)) +
                    " after its last attempt. Another broker answers within " + in_ms(*best));
 }
@@ -600,7 +600,7 @@ Finding named_queue_is_kept(const SendMoment& m) {
 Finding stored_beside_a_prompt_broker(const SendMoment& m) {
   const auto* end = m.does<Finished>();
   if (!m.fits || end == nullptr || m.send.promising.empty()) return {};
-  if (end->ending == Ending::answered) return holds_if_at_stake(m.send.attempts.size() > 1);
+  if (end->ending == Ending::stored) return holds_if_at_stake(m.send.attempts.size() > 1);
   return broken_by("the send fails, although nothing speaks against broker " +
                    m.send.promising.front()->name);
 }

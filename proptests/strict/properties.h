@@ -15,7 +15,7 @@ namespace sidestep::proptests {
 struct Finding {
   enum Kind : std::uint8_t {
     /// the condition of the property is not met. For 3, 5 and 6 also: only brokers without any
-    /// trouble meet it
+    /// fault meet it
     not_at_stake,
     holds,
     broken,

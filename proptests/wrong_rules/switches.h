@@ -1,4 +1,4 @@
-// The switch that plant.cpp puts around each injected bug in a copy of the rule.
+// The switch that inject.cpp puts around each injected bug in a copy of the rule.
 #pragma once
 
 #include <type_traits>

@@ -133,8 +133,7 @@ public final class Load {
             run(all, Double.parseDouble(head[0]), Long.parseLong(head[1]), Long.parseLong(head[2]));
             awaitSends();
             System.out.println(String.join("\n", RESULTS));
-            Runtime.getRuntime().halt(
-                    0); // a shutdown would wait for the brokers that are in trouble
+            Runtime.getRuntime().halt(0); // a shutdown would wait for the brokers that are in fault
         } catch (Exception error) {
             error.printStackTrace();
             Runtime.getRuntime().halt(1);

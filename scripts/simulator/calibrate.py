@@ -20,7 +20,7 @@ import time
 
 import results
 
-# ms: as in the simulator, the figures count from the trouble on, and not in the last seconds
+# ms: as in the simulator, the figures count from the fault on, and not in the last seconds
 FROM, END, IGNORED = 5000, 25000, 3000
 CLUSTER = {
     "about": "",
@@ -35,19 +35,19 @@ CASES = {
     "pause": {
         "rate": 20,
         "load": 60,
-        "troubles": [{"kind": "pause", "brokers": ["a"], "from": FROM, "to": FROM + 1000}],
+        "faults": [{"kind": "pause", "brokers": ["a"], "from": FROM, "to": FROM + 1000}],
     },
-    "grey": {"troubles": [{"kind": "grey", "brokers": ["a"], "from": FROM}]},
-    "slow": {"troubles": [{"kind": "slow", "brokers": ["a"], "from": FROM, "delay": 700}]},
+    "grey": {"faults": [{"kind": "grey", "brokers": ["a"], "from": FROM}]},
+    "slow": {"faults": [{"kind": "slow", "brokers": ["a"], "from": FROM, "delay": 700}]},
     "all slow": {
         "load": 2,
-        "troubles": [{"kind": "slow", "brokers": ["a", "b", "c"], "from": FROM, "delay": 1100}],
+        "faults": [{"kind": "slow", "brokers": ["a", "b", "c"], "from": FROM, "delay": 1100}],
     },
     "long pause": {
         "rate": 12,
         "load": 80,
         "busy_after": 2000,
-        "troubles": [{"kind": "pause", "brokers": ["a"], "from": FROM, "to": FROM + 5000}],
+        "faults": [{"kind": "pause", "brokers": ["a"], "from": FROM, "to": FROM + 5000}],
     },
 }
 ROUTE = {
@@ -207,17 +207,17 @@ def start_ours(stack, sidestep, scenario, cluster, path):
     )
 
 
-def cause_trouble(trouble, clusters, began):
+def cause_fault(fault, clusters, began):
     down = {
         "do": "down",
-        "how": "paused" if trouble["kind"] == "pause" else trouble["kind"],
-        "delay": trouble.get("delay"),
+        "how": "paused" if fault["kind"] == "pause" else fault["kind"],
+        "delay": fault.get("delay"),
     }
     for moment, event in (("from", down), ("to", {"do": "up"})):
-        if moment in trouble:
-            time.sleep(max(0, began + trouble[moment] / 1000 - time.monotonic()))
+        if moment in fault:
+            time.sleep(max(0, began + fault[moment] / 1000 - time.monotonic()))
             for cluster in clusters:
-                cluster.tell(event | {"brokers": trouble["brokers"]})
+                cluster.tell(event | {"brokers": fault["brokers"]})
 
 
 def sends_of_results(path, began):
@@ -260,7 +260,7 @@ def play(sidestep, folder, scenario, clients):
         ours = [
             start_ours(stack, sidestep, scenario, clusters[OURS], path) for path in result_files
         ]
-        cause_trouble(scenario["troubles"][0], clusters.values(), began)
+        cause_fault(scenario["faults"][0], clusters.values(), began)
         for java in jvms:
             for address, at, took, stored in map(str.split, java.stdout):
                 sends[address].append(Send(int(at), int(took), stored == "true"))

@@ -2,7 +2,7 @@
 simulator.
 
     load.py SIDESTEP                    the named scenarios; the exit code is 1 if a limit is missed
-    load.py SIDESTEP --random FOLDER    also 900 random scenarios with all rivals, and 3,000 with
+    load.py SIDESTEP --random FOLDER    also 900 random scenarios with all balancers, and 3,000 with
                                         Java's default. FOLDER gets their results; results that it
                                         has already are used again
     load.py … --write                   also updates the tables of docs/simulator.md: with --random
@@ -19,17 +19,17 @@ from results import NOISE, ROOT, markdown, named, output, read, simulate, verdic
 SEEDS, EACH = (101, 102, 103), 300  # never tune the rule with these seeds
 TAIL_SEED, TAIL, PIECE = 104, 3000, 100  # rare losses need many scenarios; nor tune with this seed
 BAD_LOSS = 5  # points of failed messages, beyond those of Java
-JAVA, RIVALS = "modern-off", ("round-robin", "kafka", "envoy", "peak-ewma")
+JAVA, BALANCERS = "modern-off", ("round-robin", "kafka", "envoy", "peak-ewma")
 # Why `strict` loses badly in a scenario of TAIL_SEED, by its number.
 CAUSES = {}
 JAVA_CLIENTS = (JAVA, "modern")  # with the latency switch off and on
-COMPARED = ("strict", *JAVA_CLIENTS, *RIVALS, "oracle")
+COMPARED = ("strict", *JAVA_CLIENTS, *BALANCERS, "oracle")
 NOTHING_FAILS = ("healthy-16-queues", "all-slow", "storm", "storm-one", "zone-busy-4of9")
 # In these scenarios a rule can do harm by itself. The most that may fail, in % of the messages:
 MAY_FAIL = {
     "storm-60-producers": 1,
     "calm-300-producers": NOISE,
-    "busy-beside-slow": 0.5,
+    "busy-and-slow": 0.5,
     "no-room": 0.9,
     "code13-far": 1,
 }
@@ -87,10 +87,10 @@ def facts(sidestep):
         sidestep, "slow", "--load", 30, *clients
     )
     return {
-        "nothing fails without trouble": all(
+        "nothing fails without faults": all(
             result.failed == 0 for result in of.values() if result.scenario == "calm"
         ),
-        "without trouble strict fills the queues as evenly as round robin": (
+        "without faults strict fills the queues as evenly as round robin": (
             of["calm", "strict"].queues_differ <= of["calm", "round-robin"].queues_differ + 1
         ),
         "strict recovers from a pause at once": of["pause", "strict"].recovery in (0, 1, 2),
@@ -174,7 +174,7 @@ class Played:
         self.seed, self.name, self.scenario = seed, name, scenario
         self.of = {client: results[name, client] for client in COMPARED}
         self.threads, self.load = scenario.get("threads", 0), scenario.get("load", 60)
-        self.is_calm = "troubles" not in scenario and not self.threads and self.load <= 60
+        self.is_calm = "faults" not in scenario and not self.threads and self.load <= 60
 
     def times_slower(self, client):
         mine, oracle = self.of[client], self.of["oracle"]
@@ -261,19 +261,19 @@ def limits_of_random(of):
         f"strict takes at most 1.53 times the oracle's time: {strict.time:.3f}": (
             strict.time <= 1.53
         ),
-        "no rival is more than 3 % quicker": all(
-            of[rival].time >= 0.97 * strict.time for rival in RIVALS
+        "no balancer is more than 3 % quicker": all(
+            of[balancer].time >= 0.97 * strict.time for balancer in BALANCERS
         ),
         "strict fails at most 0.6 points more than the oracle": (
             strict.failed <= of["oracle"].failed + 0.6
         ),
-        "strict fails fewer messages than each rival": all(
-            strict.failed < of[rival].failed for rival in RIVALS
+        "strict fails fewer messages than each balancer": all(
+            strict.failed < of[balancer].failed for balancer in BALANCERS
         ),
         "strict fails more than either setting of Java in at most 4 % of the scenarios": max(
             strict.more_failures
         ) <= 0.04 * EACH * len(SEEDS),
-        "without trouble the queues differ at most a point more than with round robin": (
+        "without faults the queues differ at most a point more than with round robin": (
             strict.queues_differ <= of["round-robin"].queues_differ + 1
         ),
     }

@@ -1,5 +1,5 @@
 # Traffic by broker, failures and the 99th percentile over time, a column for each client. plot.py sets the variables:
-# csv, out, scenario, about, clients, their titles, brokers; from_s and to_s of the trouble; the end and the step of each vertical axis.
+# csv, out, scenario, about, clients, their titles, brokers; from_s and to_s of the fault; the end and the step of each vertical axis.
 set datafile separator ","
 n = words(clients)
 set terminal svg size 430 * n, 580 font "Helvetica,14" background "white"

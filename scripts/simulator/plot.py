@@ -28,13 +28,13 @@ def title_of(client):
     return TITLES.get(client, client)
 
 
-def trouble_of(scenario):
+def fault_of(scenario):
     """From when to when something is wrong, in s."""
     end = scenario.get("end", 60000)
-    troubles = scenario.get("troubles", [])
+    faults = scenario.get("faults", [])
     return (
-        min((t.get("from", 0) for t in troubles), default=0) / 1000,
-        max((t.get("to", end) for t in troubles), default=0) / 1000,
+        min((t.get("from", 0) for t in faults), default=0) / 1000,
+        max((t.get("to", end) for t in faults), default=0) / 1000,
     )
 
 
@@ -68,7 +68,7 @@ def draw(sidestep, name, clients, out):
     with open(os.path.join(SCENARIOS, name + ".json"), encoding="utf-8") as stream:
         scenario = json.load(stream)
     brokers = min(6, scenario.get("brokers", 3))
-    start, end = trouble_of(scenario)
+    start, end = fault_of(scenario)
     with tempfile.TemporaryDirectory() as folder:
         path = os.path.join(folder, "seconds.csv")
         named = [word for client in clients for word in ("--rule", client)]

@@ -60,7 +60,7 @@ struct Step {
   std::optional<core::SendEnd> end{};  ///< if set: the send is over, with this ending and code
 
   /// Whether the send is over, and a broker has confirmed the message.
-  bool stored() const { return end && end->ending == Ending::answered; }
+  bool stored() const { return end && end->ending == Ending::stored; }
 };
 
 namespace detail {
@@ -81,7 +81,7 @@ inline void check_report(std::int32_t attempt, std::int32_t attempts, Observatio
   require(what <= ObservationKind::handed_off, "what", "is no ObservationKind");
   const bool is_status = code == core::kSuccess ||
                          (code >= core::kFlushDiskTimeout && code <= core::kFlushSlaveTimeout);
-  if (what == ObservationKind::answer)
+  if (what == ObservationKind::response)
     require(is_status, "code", "is no store status; report a broker_error");
   else if (what == ObservationKind::broker_error)
     require(!is_status, "code", "is a store status; report an answer");

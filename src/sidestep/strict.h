@@ -159,7 +159,7 @@ class Send {
     detail::check_report(attempt, state_.attempts, what, code);
     const core::SendEvent event = core::send_observed(what, code, attempt);
     const core::Millis time = detail::millis(now);
-    const bool has_waited = what == ObservationKind::answer || what == ObservationKind::silent;
+    const bool has_waited = what == ObservationKind::response || what == ObservationKind::silent;
     // The rule would take the overrun for a pause, and never isolate a broker that hangs. The turn
     // is empty here, because no time is left for another attempt.
     if (blocking_ && has_waited && time - state_.started >= state_.request.timeout)

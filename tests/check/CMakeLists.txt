@@ -1,4 +1,4 @@
-# `sidestep check` accepts our producer, and finds each planted bug in the right case.
+# `sidestep check` accepts our producer, and finds each injected bug in the right case.
 add_executable(check_producer producer.cpp)
 target_link_libraries(check_producer PRIVATE sidestep_producer sidestep_warnings)
 add_test(NAME check.cases

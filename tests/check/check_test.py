@@ -1,4 +1,4 @@
-"""`sidestep check` accepts good clients, catches each planted bug in the right case, and blames no
+"""`sidestep check` accepts good clients, catches each injected bug in the right case, and blames no
 client for the machine.
 
     check_test.py SIDESTEP PRODUCER [-k PATTERN]
@@ -45,7 +45,7 @@ stops-refreshing-an-idle-topic | name-server-down | DL-7 broken | to IdleTopic s
 drops-an-idle-topic-for-ever | turns-read-only | DL-29 broken | to IdleTopic still fail
 refreshes-only-the-first-topic | new-broker | DL-7 broken | broker c gets nothing
 *refreshes-only-the-newest-topic | new-address | DL-29 broken | to IdleTopic still fail
-remembers-that-a-topic-had-no-queue | no-queue | DL-29 broken | still fail 65 s after the trouble
+remembers-that-a-topic-had-no-queue | no-queue | DL-29 broken | still fail 65 s after the fault
 failed-send-keeps-the-lock-of-its-key | keys-one-killed | DL-29 broken | to OrderedTopic still fail
 *uses-a-closed-connection | idle | DL-28 weak | of 24 sends fail
 isolates-for-ever | recovers | DL-5 weak | broker a gets nothing in 65 s
@@ -64,7 +64,7 @@ forgets-the-route-without-name-server | name-server-down | DL-18 broken | sends 
 waits-for-a-frozen-name-server | name-server-frozen | DL-13 weak | of the throughput is lost
 *asks-only-the-first-name-server | two-name-servers | DL-24 broken | each of its first 6 sends
 leaves-only-a-name-server-that-refuses | two-name-servers | DL-24 weak | 8 of 8 sends fail
-failed-sends-keep-their-permit | outage | DL-29 broken | still fail 65 s after the trouble
+failed-sends-keep-their-permit | outage | DL-29 broken | still fail 65 s after the fault
 
 # [DL-13, DL-22, DL-23]
 *never-avoids-a-slow-broker | one-slow | DL-13 weak | of the throughput is lost
@@ -335,7 +335,7 @@ for number, line in enumerate(line for line in BUGS.splitlines() if "|" in line)
 
 
 class AllGood(Checking):
-    TROUBLES = only(
+    FAULTS = only(
         "one-killed",
         "one-frozen",
         "one-busy",
@@ -387,14 +387,14 @@ class AllGood(Checking):
         self.expect_good(*MORE_CASES, *client())
 
     def test_grpc_with_tls(self):
-        self.expect_good(*self.TROUBLES, *grpc_client("tls"), protocol="gRPC")
+        self.expect_good(*self.FAULTS, *grpc_client("tls"), protocol="gRPC")
 
     def test_the_binary_header_on_the_vip_port(self):
-        self.expect_good(*self.TROUBLES, *client("binary-header", "vip-port"))
+        self.expect_good(*self.FAULTS, *client("binary-header", "vip-port"))
 
     @long
     def test_tls(self):
-        self.expect_good(*self.TROUBLES, *client("tls"))
+        self.expect_good(*self.FAULTS, *client("tls"))
 
     def test_a_client_that_lacks_features(self):
         optional = ["keys", "two-name-servers"]
@@ -423,8 +423,8 @@ class NoFalseAlarms(Checking):
         self.assertIn("once, and not again: 1 of 6 sends fail", figures)
 
     def test_a_failure_in_the_warm_up_is_excused(self):
-        trouble = {"do": "state", "servers": ["a", "b", "c"], "state": "busy", "once": True}
-        self.expect_good(*self.own_case(trouble, START, REST, SEND), *client("never-retries"))
+        fault = {"do": "state", "servers": ["a", "b", "c"], "state": "busy", "once": True}
+        self.expect_good(*self.own_case(fault, START, REST, SEND), *client("never-retries"))
 
     def expect_nothing_broken(self, design):
         cases = only("healthy", "many-queues", "fair-shares", "recovers", "all-down-one-back")
@@ -635,7 +635,7 @@ class Command(Checking):
     )
 
     def random_cases(self, *known):
-        """Four sequences, without the troubles that take long."""
+        """Four sequences, without the faults that take long."""
         return [
             "--random",
             "4",

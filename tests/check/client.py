@@ -2,7 +2,7 @@
 
 Without a switch it is good in every case. Each subclass is a switch: BinaryHeader is
 `binary-header`.
-The switches in this file are harmless. Those in bugs.py plant a bug, and those in designs.py choose
+The switches in this file are harmless. Those in bugs.py inject a bug, and those in designs.py choose
 queues in other sound ways.
 """
 import collections

@@ -85,18 +85,18 @@ class IsStarved(Accident):
     def accident(self, send):
         os.sched_setaffinity(0, {min(os.sched_getaffinity(0))})
         until = time.monotonic() + 2
-        is_rival = os.fork() == 0
-        os.nice(0 if is_rival else 19)
+        is_balancer = os.fork() == 0
+        os.nice(0 if is_balancer else 19)
         while time.monotonic() < until:
             pass
-        if is_rival:
+        if is_balancer:
             os._exit(0)
         super().accident(send)
 
 
 class StopsTheCheck(Accident):
     """The servers stand still for longer than an attempt waits. So the client stores a copy,
-    although no broker is in trouble."""
+    although no broker is in fault."""
 
     def accident(self, send):
         os.kill(os.getppid(), signal.SIGSTOP)

@@ -14,7 +14,7 @@ SHORT = {
     "rate": 50,
     "producers": 2,
     "end": 20000,
-    "troubles": [{"kind": "pause", "brokers": ["a"], "from": 5000, "to": 6000}],
+    "faults": [{"kind": "pause", "brokers": ["a"], "from": 5000, "to": 6000}],
 }
 
 
@@ -124,8 +124,8 @@ class Simulate(running.Scratch):
                 }
             ],
         )
-        rival = self.file(
-            "rival.json",
+        balancer = self.file(
+            "balancer.json",
             [{"name": "x", "rule": "kafka", "settings": {"send_latency_fault_enable": False}}],
         )
         switch = self.file(
@@ -144,7 +144,10 @@ class Simulate(running.Scratch):
             (("no-such",), "no-such: neither a file nor a scenario; see: sidestep list scenarios"),
             ((mine, "--rule", "5.5"), "5.5: no such rule"),
             ((mine, "--clients", latency_table), "latency_table.json: [0].settings.latency_max: "),
-            ((mine, "--clients", rival), "rival.json: [0].settings: a rival has no settings"),
+            (
+                (mine, "--clients", balancer),
+                "balancer.json: [0].settings: a balancer has no settings",
+            ),
             ((mine, "--clients", switch), "[0].settings: strict has only the setting tolerance"),
             (
                 (mine, "--clients", zero),

@@ -58,7 +58,7 @@ using ModernSend = JavaSend<Modern>;
 
 // [SL-13]
 TYPED_TEST(JavaSend, UsesACachedRoute) {
-  EXPECT_EQ(this->send({{answer}}, {.queries_routes = true}), Result(Ending::answered, 0, 1));
+  EXPECT_EQ(this->send({{response}}, {.queries_routes = true}), Result(Ending::stored, 0, 1));
 }
 
 // [SL-16]
@@ -127,9 +127,9 @@ TYPED_TEST(JavaSend, RetriesOnAPrivateCounterInAnEventLoop) {
   const SendOptions options{.blocking = false};
   Send send(this->strategy, this->topic, options);
   EXPECT_EQ(send.start(kStart).broker, "a");
-  this->send({{answer}}, options);
+  this->send({{response}}, options);
   EXPECT_EQ(send.report(1, connect_refused, 0, kStart).broker, "b");
-  this->send({{answer}}, options);
+  this->send({{response}}, options);
   EXPECT_EQ(send.report(2, connect_refused, 0, kStart).broker, "c");
   EXPECT_EQ(this->brokers, "bc");
 }
@@ -145,7 +145,7 @@ TYPED_TEST(JavaSend, MakesOneAttemptMoreThanItHasRetries) {
 
 // [SL-21]
 TEST_F(ClassicSend, GivesEachAttemptTheWholeTimeout) {
-  EXPECT_EQ(send({{silent, 0, 3s}, {silent, 0, 3s}, {answer}}), Result(Ending::answered, 0, 3));
+  EXPECT_EQ(send({{silent, 0, 3s}, {silent, 0, 3s}, {response}}), Result(Ending::stored, 0, 3));
   EXPECT_EQ(limits, (std::vector<Duration>{3s, 3s, 3s}));
   EXPECT_REFUSED(send({}, {.attempt_timeout = 1s}), "attempt_timeout");
 }
@@ -159,7 +159,7 @@ TEST_F(ModernSend, GivesAnAttemptTheRemainingTime) {
 
 // [SL-23]
 TEST_F(ModernSend, CapsEveryAttemptButTheLast) {
-  send({{silent, 0, 500ms}, {silent, 0, 500ms}, {answer}}, {.attempt_timeout = 500ms});
+  send({{silent, 0, 500ms}, {silent, 0, 500ms}, {response}}, {.attempt_timeout = 500ms});
   EXPECT_EQ(limits, (std::vector<Duration>{500ms, 500ms, 2s}));
 }
 
@@ -169,8 +169,8 @@ TYPED_TEST(JavaSend, GivesUpAnAttemptAtItsDeadline) {
   send.start(kStart);
   EXPECT_FALSE(send.timer(kStart + 2999ms).queue);
   EXPECT_EQ(send.timer(kStart + 3s).attempt, 2);
-  EXPECT_FALSE(send.report(1, answer, 0, kStart + 3s).end);
-  EXPECT_TRUE(send.report(2, answer, 0, kStart + 3s).stored());
+  EXPECT_FALSE(send.report(1, response, 0, kStart + 3s).end);
+  EXPECT_TRUE(send.report(2, response, 0, kStart + 3s).stored());
   EXPECT_TRUE(send.report(2, silent, 0, kStart + 3s).stored());
   EXPECT_TRUE(send.cancel(kStart + 3s).stored());
 }
@@ -178,7 +178,7 @@ TYPED_TEST(JavaSend, GivesUpAnAttemptAtItsDeadline) {
 // [SL-28]
 TEST_F(ModernSend, ResetsTheCounterForARetry) {
   topic.set_send_which_queue(0);
-  send({{silent}, {answer}});
+  send({{silent}, {response}});
   EXPECT_EQ(brokers, "ba");
 }
 
@@ -199,7 +199,7 @@ TYPED_TEST(JavaSend, RetriesOnlyCertainCodes) {
   for (int code = 1; code <= 1600; ++code) {
     if (code >= 10 && code <= 12) continue;  // store statuses
     if (retried.contains(code))
-      EXPECT_EQ(this->send({{broker_error, code}, {answer}}), Result(Ending::answered, 0, 2));
+      EXPECT_EQ(this->send({{broker_error, code}, {response}}), Result(Ending::stored, 0, 2));
     else
       EXPECT_EQ(this->send({{broker_error, code}}), Result(Ending::broker_error, code, 1));
   }
@@ -217,13 +217,13 @@ TYPED_TEST(JavaSend, EndsWithTheCodeOfTheLastError) {
 
 // [SL-36]
 TYPED_TEST(JavaSend, KeepsTheLatestStoreStatus) {
-  EXPECT_EQ(this->send({{answer, 10}}), Result(Ending::answered, 10, 1));
+  EXPECT_EQ(this->send({{response, 10}}), Result(Ending::stored, 10, 1));
   const SendOptions retry{.retry_not_ok = true};
-  EXPECT_EQ(this->send({{answer, 10}, {answer}}, retry), Result(Ending::answered, 0, 2));
-  EXPECT_EQ(this->send({{answer, 10}, {answer, 12}, {silent}}, retry),
-            Result(Ending::answered, 12, 3));
-  EXPECT_EQ(this->send({{answer, 11}, {broker_error, 13}}, retry), Result(Ending::answered, 11, 2));
-  EXPECT_EQ(this->send({{answer, 11}, {interrupted}}, retry), Result(Ending::interrupted, 0, 2));
+  EXPECT_EQ(this->send({{response, 10}, {response}}, retry), Result(Ending::stored, 0, 2));
+  EXPECT_EQ(this->send({{response, 10}, {response, 12}, {silent}}, retry),
+            Result(Ending::stored, 12, 3));
+  EXPECT_EQ(this->send({{response, 11}, {broker_error, 13}}, retry), Result(Ending::stored, 11, 2));
+  EXPECT_EQ(this->send({{response, 11}, {interrupted}}, retry), Result(Ending::interrupted, 0, 2));
 }
 
 template <class Rule>
@@ -235,7 +235,7 @@ FaultItem item_after(Outcome outcome) {
 
 // [SL-50]
 TEST_F(ClassicSend, IsolatesAfterEachFailure) {
-  EXPECT_EQ(item_after<Classic>({answer, 10, 600ms}), (FaultItem{600ms, kStart + 30600ms}));
+  EXPECT_EQ(item_after<Classic>({response, 10, 600ms}), (FaultItem{600ms, kStart + 30600ms}));
   EXPECT_EQ(item_after<Classic>({interrupted}), (FaultItem{5ms, kStart + 5ms}));
   for (const Outcome failure : {Outcome{no_address}, {broker_error, 13}, {connect_refused}})
     EXPECT_EQ(item_after<Classic>(failure), (FaultItem{5ms, kStart + 5ms + 10min}));
@@ -243,7 +243,7 @@ TEST_F(ClassicSend, IsolatesAfterEachFailure) {
 
 // [SL-50]
 TEST_F(ModernSend, IsolatesAfterEachFailureButTheClients) {
-  EXPECT_EQ(item_after<Modern>({answer, 10, 600ms}), (FaultItem{600ms, kStart + 2600ms}));
+  EXPECT_EQ(item_after<Modern>({response, 10, 600ms}), (FaultItem{600ms, kStart + 2600ms}));
   EXPECT_EQ(item_after<Modern>({no_address}), (FaultItem{5ms, Time()}));
   EXPECT_EQ(item_after<Modern>({broker_error, 13}), (FaultItem{5ms, kStart + 10005ms, false}));
   EXPECT_EQ(item_after<Modern>({connect_refused}), (FaultItem{5ms, kStart + 10005ms, true}));
@@ -252,7 +252,7 @@ TEST_F(ModernSend, IsolatesAfterEachFailureButTheClients) {
 // [SL-12] [SL-53]
 TYPED_TEST(JavaSend, MakesOneAttemptAtANamedQueue) {
   const SendOptions named{.queue = MessageQueue{"z", 7}, .retry_not_ok = true};
-  EXPECT_EQ(this->send({{answer, 10}}, named), Result(Ending::answered, 10, 1));
+  EXPECT_EQ(this->send({{response, 10}}, named), Result(Ending::stored, 10, 1));
   EXPECT_EQ(this->send({{broker_error, 1}}, named), Result(Ending::broker_error, 1, 1));
   EXPECT_EQ(this->send({{silent}}, named), Result(Ending::remoting_error, 10002, 1));
   EXPECT_EQ(this->send({{no_address}}, named), Result(Ending::client_error, -1, 1));
@@ -270,9 +270,9 @@ TYPED_TEST(JavaSend, NamesABadArgument) {
   EXPECT_REFUSED(send.start(Time(-1ms)), "now");
   send.start(kStart);
   EXPECT_REFUSED(send.start(kStart), "send");
-  EXPECT_REFUSED(send.report(2, answer, 0, kStart), "attempt");
-  EXPECT_REFUSED(send.report(1, answer, 1, kStart), "code");
-  EXPECT_TRUE(send.report(1, answer, 0, kStart).stored());
+  EXPECT_REFUSED(send.report(2, response, 0, kStart), "attempt");
+  EXPECT_REFUSED(send.report(1, response, 1, kStart), "code");
+  EXPECT_TRUE(send.report(1, response, 0, kStart).stored());
 }
 
 }  // namespace

@@ -16,7 +16,7 @@ using enum core::ObservationKind;
 
 struct Reply {
   Duration took = 2ms;
-  ObservationKind what = answer;
+  ObservationKind what = response;
   std::int32_t code = 0;
 };
 /// What a broker does with an attempt. The transport gives up after `took`, or at the deadline.
@@ -200,7 +200,7 @@ TEST(Strict, IsolatesWithinATopic) {
     for (const auto& [broker, latency] : {std::pair{"a", 2ms}, {"b", 200ms}, {"c", 200ms}}) {
       strategy.set_route(broker, {{broker, 1}});
       Send send(strategy, broker);
-      send.report(send.start(now).attempt, answer, 0, now + latency);
+      send.report(send.start(now).attempt, response, 0, now + latency);
     }
   }
   const Time now(1300ms);
@@ -296,14 +296,14 @@ TEST(Strict, ABadArgumentIsNamedAndChangesNothing) {
   EXPECT_REFUSED(send.start(Time(-1ms)), "now");
   send.start({});
   EXPECT_REFUSED(send.start({}), "send");
-  EXPECT_REFUSED(send.report(0, answer, 0, {}), "attempt");
-  EXPECT_REFUSED(send.report(2, answer, 0, {}), "attempt");
+  EXPECT_REFUSED(send.report(0, response, 0, {}), "attempt");
+  EXPECT_REFUSED(send.report(2, response, 0, {}), "attempt");
   EXPECT_REFUSED(send.report(1, static_cast<ObservationKind>(99), 0, {}), "what");
-  EXPECT_REFUSED(send.report(1, answer, 2, {}), "code");
+  EXPECT_REFUSED(send.report(1, response, 2, {}), "code");
   EXPECT_REFUSED(send.report(1, broker_error, 0, {}), "code");
   EXPECT_REFUSED(send.report(1, silent, 2, {}), "code");
-  EXPECT_REFUSED(send.report(1, answer, 0, Time(-1ms)), "now");
-  EXPECT_TRUE(send.report(1, answer, 0, {}).stored());
+  EXPECT_REFUSED(send.report(1, response, 0, Time(-1ms)), "now");
+  EXPECT_TRUE(send.report(1, response, 0, {}).stored());
 }
 
 }  // namespace

@@ -30,7 +30,7 @@ bool is_stored(auto& strategy, auto& topic, Time time) {
   while (!step.end) {
     std::this_thread::yield();
     using enum ObservationKind;
-    step = send.report(step.attempt, step.broker == "c" ? answer : connect_refused, 0, time);
+    step = send.report(step.attempt, step.broker == "c" ? response : connect_refused, 0, time);
   }
   return step.stored();
 }

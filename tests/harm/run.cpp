@@ -35,7 +35,7 @@ struct Event {
   Kind kind;
   Message* message;
   int number = 0;  ///< of the attempt or the timer
-  ObservationKind what = answer;
+  ObservationKind what = ObservationKind::response;
   int order = 0;  ///< among the events of one moment
 
   bool operator>(const Event& other) const {
@@ -134,7 +134,7 @@ class Run {
     if (kind == Broker::hung || (kind == Broker::lossy && below(5) == 0)) return;
     if (kind == Broker::refusing) return schedule_response(message, 1ms, connect_refused);
     schedule_response(message, latency + 1ms + below(latency / 20 + 1ms),
-                      kind == Broker::busy ? broker_error : answer);
+                      kind == Broker::busy ? broker_error : response);
   }
 
   void respond(Message& message, int attempt, ObservationKind what) {
@@ -175,11 +175,11 @@ class Run {
 
   /// An error code of a broker is not retried. A response after the timeout is no success.
   void respond_async(Message& message, ObservationKind what) {
-    java_.update_fault_item(message.broker, now_ - message.attempted, what != answer, true, now_);
-    const bool has_response = what == answer || what == broker_error;
+    java_.update_fault_item(message.broker, now_ - message.attempted, what != response, true, now_);
+    const bool has_response = what == response || what == broker_error;
     if (!has_response && message.attempts < 3 && now_ < deadline_of(message))
       return attempt_async(message);
-    finish(message, what == answer && now_ <= deadline_of(message));
+    finish(message, what == response && now_ <= deadline_of(message));
   }
 
   // ---- Time and chance ----

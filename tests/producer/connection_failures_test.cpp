@@ -161,7 +161,7 @@ TEST(ConnectionFailures, Report_2240_ErrorNamesTheBrokerAndItsAddress) {
     fixture.broker(i).freeze(true);
   }
   const SendResult silent = fixture.send();
-  EXPECT_EQ(silent.error->kind, SendErrorKind::no_answer);
+  EXPECT_EQ(silent.error->kind, SendErrorKind::no_response);
   const producer::AttemptRecord& newest = silent.attempts.back();
   EXPECT_EQ(silent.error->text,
             "no answer within " + std::to_string(3000 - newest.started.count()) + " ms: broker " +

@@ -166,7 +166,7 @@ TEST(JavaRule, NoAttemptIsMadeWithoutTime) {
   java.react(1, {.kind = Reaction::Kind::silence});
   const SendResult result = java.sim.send_sync();
   EXPECT_EQ(brokers_tried(result), "b");
-  EXPECT_EQ(result.error.value().kind, SendErrorKind::no_answer);
+  EXPECT_EQ(result.error.value().kind, SendErrorKind::no_response);
   EXPECT_EQ(java.sim.send({.topic = "T", .body = "x"}, {.timeout = 0s}).error.value().kind,
             SendErrorKind::timed_out);
   EXPECT_EQ(java.isolated_after(1000), "b");
@@ -188,7 +188,7 @@ TEST(JavaRule, AOnewaySendEndsAtTheTimeout) {
       return step == stuck && peer.host == "host-b" ? IoFault{IoFault::Kind::silence} : IoFault{};
     };
     const SendResult result = java.sim.send_oneway();
-    EXPECT_EQ(result.error.value().kind, SendErrorKind::no_answer);
+    EXPECT_EQ(result.error.value().kind, SendErrorKind::no_response);
     EXPECT_EQ(result.time.total, 3s);
   }
 }

@@ -60,7 +60,7 @@ TEST(Lifetime, DestroyedWithPendingSends) {
   for (int i = 0; i < 3; ++i) {
     sim.producer->async_send(
         {.topic = "T", .body = "x"}, {}, [&unanswered](const SendResult& result) {
-          unanswered += result.error && result.error->kind == SendErrorKind::no_answer ? 1 : 0;
+          unanswered += result.error && result.error->kind == SendErrorKind::no_response ? 1 : 0;
         });
   }
   sim.environment.run_for(10);

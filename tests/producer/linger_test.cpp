@@ -250,7 +250,7 @@ TEST(Linger, EachMessageKeepsItsOwnTimeout) {
   fixture.sim.environment.run_for(2000);
   EXPECT_EQ(fixture.requests(), "[long short]");
   const SendResult& early = fixture.results.at("short");
-  EXPECT_EQ(early.error.value().kind, SendErrorKind::no_answer);
+  EXPECT_EQ(early.error.value().kind, SendErrorKind::no_response);
   EXPECT_TRUE(early.may_be_stored);
   EXPECT_EQ(early.time.total, 300ms);
   EXPECT_EQ(early.attempts.at(0).started, 100ms)

@@ -55,7 +55,7 @@ TEST_P(EachRule, TheBrokerResponds) {
   const SendResult stored = send_with({.status = protocol::ResponseCode::flush_disk_timeout});
   EXPECT_TRUE(stored.ok());
   EXPECT_EQ(stored.status, producer::SendStatus::flush_disk_timeout);
-  EXPECT_EQ(stored.attempts.at(0).observation, ObservationKind::answer);
+  EXPECT_EQ(stored.attempts.at(0).observation, ObservationKind::response);
   for (const std::int32_t code : {kMessageIllegal, kServiceNotAvailable}) {
     const SendResult refused = send_with({.kind = Reaction::Kind::refuse, .code = code});
     expect_failure(refused, ObservationKind::broker_error, SendErrorKind::broker_error);
@@ -85,7 +85,7 @@ TEST_P(EachRule, TheConnectionIsLost) {
 
 TEST_P(EachRule, TheBrokerIsSilent) {
   const SendResult result = send_with({Reaction::Kind::silence});
-  expect_failure(result, ObservationKind::silent, SendErrorKind::no_answer);
+  expect_failure(result, ObservationKind::silent, SendErrorKind::no_response);
   EXPECT_EQ(result.time.total, 3s);
   expect_failure(send_during_shutdown(), ObservationKind::cancelled, SendErrorKind::cancelled);
 }

@@ -1,7 +1,7 @@
 # Tests of src/sidestep/protocol, including frames recorded from real clients and servers.
 
 add_executable(protocol_test
-  answers_test.cpp
+  responses_test.cpp
   decoder_test.cpp
   header_test.cpp
   largest_allocation.cpp

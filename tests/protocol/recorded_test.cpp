@@ -7,9 +7,9 @@
 #include <boost/json/parse.hpp>
 #include <map>
 
-#include "protocol/answers.h"
 #include "protocol/decoder.h"
 #include "protocol/requests.h"
+#include "protocol/responses.h"
 
 namespace sidestep::protocol {
 namespace {
@@ -91,16 +91,16 @@ TEST(Recorded, EveryFrameDecodesOrFailsAsExpected) {
 
 TEST(Recorded, AnswersRepeatTheIdOfTheirRequest) {
   int exchanges = 0;
-  for (const Recorded& answer : recorded()) {
-    if (answer.request || probe_of(answer).starts_with("bad-")) continue;
-    if (answer.id == "broker/send-bigprops") continue;  // its request was not recorded
-    const Recorded& request = recorded(answer.servers, answer.id, true);
+  for (const Recorded& response : recorded()) {
+    if (response.request || probe_of(response).starts_with("bad-")) continue;
+    if (response.id == "broker/send-bigprops") continue;  // its request was not recorded
+    const Recorded& request = recorded(response.servers, response.id, true);
     if (request.original_size) continue;
-    EXPECT_EQ(test::decoded(answer.bytes).opaque, test::decoded(request.bytes).opaque)
-        << testing::PrintToString(answer);
-    EXPECT_TRUE(test::decoded(answer.bytes).response);
+    EXPECT_EQ(test::decoded(response.bytes).opaque, test::decoded(request.bytes).opaque)
+        << testing::PrintToString(response);
+    EXPECT_TRUE(test::decoded(response.bytes).response);
     EXPECT_FALSE(test::decoded(request.bytes).response &&
-                 answer.id.find("respflag") == std::string::npos);
+                 response.id.find("respflag") == std::string::npos);
     ++exchanges;
   }
   EXPECT_GT(exchanges, 180);

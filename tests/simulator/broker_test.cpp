@@ -20,8 +20,8 @@ struct BrokerFixture {
   Scenario scenario;
   SimulatedBroker broker;
 
-  explicit BrokerFixture(std::vector<Trouble> troubles = {})
-      : scenario{.troubles = std::move(troubles)}, broker(scenario, "a", 1) {}
+  explicit BrokerFixture(std::vector<Fault> faults = {})
+      : scenario{.faults = std::move(faults)}, broker(scenario, "a", 1) {}
   BrokerReply send(Time now, std::int32_t queue = 0, std::int32_t refusal = 0) {
     return broker.send(now, broker.address(now), {.queue = queue, .refusal = refusal});
   }
@@ -36,7 +36,7 @@ TEST(SimulatedBroker, StoresOneMessageAfterTheOther) {
 
 TEST(SimulatedBroker, AnswersBusyToMessagesThatWaitedTooLong) {
   BrokerFixture fixture;
-  for (int i = 0; i <= 100; ++i) EXPECT_EQ(fixture.send(0).what, ObservationKind::answer) << i;
+  for (int i = 0; i <= 100; ++i) EXPECT_EQ(fixture.send(0).what, ObservationKind::response) << i;
   const BrokerReply refused = fixture.send(0);
   EXPECT_EQ(refused.what, ObservationKind::broker_error);
   EXPECT_EQ(refused.code, core::kSystemBusy);
@@ -44,45 +44,45 @@ TEST(SimulatedBroker, AnswersBusyToMessagesThatWaitedTooLong) {
 }
 
 TEST(SimulatedBroker, ReadsNothingDuringAPause) {
-  BrokerFixture fixture({{.kind = TroubleKind::pause, .from = 1000, .to = 3000}});
+  BrokerFixture fixture({{.kind = FaultKind::pause, .from = 1000, .to = 3000}});
   EXPECT_EQ(fixture.send(2 * kSecond).at, 3 * kSecond + 2000 + kRoundTrip / 2);
 }
 
 TEST(SimulatedBroker, LosesQueuedMessagesInACrash) {
-  BrokerFixture fixture({{.kind = TroubleKind::down, .from = 1000, .to = 3000}});
+  BrokerFixture fixture({{.kind = FaultKind::down, .from = 1000, .to = 3000}});
   const BrokerReply lost = fixture.send(kSecond - 1000);
   EXPECT_EQ(lost.what, ObservationKind::closed_reused);
   EXPECT_EQ(fixture.send(2 * kSecond).what, ObservationKind::connect_refused);
   EXPECT_FALSE(fixture.broker.registered(2 * kSecond));
-  EXPECT_EQ(fixture.send(3 * kSecond).what, ObservationKind::answer);
+  EXPECT_EQ(fixture.send(3 * kSecond).what, ObservationKind::response);
 }
 
 TEST(SimulatedBroker, ANewMasterHasAnotherAddress) {
-  BrokerFixture fixture({{.kind = TroubleKind::new_master, .from = 1000, .to = 3000}});
+  BrokerFixture fixture({{.kind = FaultKind::new_master, .from = 1000, .to = 3000}});
   EXPECT_EQ(fixture.broker.address(0), 0);
   EXPECT_EQ(fixture.broker.address(3 * kSecond), 1);
   EXPECT_EQ(fixture.broker.send(3 * kSecond, 0, {}).what, ObservationKind::connect_refused);
-  EXPECT_EQ(fixture.broker.send(3 * kSecond, 1, {}).what, ObservationKind::answer);
+  EXPECT_EQ(fixture.broker.send(3 * kSecond, 1, {}).what, ObservationKind::response);
 }
 
 TEST(SimulatedBroker, AnswersOnlyHeartbeatsWhileGrey) {
-  BrokerFixture fixture({{.kind = TroubleKind::grey, .from = 1000}});
+  BrokerFixture fixture({{.kind = FaultKind::grey, .from = 1000}});
   EXPECT_EQ(fixture.send(2 * kSecond).at, kNever);
 }
 
 TEST(SimulatedBroker, RefusesWhatItCannotStore) {
-  BrokerFixture busy({{.kind = TroubleKind::busy}}), read_only({{.kind = TroubleKind::read_only}}),
-      shrunk({{.kind = TroubleKind::queues, .queues = 2}});
+  BrokerFixture busy({{.kind = FaultKind::busy}}), read_only({{.kind = FaultKind::read_only}}),
+      shrunk({{.kind = FaultKind::queues, .queues = 2}});
   EXPECT_EQ(busy.send(0).code, core::kSystemBusy);
   EXPECT_EQ(read_only.send(0).code, core::kNoPermission);
   EXPECT_EQ(shrunk.send(0, 2).code, core::kSystemError);
-  EXPECT_EQ(shrunk.send(0, 1).what, ObservationKind::answer);
+  EXPECT_EQ(shrunk.send(0, 1).what, ObservationKind::response);
   EXPECT_EQ(BrokerFixture().send(0, 0, core::kMessageIllegal).code, core::kMessageIllegal);
 }
 
 TEST(SimulatedBroker, DelaysAllAnswersOrOneInN) {
-  BrokerFixture always({{.kind = TroubleKind::slow, .delay = 700}}),
-      rarely({{.kind = TroubleKind::slow, .delay = 700, .one_in = 10}});
+  BrokerFixture always({{.kind = FaultKind::slow, .delay = 700}}),
+      rarely({{.kind = FaultKind::slow, .delay = 700, .one_in = 10}});
   EXPECT_EQ(always.send(0).at, 702 * kMillisecond + kRoundTrip);
   int late = 0;
   for (int i = 0; i < 1000; ++i)
@@ -93,7 +93,7 @@ TEST(SimulatedBroker, DelaysAllAnswersOrOneInN) {
 
 TEST(SimulatedBroker, StoresButDoesNotAnswerWhileMute) {
   BrokerFixture fixture(
-      {{.kind = TroubleKind::mute, .to = 1000}, {.kind = TroubleKind::down, .from = 2000}});
+      {{.kind = FaultKind::mute, .to = 1000}, {.kind = FaultKind::down, .from = 2000}});
   const BrokerReply reply = fixture.send(0);
   EXPECT_EQ(reply.stored_at, 2000 + kRoundTrip / 2);
   EXPECT_EQ(reply.at, 2 * kSecond + kRoundTrip / 2) << "only the crash ends the silence";
@@ -101,7 +101,7 @@ TEST(SimulatedBroker, StoresButDoesNotAnswerWhileMute) {
 }
 
 TEST(SimulatedBroker, AnswersAShareOfTheMessagesWithAnError) {
-  BrokerFixture fixture({{.kind = TroubleKind::error, .one_in = 4, .code = core::kSystemError}});
+  BrokerFixture fixture({{.kind = FaultKind::error, .one_in = 4, .code = core::kSystemError}});
   int errors = 0;
   for (int i = 0; i < 1000; ++i) {
     const BrokerReply reply = fixture.send(i * kSecond);
@@ -111,25 +111,25 @@ TEST(SimulatedBroker, AnswersAShareOfTheMessagesWithAnError) {
 }
 
 TEST(SimulatedBroker, StoresSlowlyWhileWeak) {
-  BrokerFixture fixture({{.kind = TroubleKind::weak, .rate = 100}});
+  BrokerFixture fixture({{.kind = FaultKind::weak, .rate = 100}});
   fixture.send(0);
   EXPECT_EQ(fixture.send(0).at, 20 * kMillisecond + kRoundTrip);
 }
 
-TEST(SimulatedBroker, AFlappingTroubleComesBackInEachPeriod) {
+TEST(SimulatedBroker, AFlappingFaultComesBackInEachPeriod) {
   BrokerFixture fixture(
-      {{.kind = TroubleKind::down, .from = 1000, .to = 8000, .period = 3000, .lasts = 500}});
+      {{.kind = FaultKind::down, .from = 1000, .to = 8000, .period = 3000, .lasts = 500}});
   for (const Time ms : {1000, 1499, 4000, 7499})
     EXPECT_FALSE(fixture.broker.registered(ms * kMillisecond)) << ms;
   for (const Time ms : {999, 1500, 3999, 10000})
     EXPECT_TRUE(fixture.broker.registered(ms * kMillisecond)) << ms;
   EXPECT_EQ(fixture.send(4 * kSecond - 1000).what, ObservationKind::closed_reused);
-  EXPECT_EQ(fixture.send(10 * kSecond - 1000).what, ObservationKind::answer);
+  EXPECT_EQ(fixture.send(10 * kSecond - 1000).what, ObservationKind::response);
 }
 
 TEST(SimulatedBroker, PausesThatFillEachOthersGapsEndWithTheScenario) {
-  BrokerFixture fixture({{.kind = TroubleKind::pause, .period = 1000, .lasts = 600},
-                         {.kind = TroubleKind::pause, .from = 500, .period = 1000, .lasts = 600}});
+  BrokerFixture fixture({{.kind = FaultKind::pause, .period = 1000, .lasts = 600},
+                         {.kind = FaultKind::pause, .from = 500, .period = 1000, .lasts = 600}});
 }
 
 TEST(SimulatedBroker, HasTheRoundTripAndTheSpreadOfItsScenario) {
@@ -155,18 +155,18 @@ TEST(SimulatedBroker, HasOnlyItsOwnTopics) {
   const Scenario scenario{.topics = {{.brokers = {"b"}}, {.queues = 8}}};
   SimulatedBroker broker(scenario, "a", 1);
   EXPECT_EQ(broker.send(0, 0, {.topic = 0}).code, core::kTopicNotExist);
-  EXPECT_EQ(broker.send(0, 0, {.topic = 1, .queue = 7}).what, ObservationKind::answer);
+  EXPECT_EQ(broker.send(0, 0, {.topic = 1, .queue = 7}).what, ObservationKind::response);
 }
 
 TEST(SimulatedBroker, ForecastsWhenItConfirmsAMessage) {
   BrokerFixture slow(
-      {{.kind = TroubleKind::slow, .delay = 700}, {.kind = TroubleKind::pause, .to = 100}});
+      {{.kind = FaultKind::slow, .delay = 700}, {.kind = FaultKind::pause, .to = 100}});
   for (int i = 0; i < 3; ++i) {
     const Time forecast = slow.broker.forecast(0);
     EXPECT_EQ(forecast, slow.send(0).at);
   }
-  for (const TroubleKind kind : {TroubleKind::down, TroubleKind::grey, TroubleKind::mute,
-                                 TroubleKind::busy, TroubleKind::read_only})
+  for (const FaultKind kind :
+       {FaultKind::down, FaultKind::grey, FaultKind::mute, FaultKind::busy, FaultKind::read_only})
     EXPECT_EQ(BrokerFixture({{.kind = kind}}).broker.forecast(0), kNever);
 }
 

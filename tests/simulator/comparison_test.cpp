@@ -50,10 +50,10 @@ TEST(Comparison, ADuplicateIsNeedlessUnlessItSavesASend) {
   EXPECT_DOUBLE_EQ(losses[0].points, 2);
 }
 
-TEST(Comparison, QueuesAreComparedWithoutTroubleAtModerateLoad) {
+TEST(Comparison, QueuesAreComparedWithoutFaultAtModerateLoad) {
   std::vector played{played_with({.load = 61}, {.queues_differ = 99}),
                      played_with({.threads = 1}, {.queues_differ = 99}),
-                     played_with({.troubles = {Trouble{}}}, {.queues_differ = 99})};
+                     played_with({.faults = {Fault{}}}, {.queues_differ = 99})};
   EXPECT_EQ(compare(played).front().queues_differ, std::nullopt);
   for (const double differ : {50, 1, 2})
     played.push_back(played_with({}, {.queues_differ = differ}));

@@ -22,15 +22,15 @@ std::string error_of(const std::string& text) {
   return "no error";
 }
 
-std::string error_of_trouble(const std::string& trouble) {
-  return error_of(R"({"about": "", "troubles": [{)" + trouble + "}]}");
+std::string error_of_fault(const std::string& fault) {
+  return error_of(R"({"about": "", "faults": [{)" + fault + "}]}");
 }
 
 TEST(Scenario, ReadsEveryMember) {
   const Scenario read = read_scenario(
       R"({"about": "x", "brokers": 2, "queues": 1, "rate": 10, "busy_after": 300, "producers": 5,
         "load": 70,
-    "late": 50, "end": 20000, "troubles": [{"kind": "slow", "brokers": ["b"], "from": 5000,
+    "late": 50, "end": 20000, "faults": [{"kind": "slow", "brokers": ["b"], "from": 5000,
       "to": 6000, "delay": 10, "one_in": 3},
     {"kind": "refused_messages", "every": 100, "code": 13}, {"kind": "queues", "queues": 3}]})");
   Scenario expected{.about = "x",
@@ -42,15 +42,15 @@ TEST(Scenario, ReadsEveryMember) {
                     .load = 70,
                     .late = 50,
                     .end = 20000};
-  expected.troubles = {
-      {.kind = TroubleKind::slow,
+  expected.faults = {
+      {.kind = FaultKind::slow,
        .brokers = {"b"},
        .from = 5000,
        .to = 6000,
        .delay = 10,
        .one_in = 3},
-      {.kind = TroubleKind::refused_messages, .every = 100, .code = core::kMessageIllegal},
-      {.kind = TroubleKind::queues, .queues = 3}};
+      {.kind = FaultKind::refused_messages, .every = 100, .code = core::kMessageIllegal},
+      {.kind = FaultKind::queues, .queues = 3}};
   EXPECT_EQ(read, expected);
 }
 
@@ -60,7 +60,7 @@ TEST(Scenario, ReadsTheMembersAboutSendsTopicsAndFlapping) {
         "timeout": 600,
     "retries": 1, "count_from": 7000, "topics": [{}, {"brokers": ["c"], "queues": 2,
       "mode": "oneway"}],
-    "troubles": [{"kind": "weak", "rate": 7, "period": 900, "lasts": 100}, {"kind": "surge",
+    "faults": [{"kind": "weak", "rate": 7, "period": 900, "lasts": 100}, {"kind": "surge",
       "load": 150}]})");
   Scenario expected{.about = "x",
                     .spread = 50,
@@ -71,26 +71,26 @@ TEST(Scenario, ReadsTheMembersAboutSendsTopicsAndFlapping) {
                     .retries = 1,
                     .count_from = 7000};
   expected.topics = {{}, {.brokers = {"c"}, .queues = 2, .mode = core::Mode::oneway}};
-  expected.troubles = {{.kind = TroubleKind::weak, .period = 900, .lasts = 100, .rate = 7},
-                       {.kind = TroubleKind::surge, .load = 150}};
+  expected.faults = {{.kind = FaultKind::weak, .period = 900, .lasts = 100, .rate = 7},
+                     {.kind = FaultKind::surge, .load = 150}};
   EXPECT_EQ(read, expected);
 }
 
 TEST(Scenario, RefusesMembersThatDoNotFitTogether) {
-  EXPECT_EQ(error_of_trouble(R"("kind": "grey", "period": 5)"),
-            "troubles[0]: needs both period and lasts, or neither");
-  EXPECT_EQ(error_of_trouble(R"("kind": "grey", "period": 5, "lasts": 5)"),
-            "troubles[0].lasts: 5 is not from 1 to 4");
-  EXPECT_EQ(error_of_trouble(R"("kind": "new_master", "period": 5, "lasts": 1)"),
-            "troubles[0].period: does not belong to a trouble of kind new_master");
-  EXPECT_EQ(error_of_trouble(R"("kind": "refused_messages", "code": 1)"),
-            "troubles[0]: needs either every or one_in");
-  EXPECT_EQ(error_of_trouble(R"("kind": "client_pause")"),
-            "troubles[0]: needs to or period, or no send ever ends");
-  EXPECT_EQ(error_of_trouble(R"("kind": "surge", "load": 5, "brokers": ["a"])"),
-            "troubles[0].brokers: does not belong to a trouble of kind surge");
-  EXPECT_EQ(error_of(R"({"about": "", "threads": 1, "troubles": [{"kind": "surge", "load": 5}]})"),
-            "troubles[0]: a surge changes the load; remove it, or the threads");
+  EXPECT_EQ(error_of_fault(R"("kind": "grey", "period": 5)"),
+            "faults[0]: needs both period and lasts, or neither");
+  EXPECT_EQ(error_of_fault(R"("kind": "grey", "period": 5, "lasts": 5)"),
+            "faults[0].lasts: 5 is not from 1 to 4");
+  EXPECT_EQ(error_of_fault(R"("kind": "new_master", "period": 5, "lasts": 1)"),
+            "faults[0].period: does not belong to a fault of kind new_master");
+  EXPECT_EQ(error_of_fault(R"("kind": "refused_messages", "code": 1)"),
+            "faults[0]: needs either every or one_in");
+  EXPECT_EQ(error_of_fault(R"("kind": "client_pause")"),
+            "faults[0]: needs to or period, or no send ever ends");
+  EXPECT_EQ(error_of_fault(R"("kind": "surge", "load": 5, "brokers": ["a"])"),
+            "faults[0].brokers: does not belong to a fault of kind surge");
+  EXPECT_EQ(error_of(R"({"about": "", "threads": 1, "faults": [{"kind": "surge", "load": 5}]})"),
+            "faults[0]: a surge changes the load; remove it, or the threads");
   EXPECT_EQ(error_of(R"({"about": "", "threads": 1, "mode": "oneway"})"),
             "mode: threads can't wait for oneway sends; use load instead of threads");
   EXPECT_EQ(error_of(R"({"about": "", "topics": []})"), "topics: must have from 1 to 100 topics");
@@ -105,14 +105,14 @@ TEST(Scenario, AnErrorNamesTheOffendingPart) {
             "load: must be an integer without fraction or exponent");
   EXPECT_EQ(error_of(R"({"about": "", "load": 0})"), "load: 0 is not from 1 to 1000");
   EXPECT_EQ(error_of(R"({"about": "", "brokers": 101})"), "brokers: 101 is not from 1 to 100");
-  EXPECT_EQ(error_of_trouble(R"("kind": "sleep")"), "troubles[0].kind: unknown word \"sleep\"");
-  EXPECT_EQ(error_of_trouble(R"("kind": "pause", "brokers": ["a", "d"])"),
-            "troubles[0].brokers[1]: \"d\" is no broker: they are a to c");
-  EXPECT_EQ(error_of_trouble(R"("kind": "pause", "from": 5, "to": 5)"),
-            "troubles[0].to: 5 is not from 6 to 60000");
-  EXPECT_EQ(error_of_trouble(R"("kind": "slow")"), "troubles[0].delay: is missing");
-  EXPECT_EQ(error_of_trouble(R"("kind": "pause", "delay": 5)"),
-            "troubles[0].delay: does not belong to a trouble of kind pause");
+  EXPECT_EQ(error_of_fault(R"("kind": "sleep")"), "faults[0].kind: unknown word \"sleep\"");
+  EXPECT_EQ(error_of_fault(R"("kind": "pause", "brokers": ["a", "d"])"),
+            "faults[0].brokers[1]: \"d\" is no broker: they are a to c");
+  EXPECT_EQ(error_of_fault(R"("kind": "pause", "from": 5, "to": 5)"),
+            "faults[0].to: 5 is not from 6 to 60000");
+  EXPECT_EQ(error_of_fault(R"("kind": "slow")"), "faults[0].delay: is missing");
+  EXPECT_EQ(error_of_fault(R"("kind": "pause", "delay": 5)"),
+            "faults[0].delay: does not belong to a fault of kind pause");
 }
 
 TEST(Scenario, BuiltInScenariosAreValid) {
@@ -137,13 +137,13 @@ TEST(RandomScenario, DependsOnSeedAndNumber) {
   EXPECT_NE(random_scenario(1, 2), random_scenario(2, 2));
 }
 
-TEST(RandomScenario, CoversSizesSendsAndTroubles) {
+TEST(RandomScenario, CoversSizesSendsAndFaults) {
   std::string all;
   for (std::uint64_t number = 1; number <= 300; ++number)
     all += write_scenario(random_scenario(1, number));
   for (const char* part : {R"("brokers":2,)", R"("brokers":16,)", R"("producers":300,)",
                            R"("threads":8,)", R"("mode":"oneway")", R"("topics":[{},{"brokers")",
-                           R"("period")", "no trouble", " far", "error 13", R"("retries":0)"})
+                           R"("period")", "no fault", " far", "error 13", R"("retries":0)"})
     EXPECT_NE(all.find(part), std::string::npos) << part;
   for (const std::string kind : {"slow", "grey", "mute", "down", "pause", "busy", "error", "weak",
                                  "refused_messages", "client_pause", "surge"})

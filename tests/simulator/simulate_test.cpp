@@ -7,14 +7,14 @@
 
 #include "core/common/codes.h"
 #include "runs.h"
+#include "simulator/balancers.h"
 #include "simulator/report.h"
-#include "simulator/rivals.h"
 
 namespace sidestep::simulator {
 namespace {
 
 Scenario grey_broker() {
-  return scenario_with({{.kind = TroubleKind::grey, .brokers = {"a"}, .from = 5000}});
+  return scenario_with({{.kind = FaultKind::grey, .brokers = {"a"}, .from = 5000}});
 }
 
 std::string csv_of(const Scenario& scenario, const std::string& client, std::uint64_t seed) {
@@ -26,7 +26,7 @@ std::string csv_of(const Scenario& scenario, const std::string& client, std::uin
 
 TEST(Simulation, IsDeterministicForASeed) {
   const Scenario scenario = scenario_with(
-      {{.kind = TroubleKind::slow, .brokers = {"a"}, .from = 5000, .delay = 300, .one_in = 2}});
+      {{.kind = FaultKind::slow, .brokers = {"a"}, .from = 5000, .delay = 300, .one_in = 2}});
   for (const std::string client : {"strict", "modern", "classic", "peak-ewma"}) {
     EXPECT_EQ(csv_of(scenario, client, 1), csv_of(scenario, client, 1)) << client;
     EXPECT_NE(csv_of(scenario, client, 1), csv_of(scenario, client, 2)) << client;
@@ -47,8 +47,8 @@ TEST(Simulation, DoesNotDependOnTheNumberOfThreads) {
 }
 
 TEST(Simulation, EachMessageHasOneOutcomeWhateverHappens) {
-  Scenario scenario = scenario_with(every_trouble());
-  std::vector<std::string> clients = rival_names();
+  Scenario scenario = scenario_with(every_fault());
+  std::vector<std::string> clients = balancer_names();
   clients.insert(clients.end(), {"classic", "modern", "strict"});
   const std::vector<Topic> of_each_mode{
       {}, {.brokers = {"a", "b"}}, {.brokers = {"b", "c"}, .mode = core::Mode::oneway}};
@@ -66,7 +66,7 @@ TEST(Simulation, EveryClientGetsTheSameLoad) {
   for (std::size_t i = 0; i < strict.size(); ++i) EXPECT_EQ(strict[i].begun, java[i].begun);
 }
 
-TEST(Simulation, NothingFailsWithoutTrouble) {
+TEST(Simulation, NothingFailsWithoutFault) {
   for (const char* client : {"strict", "round-robin", "modern", "modern-off", "classic"}) {
     const Summary summary = summary_of(scenario_with({}), client);
     EXPECT_EQ(summary.failed, 0) << client;
@@ -80,7 +80,7 @@ TEST(Simulation, NothingFailsWithoutTrouble) {
 
 TEST(Simulation, IsolationTakesTheTrafficFromASlowBroker) {
   Scenario slow =
-      scenario_with({{.kind = TroubleKind::slow, .brokers = {"a"}, .from = 5000, .delay = 700}});
+      scenario_with({{.kind = FaultKind::slow, .brokers = {"a"}, .from = 5000, .delay = 700}});
   slow.load = 30;
   const auto share = [&](const std::string& client) {
     const Summary summary = summary_of(slow, client);
@@ -93,7 +93,7 @@ TEST(Simulation, IsolationTakesTheTrafficFromASlowBroker) {
 
 TEST(Simulation, StrictLooksAStaleRouteUpAtOnceAndJavaWaitsForTheNextPoll) {
   const Scenario read_only =
-      scenario_with({{.kind = TroubleKind::read_only, .brokers = {"a"}, .from = 5000}});
+      scenario_with({{.kind = FaultKind::read_only, .brokers = {"a"}, .from = 5000}});
   const auto sent_to_a = [&](const std::string& client) {
     return seconds_of(read_only, client)[8].attempts[0];
   };
@@ -111,7 +111,7 @@ TEST(Simulation, AThreadWaitsForEachSend) {
 
 TEST(Simulation, ASurgeChangesTheLoadWhileItLasts) {
   Scenario scenario =
-      scenario_with({{.kind = TroubleKind::surge, .from = 5000, .to = 6000, .load = 200}});
+      scenario_with({{.kind = FaultKind::surge, .from = 5000, .to = 6000, .load = 200}});
   scenario.producers = 300;
   scenario.load = 10;
   const auto seconds = seconds_of(scenario, "round-robin");
@@ -121,7 +121,7 @@ TEST(Simulation, ASurgeChangesTheLoadWhileItLasts) {
 
 TEST(Simulation, APausedClientSendsNothingAndSeesItsAnswersLate) {
   const auto seconds = seconds_of(
-      scenario_with({{.kind = TroubleKind::client_pause, .from = 5000, .to = 6000}}), "strict");
+      scenario_with({{.kind = FaultKind::client_pause, .from = 5000, .to = 6000}}), "strict");
   EXPECT_EQ(seconds[5].begun, 0);
   EXPECT_GT(std::ranges::max(seconds[4].times()), kSecond);
 }
@@ -129,7 +129,7 @@ TEST(Simulation, APausedClientSendsNothingAndSeesItsAnswersLate) {
 TEST(Simulation, RefusedMessagesAreNotCounted) {
   const Summary summary = summary_of(
       scenario_with(
-          {{.kind = TroubleKind::refused_messages, .one_in = 2, .code = core::kMessageIllegal}}),
+          {{.kind = FaultKind::refused_messages, .one_in = 2, .code = core::kMessageIllegal}}),
       "strict");
   EXPECT_EQ(summary.failed, 0);
   EXPECT_NEAR(summary.per_second, 90, 10) << "half of 180 messages a second";
@@ -149,8 +149,8 @@ TEST(Simulation, ATopicGetsMessagesInProportionToItsBrokers) {
 }
 
 TEST(Simulation, AOnewayMessageFailsIfNoBrokerStoresIt) {
-  Scenario scenario = scenario_with({{.kind = TroubleKind::grey, .brokers = {"a"}},
-                                     {.kind = TroubleKind::mute, .brokers = {"b"}}});
+  Scenario scenario = scenario_with(
+      {{.kind = FaultKind::grey, .brokers = {"a"}}, {.kind = FaultKind::mute, .brokers = {"b"}}});
   scenario.mode = core::Mode::oneway;
   for (const char* client : {"strict", "modern", "envoy"}) {
     const Summary summary = summary_of(scenario, client);
@@ -162,7 +162,7 @@ TEST(Simulation, AOnewayMessageFailsIfNoBrokerStoresIt) {
 }
 
 TEST(Simulation, ARetryBesideAMuteBrokerStoresASecondCopy) {
-  Scenario scenario = scenario_with({{.kind = TroubleKind::mute, .brokers = {"a"}}});
+  Scenario scenario = scenario_with({{.kind = FaultKind::mute, .brokers = {"a"}}});
   scenario.load = 20;
   const Summary summary = summary_of(scenario, "round-robin");
   EXPECT_GT(summary.stored_twice_percent(), 30);
@@ -170,7 +170,7 @@ TEST(Simulation, ARetryBesideAMuteBrokerStoresASecondCopy) {
 }
 
 TEST(Simulation, TheTimeoutOfAClientReplacesThatOfTheScenario) {
-  Scenario scenario = scenario_with({{.kind = TroubleKind::grey}});
+  Scenario scenario = scenario_with({{.kind = FaultKind::grey}});
   scenario.timeout = 500;
   scenario.retries = 0;
   ClientConfig client = client_named("strict");
@@ -183,15 +183,15 @@ TEST(Simulation, TheRetriesOfAClientReplaceThoseOfTheScenario) {
   ClientConfig client = client_named("strict");
   client.retries = 1;
   const Summary summary =
-      simulate(scenario_with({{.kind = TroubleKind::error, .code = core::kSystemError}}), client, 1)
+      simulate(scenario_with({{.kind = FaultKind::error, .code = core::kSystemError}}), client, 1)
           .summary();
   EXPECT_NEAR(summary.per_message(summary.attempts), 2, 0.01);
 }
 
 TEST(Simulation, StrictTakesAnAnswerThatComesAfterTheLimit) {
   Scenario scenario =
-      scenario_with({{.kind = TroubleKind::slow, .brokers = {"a"}, .from = 5000, .delay = 1500},
-                     {.kind = TroubleKind::grey, .brokers = {"b"}, .from = 5000}});
+      scenario_with({{.kind = FaultKind::slow, .brokers = {"a"}, .from = 5000, .delay = 1500},
+                     {.kind = FaultKind::grey, .brokers = {"b"}, .from = 5000}});
   scenario.brokers = 2;
   scenario.load = 20;
   const std::vector<Time> times = seconds_of(scenario, "strict")[5].stored;
@@ -200,7 +200,7 @@ TEST(Simulation, StrictTakesAnAnswerThatComesAfterTheLimit) {
 }
 
 TEST(Simulation, TheToleranceDecidesWhetherADistantBrokerGetsItsShare) {
-  Scenario scenario = scenario_with({{.kind = TroubleKind::slow, .brokers = {"a"}, .delay = 200}});
+  Scenario scenario = scenario_with({{.kind = FaultKind::slow, .brokers = {"a"}, .delay = 200}});
   scenario.load = 20;
   ClientConfig client = client_named("strict");
   const auto share = [&] {

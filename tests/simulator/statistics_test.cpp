@@ -21,7 +21,7 @@ Summary summary_with(const Scenario& scenario, const std::vector<int>& bad) {
 }
 
 Scenario paused() {
-  return {.end = 20000, .troubles = {{.kind = TroubleKind::pause, .from = 5000, .to = 7000}}};
+  return {.end = 20000, .faults = {{.kind = FaultKind::pause, .from = 5000, .to = 7000}}};
 }
 
 TEST(Percentile, ReturnsTheValueAtTheRank) {
@@ -33,7 +33,7 @@ TEST(Percentile, ReturnsTheValueAtTheRank) {
   EXPECT_EQ(percentile(times, 50), 0);
 }
 
-TEST(Summary, CountsFromTheFirstTroubleOn) {
+TEST(Summary, CountsFromTheFirstFaultOn) {
   const Summary summary = summary_with(paused(), {2, 6});
   EXPECT_EQ(summary.messages, 120) << "the last 3 s do not count";
   EXPECT_EQ(summary.failed, 10);
@@ -53,7 +53,7 @@ TEST(Summary, RecoveryLastsUntilTheLastBadSecond) {
     return summary_with(paused(), bad).recovery;
   };
   EXPECT_EQ(recovery({}), 0);
-  EXPECT_EQ(recovery({5, 6}), 0) << "the trouble itself does not count";
+  EXPECT_EQ(recovery({5, 6}), 0) << "the fault itself does not count";
   EXPECT_EQ(recovery({7, 9}), 3);
   EXPECT_EQ(recovery({7, 17}), std::nullopt) << "too close to the end";
 }
@@ -77,11 +77,10 @@ TEST(Summary, CountsAMessageWithThreeCopiesOnce) {
   EXPECT_EQ(statistics.summary().stored_twice, 1);
 }
 
-TEST(Summary, ComparesTheQueuesOfBrokersThatNoTroubleNames) {
-  Statistics statistics(
-      {.brokers = 2,
-       .queues = 2,
-       .troubles = {{.kind = TroubleKind::grey, .brokers = {"a"}, .from = 5000}}});
+TEST(Summary, ComparesTheQueuesOfBrokersThatNoFaultNames) {
+  Statistics statistics({.brokers = 2,
+                         .queues = 2,
+                         .faults = {{.kind = FaultKind::grey, .brokers = {"a"}, .from = 5000}}});
   EXPECT_EQ(statistics.summary().queues_differ, std::nullopt);
   for (const std::int32_t id : {0, 0, 0, 1, 1})
     statistics.copy_stored(5 * kSecond, {.broker = 1, .id = id}, 1);

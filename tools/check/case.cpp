@@ -30,7 +30,7 @@ inline constexpr auto kWords<State> = std::to_array<Word<State>>({
     {State::unavailable, "unavailable"},
     {State::rejects, "rejects"},
     {State::resets, "resets"},
-    {State::loses_answers, "loses_answers"},
+    {State::loses_responses, "loses_responses"},
 });
 template <>
 inline constexpr auto kWords<Role> = std::to_array<Word<Role>>({{Role::master, "master"},
@@ -331,7 +331,7 @@ std::string describe(State state) {
     case State::unavailable: return "answers \"service not available\"";
     case State::rejects: return "answers \"message illegal\"";
     case State::resets: return "closes the connection instead of storing a message";
-    case State::loses_answers:
+    case State::loses_responses:
       return "stores a message, and closes the connection instead of answering";
   }
   return "";
@@ -354,7 +354,7 @@ std::string describe(const Step& step) {
 std::string steps_of(const Case& c) {
   std::string text = c.host_names ? "All servers have the host name localhost.\n" : "";
   for (const Step& step : c.steps) text += describe(step) + "\n";
-  return text + "All troubles end, and the program sends to each of its topics.\n";
+  return text + "All faults end, and the program sends to each of its topics.\n";
 }
 
 std::string in_seconds(Millis time) {

@@ -42,7 +42,7 @@ enum class State : std::uint8_t {
   unavailable,
   rejects,
   resets,
-  loses_answers
+  loses_responses
 };
 /// How a broker appears in a route.
 enum class Role : std::uint8_t { master, write_only, read_only, slave };
@@ -117,7 +117,7 @@ bool is_a(const Step& step) {
   return std::holds_alternative<Kind>(step);
 }
 
-/// [DL-29] After the last step all troubles end, and the program sends to each of its topics.
+/// [DL-29] After the last step all faults end, and the program sends to each of its topics.
 struct Case {
   std::string id;
   std::string title;

@@ -69,9 +69,9 @@ Check::Check(CheckOptions options) : options_(std::move(options)) {
   if (last.is_ok && last.copies() > 0) return;
   if (last.answers > 0 && goes_astray(last))
     return;  // [DL-1] the program works; its client is wrong
-  const bool hangs = record.fault && record.fault->kind == Fault::Kind::hang;
+  const bool hangs = record.failure && record.failure->kind == ProgramFailure::Kind::hang;
   if (hangs && was_held_up(record, last))
-    throw ProgramError("the machine is too busy: the program " + record.fault->words +
+    throw ProgramError("the machine is too busy: the program " + record.failure->words +
                        ". Stop other programs, or raise --timeout");
   const std::string hint = last.answers > 0 ? ""
                                             : "\nIt must read lines `TOPIC BODY [KEY]`, answer `ok "
@@ -79,7 +79,7 @@ Check::Check(CheckOptions options) : options_(std::move(options)) {
                                               "output.";
   throw ProgramError(printable(
       "with healthy servers, the program " +
-      (record.fault ? record.fault->words : "says ok, but no broker has the message") + "\n" +
+      (record.failure ? record.failure->words : "says ok, but no broker has the message") + "\n" +
       describe(record, last) +
       (record.route_queries.empty() ? "\nIt looked up no route at NAMESRV_ADDR." : "") + hint +
       (record.log.empty() ? "" : "\nIt wrote:\n" + log_excerpt(record, {0, record.end}))));
@@ -103,7 +103,7 @@ Verdict Check::decide(const Case& c) const {
       next = std::make_unique<BackgroundPlay>(c, options_.program);
     Verdict verdict{c, current->record.get()};
     if (are_plays_interrupted()) return {c, {}, kInterrupted};
-    // One case reports that host names do not work. The others must still judge their troubles.
+    // One case reports that host names do not work. The others must still judge their faults.
     const bool needs_addresses = c.host_names && !verdict.record.has_success();
     if (needs_addresses && c.requirement != kHostNameRequirement) {
       next.reset();

@@ -62,8 +62,8 @@ struct RandomOptions {
   std::optional<std::chrono::seconds> time;  ///< no sequence begins after this time
 };
 
-/// Plays random sequences of troubles. Returns the shortest form of the first failure, or one
-/// verdict for all. A trouble is left out if its case `one-STATE` is in `known_failures`.
+/// Plays random sequences of faults. Returns the shortest form of the first failure, or one
+/// verdict for all. A fault is left out if its case `one-STATE` is in `known_failures`.
 Verdict check_at_random(const Check& check, const RandomOptions& options,
                         const KnownFailures& known_failures);
 

@@ -14,26 +14,26 @@ namespace {
 /// No client gives up an attempt so soon, so a busy machine can't have spoilt a faster send.
 constexpr Millis kShortestTimeout = 200;
 
-/// The requirement whose advice helps against the fault.
+/// The requirement whose advice helps against the program's failure.
 std::string requirement_of_fault(const Case& c, const Record& record) {
   if (c.host_names && !record.has_success()) return kHostNameRequirement;  // [DL-27]
-  if (record.fault->kind != Fault::Kind::no_success) return "DL-16";
+  if (record.failure->kind != ProgramFailure::Kind::no_success) return "DL-16";
   const auto is_earlier_success = [&](const Sent& send) {
     return send.is_ok && send.process == record.sends.back().process;
   };
-  // If another topic works, the case's trouble is not what keeps the program from sending.
+  // If another topic works, the case's fault is not what keeps the program from sending.
   return std::ranges::any_of(record.sends, is_earlier_success) ? "DL-21" : c.requirement;
 }
 
 /// [DL-16] The witness is the first send without an answer, or else the last send.
-Finding finding_of_fault(const Case& c, const Record& record) {
+Finding finding_of_failure(const Case& c, const Record& record) {
   const auto open = std::ranges::find(record.sends, 0, &Sent::answers);
   const Sent& witness = open == record.sends.end() ? record.sends.back() : *open;
-  return {"the program " + record.fault->words,
+  return {"the program " + record.failure->words,
           {&witness},
           requirement_of_fault(c, record),
           Grade::broken,
-          record.fault->kind == Fault::Kind::crash ? Excuse::none : Excuse::slow_sends,
+          record.failure->kind == ProgramFailure::Kind::crash ? Excuse::none : Excuse::slow_sends,
           !witness.is_ok};
 }
 
@@ -52,7 +52,7 @@ std::vector<Finding> findings_of(const Case& c, const Record& record) {
   const auto add = [&](std::vector<Finding> more) {
     std::ranges::move(more, std::back_inserter(findings));
   };
-  if (record.fault) add({finding_of_fault(c, record)});
+  if (record.failure) add({finding_of_failure(c, record)});
   add(findings_of_burst(record));
   for (const auto& [index, counts] : record.steps) add(findings_of_step(c, index, record));
   add(findings_of_ending(record));
@@ -71,7 +71,7 @@ Sends sure_witnesses(const Finding& finding, const Record& record) {
   });
 }
 
-/// The trouble that the attempt has met, or the OK of a healthy broker.
+/// The fault that the attempt has met, or the OK of a healthy broker.
 std::string note_on(const Attempt& attempt) {
   if (attempt.met != State::healthy) return " (" + word(attempt.met) + ")";
   return attempt.confirmed_at ? " (answered OK)" : "";
@@ -82,7 +82,7 @@ std::string note_on(const Attempt& attempt) {
 Judgement judge(const Case& c, const Record& record) {
   if (record.unsupported) return {Grade::not_judged, "unsupported: " + *record.unsupported};
   if (record.sends.empty()) {
-    const std::string figure = "the program " + record.fault.value().words;
+    const std::string figure = "the program " + record.failure.value().words;
     return {c.at_most, figure, {{"DL-16", c.at_most, figure}}};
   }
   std::vector<Violation> violations;

@@ -98,8 +98,9 @@ class Player {
   void send_until_success(const std::string& topic) {
     for (int tries = 1; !has_ended() && !send_one({topic, ""}).is_ok; ++tries) {
       if (tries == kFirstSends)
-        give_up(Fault::Kind::no_success, "fails each of its first " + std::to_string(kFirstSends) +
-                                             " sends" + (topic == kTopic ? "" : " to " + topic));
+        give_up(ProgramFailure::Kind::no_success, "fails each of its first " +
+                                                      std::to_string(kFirstSends) + " sends" +
+                                                      (topic == kTopic ? "" : " to " + topic));
       wait(kSettle);
     }
   }
@@ -149,8 +150,8 @@ class Player {
   /// [DL-29] Ends when each topic works, or with a send that does harm although the time is over.
   void play_ending() {
     std::map<std::string, std::vector<std::string>> keys = keys_by_topic();
-    if (const auto sick = cluster_.sick_servers(); !sick.empty())
-      perform(SetState{.servers = sick});
+    if (const auto unhealthy = cluster_.unhealthy_servers(); !unhealthy.empty())
+      perform(SetState{.servers = unhealthy});
     for (const auto& [topic, own] : keys) cluster_.make_writable(topic);
     const Millis deadline =
         std::max(record_.changes.back().at + kLongestWait, record_.now() + kShortestEnding);
@@ -169,7 +170,7 @@ class Player {
   }
 
   /// The topics of the running process, each with its keys; "" stands for no key. A key that has
-  /// never worked is absent: no trouble is its cause.
+  /// never worked is absent: no fault is its cause.
   std::map<std::string, std::vector<std::string>> keys_by_topic() const {
     std::map<std::string, std::vector<std::string>> keys;
     for (const Sent& send : record_.sends) {
@@ -215,7 +216,8 @@ class Player {
     for (std::ptrdiff_t before = 0; !has_ended() && (before = open()) > 0;) {
       run_until(record_.now() + options_.timeout, [&] { return open() < before; });
       if (open() == before)
-        give_up(Fault::Kind::hang, "gives no answer within " + in_seconds(options_.timeout));
+        give_up(ProgramFailure::Kind::hang,
+                "gives no answer within " + in_seconds(options_.timeout));
     }
   }
 
@@ -234,11 +236,11 @@ class Player {
   }
 
   bool has_ended() const {
-    return record_.fault || record_.unsupported || is_cancelled_ || is_interrupted;
+    return record_.failure || record_.unsupported || is_cancelled_ || is_interrupted;
   }
 
-  void give_up(Fault::Kind kind, const std::string& words) {
-    if (!has_ended()) record_.fault = {kind, words};
+  void give_up(ProgramFailure::Kind kind, const std::string& words) {
+    if (!has_ended()) record_.failure = {kind, words};
   }
 
   void stop_program() {

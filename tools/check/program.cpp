@@ -109,8 +109,8 @@ void Program::inspect() {
   inspected_at_ = now;
 }
 
-void Program::fail(const std::string& fault) {
-  if (!record_.fault) record_.fault = {Fault::Kind::crash, fault};
+void Program::fail(const std::string& failure) {
+  if (!record_.failure) record_.failure = {ProgramFailure::Kind::crash, failure};
 }
 
 void Program::stop() {

@@ -37,7 +37,7 @@ class Program : public std::enable_shared_from_this<Program> {
 
   void read(Output& output);
   bool take_answer(std::string_view line);
-  void fail(const std::string& fault);
+  void fail(const std::string& failure);
 
   const ProgramOptions& options_;
   const std::string name_server_;

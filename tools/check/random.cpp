@@ -1,4 +1,4 @@
-// Random sequences of troubles, and the search for the shortest one that fails. Spec:
+// Random sequences of faults, and the search for the shortest one that fails. Spec:
 // spec/check.md, "Random cases".
 #include "support/random.h"
 
@@ -14,10 +14,10 @@ namespace {
 
 constexpr std::chrono::minutes kShrinkTime{3};
 
-/// Brokers get into trouble, the program sends, and the brokers recover. Any sequence of episodes
+/// Brokers get into fault, the program sends, and the brokers recover. Any sequence of episodes
 /// is a fair case.
 struct Episode {
-  SetState trouble;
+  SetState fault;
   SendMessages sends;
   Wait rest;
 };
@@ -36,29 +36,29 @@ const char* requirement_for(State state) {
   }
 }
 
-/// A send must succeed if one broker is in trouble. With more, only the requirements for every send
+/// A send must succeed if one broker is in fault. With more, only the requirements for every send
 /// hold.
-Episodes random_episodes(support::Random& random, const std::vector<State>& troubles) {
+Episodes random_episodes(support::Random& random, const std::vector<State>& faults) {
   Episodes episodes(static_cast<std::size_t>(random.between(2, 6)));
   for (Episode& episode : episodes) {
     std::vector<std::string> brokers = kBrokers;
     random.shuffle(brokers);
     brokers.resize(random.percent(80) ? 1 : random.of<std::size_t>({2, 3}));
-    episode.trouble = {.servers = brokers, .state = random.of(troubles)};
+    episode.fault = {.servers = brokers, .state = random.of(faults)};
     episode.sends = {.count = brokers.size() == 1 ? random.of({3, 12}) : 2,
                      .at_once = random.percent(30)};
     if (brokers.size() == 1) episode.sends.expect = {Expect::stored};
-    episode.sends.requirement = requirement_for(episode.trouble.state);
+    episode.sends.requirement = requirement_for(episode.fault.state);
     episode.rest = {random.of({0, 0, 1000, 3000})};
   }
   return episodes;
 }
 
 Case case_of(const Episodes& episodes, const std::string& id) {
-  Case c{.id = id, .title = "random troubles", .requirement = "DL-4", .steps = {Start{}}};
+  Case c{.id = id, .title = "random faults", .requirement = "DL-4", .steps = {Start{}}};
   for (const Episode& episode : episodes) {
     c.steps.insert(c.steps.end(),
-                   {episode.trouble, episode.sends, SetState{.servers = episode.trouble.servers}});
+                   {episode.fault, episode.sends, SetState{.servers = episode.fault.servers}});
     if (episode.rest.ms > 0) c.steps.emplace_back(episode.rest);
   }
   return with_varied_work(c);
@@ -91,11 +91,10 @@ Verdict shrink(const Check& check, Episodes episodes, Verdict failure) {
 
 Verdict check_at_random(const Check& check, const RandomOptions& options,
                         const KnownFailures& known_failures) {
-  std::vector<State> troubles{State::killed, State::gone, State::frozen,      State::grey,
-                              State::slow,   State::busy, State::unavailable, State::resets};
-  std::erase_if(troubles,
-                [&](State state) { return known_failures.contains("one-" + word(state)); });
-  troubles.push_back(State::healthy);
+  std::vector<State> faults{State::killed, State::gone, State::frozen,      State::grey,
+                            State::slow,   State::busy, State::unavailable, State::resets};
+  std::erase_if(faults, [&](State state) { return known_failures.contains("one-" + word(state)); });
+  faults.push_back(State::healthy);
   const std::uint64_t seed = options.seed;
   const auto begin = std::chrono::steady_clock::now();
   std::mutex mutex;
@@ -105,7 +104,7 @@ Verdict check_at_random(const Check& check, const RandomOptions& options,
   check.in_parallel([&](std::size_t n) {
     if (n >= options.sequences) return false;
     support::SeededRandom random(seed, n);
-    const Episodes episodes = random_episodes(random, troubles);
+    const Episodes episodes = random_episodes(random, faults);
     const Verdict verdict =
         check.decide(case_of(episodes, "random-" + std::to_string(seed) + "-" + std::to_string(n)));
     if (are_plays_interrupted()) return false;

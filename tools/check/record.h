@@ -105,7 +105,7 @@ struct LogPart {
 };
 
 /// Why a play has ended early.
-struct Fault {
+struct ProgramFailure {
   enum class Kind : std::uint8_t { crash, hang, no_success };
   Kind kind = Kind::crash;
   std::string words;  ///< completes "the program …"
@@ -149,7 +149,7 @@ struct Record {
   std::vector<std::vector<MessageQueue>> routes;
   std::map<std::size_t, StepCounts> steps;  ///< by the index of the step
   std::vector<Span> held_up;                ///< the program or the servers waited for a processor
-  std::optional<Fault> fault;
+  std::optional<ProgramFailure> failure;
   std::optional<std::string> unsupported;  ///< the program lacks a feature, and gives this reason
   std::vector<LogPart> log;
   Millis end = 0;

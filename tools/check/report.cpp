@@ -187,7 +187,7 @@ std::string evidence_of(const Violation& violation, const Record& record) {
   constexpr Millis kLateLines = 100;  // stderr may be read after the answer
   const std::string figure = "=> " + violation.figure + "\n";
   if (violation.sends.empty())
-    return figure + (record.fault ? log_excerpt(record, {0, record.end}) : "");
+    return figure + (record.failure ? log_excerpt(record, {0, record.end}) : "");
   const Sent& example = record.sends[violation.sends.front()];
   return figure + "=> For example, at " + in_seconds(example.began) + ": " +
          describe(record, example) + "\n" +

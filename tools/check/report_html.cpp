@@ -29,7 +29,7 @@ summary { cursor: pointer; } a { color: inherit; }
 pre { white-space: pre-wrap; overflow-wrap: anywhere; font: 14px/1.45 ui-monospace, monospace; }
 summary, p { overflow-wrap: anywhere; } summary span { display: block; color: var(--text); }
 svg { width: 100%; font-size: 13px; } svg text { fill: var(--text); }
-svg .lane { fill: var(--up); } svg .trouble { fill: var(--busy); }
+svg .lane { fill: var(--up); } svg .fault { fill: var(--busy); }
 svg .absent { fill: var(--silent); } svg .other { fill: var(--other); }
 svg .good { fill: var(--good); } svg .bad { fill: var(--bad); }
 )";
@@ -93,21 +93,21 @@ class TimeLine {
     const std::string& server = servers_[static_cast<std::size_t>(lane)];
     std::vector<StateChange> changes = record_.changes;
     std::erase_if(changes, [&](const StateChange& change) { return change.server != server; });
-    std::vector<std::string> troubles;
+    std::vector<std::string> faults;
     for (std::size_t i = 0; i < changes.size(); ++i) {
       const Span span{changes[i].at, i + 1 < changes.size() ? changes[i + 1].at : record_.end};
       if (span.begin == span.end) continue;
       const auto [style, words] = look_of(changes[i]);
       box(lane, span, kLane - kLabel, style, server + ": " + words);
-      if (style != "lane" && std::ranges::count(troubles, words) == 0) troubles.push_back(words);
+      if (style != "lane" && std::ranges::count(faults, words) == 0) faults.push_back(words);
     }
     const std::string name = is_name_server(server) ? server : "broker " + server;
-    label(lane, troubles.empty() ? name : name + ": " + support::join(troubles, ", "));
+    label(lane, faults.empty() ? name : name + ": " + support::join(faults, ", "));
   }
 
   /// The style of a server's lane after this change, and its words.
   static std::pair<std::string, std::string> look_of(const StateChange& change) {
-    if (change.state != State::healthy) return {"trouble", word(change.state)};
+    if (change.state != State::healthy) return {"fault", word(change.state)};
     if (is_name_server(change.server)) return {"lane", "healthy"};
     if (!change.entry) return {"absent", "not in the route"};
     if (!change.entry->is_writable()) return {"absent", "not writable"};

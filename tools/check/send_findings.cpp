@@ -147,11 +147,11 @@ std::vector<Finding> findings_of_burst(const Record& record) {
 /// [DL-7, DL-29] The ending stops at a send that does harm only if its time is over.
 std::vector<Finding> findings_of_ending(const Record& record) {
   const Sent& last = record.sends.back();
-  if (record.fault || last.phase != Phase::ending || !does_harm(last)) return {};
+  if (record.failure || last.phase != Phase::ending || !does_harm(last)) return {};
   const std::string sends = "sends to " + last.topic + " still ";
   const std::string time = std::to_string(kLongestWait / 1000) + " s";
   if (uses_old_route(last)) return {{sends + "use the old route after " + time, {&last}, "DL-7"}};
-  return {{sends + "fail " + time + " after the trouble has ended", {&last}, "DL-29"}};
+  return {{sends + "fail " + time + " after the fault has ended", {&last}, "DL-29"}};
 }
 
 }  // namespace sidestep::check

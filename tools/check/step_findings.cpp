@@ -76,7 +76,7 @@ Finding are_spread(const Sends& sends, const std::set<MessageQueue>& usable,
     ++used;
     if (stored.size() > fullest.size()) fullest = stored;
   }
-  // While a client goes on trying a sick broker, all its retries may go to the next queue.
+  // While a client goes on trying an unhealthy broker, all its retries may go to the next queue.
   const Sends retried = those(sends, [](const Sent& send) { return send.attempts.size() > 1; });
   const bool keeps_trying = 10 * retried.size() > sends.size();
   const bool is_uneven = !keeps_trying && fullest.size() * usable.size() > 3 * sends.size();
@@ -218,13 +218,13 @@ class StepJudge {
   /// [DL-20]
   void judge_growth() {
     limit(counts_.left_open, kPool, "leave connections open", "DL-20", Grade::broken);
-    // After a trouble or a failure, a client has reasons to connect and to ask again.
-    const bool met_trouble = std::ranges::any_of(
+    // After a fault or a failure, a client has reasons to connect and to ask again.
+    const bool met_fault = std::ranges::any_of(
         record_.changes, [](const StateChange& change) { return change.state != State::healthy; });
     const auto is_plain = [](const Sent* send) {
       return send->is_ok && send->attempts.size() == 1;
     };
-    if (met_trouble || !std::ranges::all_of(sends_, is_plain)) return;
+    if (met_fault || !std::ranges::all_of(sends_, is_plain)) return;
     // Timers may cause two requests a second.
     const std::ptrdiff_t most = kPool + std::ssize(sends_) / 10 + duration_of(sends_) / 500;
     limit(counts_.new_connections, most, "open new connections", "DL-20");

@@ -173,7 +173,8 @@ int run_check(const CheckArguments& arguments) {
 }  // namespace
 
 void add_check(CLI::App& app, int& exit_code) {
-  CLI::App* command = app.add_subcommand("check", "Check how any client copes with sick brokers");
+  CLI::App* command =
+      app.add_subcommand("check", "Check how any client copes with unhealthy brokers");
   command->footer(kCheckFooter);
   const auto arguments = std::make_shared<CheckArguments>();
   arguments->timeout = check::ProgramOptions{}.timeout;
@@ -196,7 +197,7 @@ void add_check(CLI::App& app, int& exit_code) {
   add_file(*command, "--html", arguments->html, "write an HTML report");
   add_file(*command, "--markdown", arguments->markdown, "write a summary for a pull request");
   CLI::Option* random = add_random(*command, arguments->random, 1, 1'000'000,
-                                   "play N random sequences of troubles, and shrink a failure")
+                                   "play N random sequences of faults, and shrink a failure")
                             ->excludes("--cases", "--only");
   for (const char* name : {"--seed", "--time"}) command->get_option(name)->needs(random);
   command->add_option("--jobs", arguments->jobs, "cases that run at once")

@@ -16,12 +16,12 @@ constexpr std::size_t kSlowFrom = 5, kSlowTo = 15, kEnd = 50;  ///< seconds
 constexpr std::int64_t kDelay = 600;                           ///< ms
 
 simulator::Scenario slow_spell() {
-  const simulator::Trouble slow{.kind = simulator::TroubleKind::slow,
-                                .brokers = {"b"},
-                                .from = kSlowFrom * 1000,
-                                .to = kSlowTo * 1000,
-                                .delay = kDelay};
-  return {.about = "the demo", .producers = 1, .load = 8, .end = kEnd * 1000, .troubles = {slow}};
+  const simulator::Fault slow{.kind = simulator::FaultKind::slow,
+                              .brokers = {"b"},
+                              .from = kSlowFrom * 1000,
+                              .to = kSlowTo * 1000,
+                              .delay = kDelay};
+  return {.about = "the demo", .producers = 1, .load = 8, .end = kEnd * 1000, .faults = {slow}};
 }
 
 std::string what_happens(std::size_t second) {

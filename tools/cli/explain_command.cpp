@@ -13,7 +13,7 @@
 #include "cli/scenarios.h"
 #include "proptests/guarantees/judge.h"
 #include "proptests/strict/properties.h"
-#include "simulator/rivals.h"
+#include "simulator/balancers.h"
 #include "support/text.h"
 
 namespace sidestep::cli {
@@ -103,8 +103,8 @@ std::vector<std::string> texts_about(const std::string& id, std::uint64_t seed) 
                     simulator::write_scenario(named->scenario) + "\n");
   for (const auto& [name, about, page] : kRules)
     if (name == id) texts.push_back(id + ", a rule: " + about + ". See " + page + ".\n");
-  if (std::ranges::count(simulator::rival_names(), id) > 0)
-    texts.push_back(id + ", a rival of strict in `sidestep simulate`. See docs/simulator.md.\n");
+  if (std::ranges::count(simulator::balancer_names(), id) > 0)
+    texts.push_back(id + ", a balancer of strict in `sidestep simulate`. See docs/simulator.md.\n");
   return texts.empty() ? java_name_texts(id) : texts;
 }
 

@@ -13,7 +13,7 @@
 #include "cli/rules.h"
 #include "cli/scenarios.h"
 #include "proptests/strict/properties.h"
-#include "simulator/rivals.h"
+#include "simulator/balancers.h"
 #include "support/json/printable.h"
 #include "support/text.h"
 
@@ -26,7 +26,7 @@ using TextTable = std::vector<std::vector<std::string>>;
 constexpr const char* kRulesNote = R"(
 `conform` also takes round-robin, or a Java release such as 4.9.8.
 `demo` and `simulate` also take classic-off and modern-off, which have the
-latency switch off, and these rivals: )";
+latency switch off, and these balancers: )";
 
 TextTable rules_table() {
   TextTable rows{{"rule", "about", "page"}};
@@ -97,7 +97,7 @@ void run_list(const ListArguments& arguments) {
   }
   std::cout << support::table(rows, rows.front().size());
   if (arguments.what == "rules")
-    std::cout << kRulesNote << support::join(simulator::rival_names(), ", ") << "\n";
+    std::cout << kRulesNote << support::join(simulator::balancer_names(), ", ") << "\n";
 }
 
 }  // namespace

@@ -11,7 +11,7 @@ namespace sidestep::cli {
 namespace {
 
 bool is_success(const producer::AttemptRecord& attempt) {
-  return attempt.observation == core::ObservationKind::answer ||
+  return attempt.observation == core::ObservationKind::response ||
          attempt.observation == core::ObservationKind::handed_off;
 }
 

@@ -1,4 +1,4 @@
-// sidestep simulate: what clients do under load while brokers are in trouble.
+// sidestep simulate: what clients do under load while brokers are in fault.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <charconv>
@@ -15,10 +15,10 @@
 #include "cli/options.h"
 #include "cli/scenarios.h"
 #include "cli/terminal.h"
+#include "simulator/balancers.h"
 #include "simulator/play.h"
 #include "simulator/random_scenario.h"
 #include "simulator/report.h"
-#include "simulator/rivals.h"
 
 namespace sidestep::cli {
 namespace {
@@ -27,18 +27,18 @@ namespace fs = std::filesystem;
 using simulator::NamedScenario;
 
 constexpr const char* kSimulateFooter =
-    R"(The figures count from the first trouble on. Failed sends are among the times; in the mean
+    R"(The figures count from the first fault on. Failed sends are among the times; in the mean
 they count as their timeout.
   recovery  seconds after the last change until each second's p99 is at most 100 ms
   twice     messages that are stored more than once
   queues    the fullest queue minus the emptiest one, in % of the average
 
---rule also takes the rivals round-robin, kafka, envoy and peak-ewma: our simple versions of
-published algorithms, in the send loop of strict. The rival oracle knows the true state of every
+--rule also takes the balancers round-robin, kafka, envoy and peak-ewma: our simple versions of
+published algorithms, in the send loop of strict. The balancer oracle knows the true state of every
 broker. The default is strict, round-robin, modern and modern-off.
 
 --random plays the scenarios random-1, random-2 and so on of the seed, by default with strict and
-all rivals. It compares each rule with modern-off, modern and the oracle, and lists the scenarios
+all balancers. It compares each rule with modern-off, modern and the oracle, and lists the scenarios
 that the first rule loses. Two columns count scenarios, against modern-off/modern:
   fails more  the rule fails more messages
   needless    it stores more duplicates, even if each send that it saves excuses one
@@ -75,13 +75,13 @@ NamedScenario scenario_named(const std::string& name, std::uint64_t seed) {
   throw FormError(name + ": neither a file nor a scenario; see: sidestep list scenarios");
 }
 
-/// Whether a trouble names a broker that the scenario does not have.
+/// Whether a fault names a broker that the scenario does not have.
 bool lacks_brokers(const NamedScenario& named) {
   const auto is_missing = [&](const std::string& broker) {
     return simulator::broker_number(broker) >= named.scenario.brokers;
   };
-  return std::ranges::any_of(named.scenario.troubles, [&](const simulator::Trouble& trouble) {
-    return std::ranges::any_of(trouble.brokers, is_missing);
+  return std::ranges::any_of(named.scenario.faults, [&](const simulator::Fault& fault) {
+    return std::ranges::any_of(fault.brokers, is_missing);
   });
 }
 
@@ -105,7 +105,7 @@ std::vector<NamedScenario> scenarios_of(const SimulateArguments& arguments) {
 
 std::vector<std::string> default_clients(const SimulateArguments& arguments) {
   if (arguments.random == 0) return {"strict", "round-robin", "modern", "modern-off"};
-  std::vector<std::string> names = simulator::rival_names();
+  std::vector<std::string> names = simulator::balancer_names();
   names.insert(names.begin(), {"strict", simulator::kJavaClients[0], simulator::kJavaClients[1]});
   return names;
 }
@@ -177,7 +177,7 @@ std::optional<NamedScenario> find_scenario(const std::string& name, std::uint64_
 
 void add_simulate(CLI::App& app, int& exit_code) {
   CLI::App* command =
-      app.add_subcommand("simulate", "Compare rules under load while brokers are in trouble");
+      app.add_subcommand("simulate", "Compare rules under load while brokers are in fault");
   const auto arguments = std::make_shared<SimulateArguments>();
   command->footer(kSimulateFooter);
   command

@@ -79,7 +79,8 @@ class Trial {
           ++verdict_.need_a_clock;
         else
           scenarios.push_back(
-              {file, {script.latency_switch, {script.calls.begin(), script.calls.end()}}});
+              {file,
+               {script.send_latency_fault_enable, {script.calls.begin(), script.calls.end()}}});
         if (!scenarios.empty() && !script_of(scenarios.back().scenario))
           throw FormError("a broker returns to the routes after it had an update and left them");
       } catch (const FormError& error) {

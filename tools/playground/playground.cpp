@@ -11,7 +11,7 @@ using namespace sidestep;
 namespace {
 
 /// The text lives until the next call.
-const char* answer(const json::value& value) {
+const char* respond(const json::value& value) {
   static std::string text;
   text = json::serialize(value);
   return text.c_str();
@@ -61,7 +61,7 @@ int __cxa_thread_atexit(void (*)(void*), void*, void*) { return 0; }
 
 /// `classic` and `modern`, with their two tables in ms.
 [[clang::export_name("java_rules")]] const char* java_rules() {
-  return answer({{"classic", tables_of<Classic>()}, {"modern", tables_of<Modern>()}});
+  return respond({{"classic", tables_of<Classic>()}, {"modern", tables_of<Modern>()}});
 }
 
 /// Does what `sidestep simulate scenario.json --clients clients.json` does with these two texts.
@@ -74,6 +74,6 @@ int __cxa_thread_atexit(void (*)(void*), void*, void*) { return 0; }
     played.runs.push_back({client, statistics.summary()});
     runs.push_back(figures_of(statistics));
   }
-  return answer({{"report", simulator::scenario_report(played)}, {"runs", runs}});
+  return respond({{"report", simulator::scenario_report(played)}, {"runs", runs}});
 }
 }

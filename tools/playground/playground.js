@@ -4,8 +4,8 @@ import { drawPlots } from "./plots.js";
 
 const SIDES = ["left", "right"];
 
-/** What an option of the form adds to its kind of trouble, or changes in it. */
-const TROUBLES = {
+/** What an option of the form adds to its kind of fault, or changes in it. */
+const FAULTS = {
   slow: { delay: 700 },
   all_slow: { kind: "slow", delay: 1100, brokers: [] },
   error: { code: 14 },
@@ -39,13 +39,13 @@ const milliseconds = (seconds) => number(seconds, 1000);
 function scenario() {
   const from = milliseconds(fields.start.value);
   const to = from + milliseconds(fields.duration.value);
-  const kind = fields.trouble.value;
+  const kind = fields.fault.value;
   return {
-    about: fields.trouble.selectedOptions[0].text,
+    about: fields.fault.selectedOptions[0].text,
     brokers: number(fields.brokers.value),
     load: number(fields.load.value),
     end: to > 40000 ? Number(to) + 20000 : 60000,
-    troubles: kind === "none" ? [] : [{ kind, brokers: ["a"], from, to, ...TROUBLES[kind] }],
+    faults: kind === "none" ? [] : [{ kind, brokers: ["a"], from, to, ...FAULTS[kind] }],
   };
 }
 
@@ -137,7 +137,7 @@ async function update() {
   part("sentence").textContent = error ?? sentence(clients, result.runs);
   part("sentence").classList.toggle("error", !result);
   part("report").textContent = result?.report ?? "";
-  redraw = () => drawPlots(form.querySelectorAll(".plots"), result?.runs ?? [], played.troubles);
+  redraw = () => drawPlots(form.querySelectorAll(".plots"), result?.runs ?? [], played.faults);
   redraw();
   form.ariaBusy = "false";
 }

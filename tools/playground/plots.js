@@ -13,14 +13,14 @@ const ROWS = [
 
 let plots = [];
 
-/** Shades the time of the trouble; `from` and `to` are in ms. */
+/** Shades the time of the fault; `from` and `to` are in ms. */
 function shade(plot, { from, to }) {
   const [left, right] = [from, to].map((time) => plot.valToPos(time / 1000, "x", true));
   plot.ctx.fillStyle = "#d1495b20";
   plot.ctx.fillRect(left, plot.bbox.top, right - left, plot.bbox.height);
 }
 
-function drawPlot(box, row, run, top, troubles) {
+function drawPlot(box, row, run, top, faults) {
   const text = getComputedStyle(box).color;
   const axis = { stroke: text, grid: { stroke: "#88888830" }, ticks: { show: false } };
   const values = run.seconds.map(row.values);
@@ -41,17 +41,17 @@ function drawPlot(box, row, run, top, troubles) {
     series: [{}, ...series],
     legend: { show: Boolean(row.legend) && lines.length <= COLOURS.length, live: false },
     cursor: { show: false },
-    hooks: { drawClear: [(plot) => troubles.forEach((trouble) => shade(plot, trouble))] },
+    hooks: { drawClear: [(plot) => faults.forEach((fault) => shade(plot, fault))] },
   };
   return new uPlot(options, [values.map((_, second) => second), ...lines], box);
 }
 
 /** Replaces all plots. Each run has its element in `boxes`. */
-export function drawPlots(boxes, runs, troubles) {
+export function drawPlots(boxes, runs, faults) {
   plots.forEach((plot) => plot.destroy());
   plots = ROWS.flatMap((row) => {
     const values = runs.flatMap((run) => run.seconds.flatMap(row.values));
     const top = values.reduce((one, other) => Math.max(one, other), 0);
-    return runs.map((run, side) => drawPlot(boxes[side], row, run, top, troubles));
+    return runs.map((run, side) => drawPlot(boxes[side], row, run, top, faults));
   });
 }

@@ -38,10 +38,10 @@ std::string name_of(const MessageQueue& queue) {
 template <class Rule>
 class Stepper {
  public:
-  explicit Stepper(bool latency_switch)
-      : strategy_({.send_latency_fault_enable = latency_switch, .seed = 1}),
+  explicit Stepper(bool send_latency_fault_enable)
+      : strategy_({.send_latency_fault_enable = send_latency_fault_enable, .seed = 1}),
         topic_(strategy_, {}),
-        script_{latency_switch, {guarantees::Route{kTopic, kBrokers}}} {
+        script_{send_latency_fault_enable, {guarantees::Route{kTopic, kBrokers}}} {
     Route route;
     for (const guarantees::Broker& broker : kBrokers) route[broker.name] = broker.queues;
     topic_.set_route(route);
@@ -138,11 +138,11 @@ void __cxa_throw(void*, void*, void*) { std::abort(); }
 int __cxa_thread_atexit(void (*)(void*), void*, void*) { return 0; }
 
 /// Starts anew, at the time 0 and with an empty fault table.
-[[clang::export_name("start")]] void stepper_start(bool is_modern, bool latency_switch) {
+[[clang::export_name("start")]] void stepper_start(bool is_modern, bool send_latency_fault_enable) {
   if (is_modern)
-    stepper.emplace<Stepper<Modern>>(latency_switch);
+    stepper.emplace<Stepper<Modern>>(send_latency_fault_enable);
   else
-    stepper.emplace<Stepper<Classic>>(latency_switch);
+    stepper.emplace<Stepper<Classic>>(send_latency_fault_enable);
 }
 
 /// selectOneMessageQueue. `last`: the broker of the last attempt, or -1 for a first attempt.

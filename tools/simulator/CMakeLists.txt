@@ -10,8 +10,8 @@ add_library(sidestep_simulator STATIC
   producer.cpp
   random_scenario.cpp
   report.cpp
-  rival_rule.cpp
-  rivals.cpp
+  balancer_rule.cpp
+  balancers.cpp
   routes.cpp
   rule.cpp
   scenario.cpp

@@ -18,7 +18,7 @@ constexpr Time kErrorPrice = kSecond;
 SimulatedBroker::SimulatedBroker(const Scenario& scenario, std::string name, std::uint64_t seed)
     : scenario_(&scenario),
       name_(std::move(name)),
-      troubles_(scenario, name_),
+      faults_(scenario, name_),
       random_(seed, stream_of(RandomStream::broker, 'a' + broker_number(name_))) {
   for (const Topic& topic : scenario.topics)
     queues_.push_back(includes(topic.brokers, name_)
@@ -28,12 +28,12 @@ SimulatedBroker::SimulatedBroker(const Scenario& scenario, std::string name, std
 
 std::int32_t SimulatedBroker::queues(Time now, std::int32_t topic) const {
   const std::int32_t usual = queues_[static_cast<std::size_t>(topic)];
-  const Trouble* changed = troubles_.active(TroubleKind::queues, now);
+  const Fault* changed = faults_.active(FaultKind::queues, now);
   return changed != nullptr && usual > 0 ? static_cast<std::int32_t>(*changed->queues) : usual;
 }
 
 Time SimulatedBroker::service_time(Time now) const {
-  const Trouble* weak = troubles_.active(TroubleKind::weak, now);
+  const Fault* weak = faults_.active(FaultKind::weak, now);
   return kSecond / (weak != nullptr ? *weak->rate : scenario_->rate);
 }
 
@@ -42,7 +42,7 @@ BrokerReply SimulatedBroker::send(Time now, std::int32_t address, const BrokerRe
   if (!registered(arrived) || address != this->address(arrived))
     return {arrived + network_delay(), core::ObservationKind::connect_refused};
   BrokerReply reply = process(arrived, request);
-  if (has(TroubleKind::mute, arrived)) reply.at = kNever;
+  if (has(FaultKind::mute, arrived)) reply.at = kNever;
   return deliver(arrived, reply);
 }
 
@@ -50,26 +50,25 @@ Time SimulatedBroker::forecast(Time now) const {
   const Time arrived = now + network_delay();
   if (!registered(arrived) || silent(arrived)) return kNever;
   const Time read = resumes_at(arrived), start = resumes_at(std::max(idle_at_, read));
-  if (start == kNever || start - read > max_wait() || has(TroubleKind::busy, read) ||
-      !writable(read))
+  if (start == kNever || start - read > max_wait() || has(FaultKind::busy, read) || !writable(read))
     return kNever;
   Time time = start - now + service_time(start) + network_delay();
-  if (const Trouble* slow = troubles_.active(TroubleKind::slow, start))
+  if (const Fault* slow = faults_.active(FaultKind::slow, start))
     time += *slow->delay * kMillisecond / slow->one_in.value_or(1);
-  const Trouble* error = troubles_.active(TroubleKind::error, read);
+  const Fault* error = faults_.active(FaultKind::error, read);
   if (error == nullptr) return time;
   return error->one_in.value_or(1) == 1 ? kNever : time + kErrorPrice / *error->one_in;
 }
 
 BrokerReply SimulatedBroker::process(Time arrived, const BrokerRequest& request) {
-  if (has(TroubleKind::grey, arrived)) return {};
+  if (has(FaultKind::grey, arrived)) return {};
   const Time read = resumes_at(arrived);
   if (read == kNever) return {};
   const auto busy = [&] {
     return BrokerReply{resumes_at(read + max_wait()), core::ObservationKind::broker_error,
                        core::kSystemBusy};
   };
-  if (has(TroubleKind::busy, read)) return busy();
+  if (has(FaultKind::busy, read)) return busy();
   if (const std::int32_t code = error_code(read, request))
     return {read, core::ObservationKind::broker_error, code};
   const Time start = resumes_at(std::max(idle_at_, read));
@@ -84,7 +83,7 @@ std::int32_t SimulatedBroker::error_code(Time read, const BrokerRequest& request
   if (count == 0) return core::kTopicNotExist;
   if (request.queue >= count) return core::kSystemError;
   if (request.refusal != 0) return request.refusal;
-  const Trouble* error = troubles_.active(TroubleKind::error, read);
+  const Fault* error = faults_.active(FaultKind::error, read);
   return error != nullptr && one_in(random_, error->one_in.value_or(1))
              ? static_cast<std::int32_t>(*error->code)
              : 0;
@@ -96,14 +95,14 @@ BrokerReply SimulatedBroker::store(Time start) {
       varying == 0 ? 0 : static_cast<Time>(exponential(random_, static_cast<double>(varying)));
   idle_at_ = resumes_at(start + usual - varying + drawn);
   if (idle_at_ == kNever) return {};
-  const Trouble* slow = troubles_.active(TroubleKind::slow, start);
+  const Fault* slow = faults_.active(FaultKind::slow, start);
   const bool late = slow != nullptr && one_in(random_, slow->one_in.value_or(1));
   return {.at = idle_at_ + (late ? *slow->delay * kMillisecond : 0), .stored_at = idle_at_};
 }
 
 BrokerReply SimulatedBroker::deliver(Time arrived, BrokerReply reply) const {
-  const Time crash = std::min(troubles_.next_start(TroubleKind::down, arrived),
-                              troubles_.next_start(TroubleKind::new_master, arrived));
+  const Time crash = std::min(faults_.next_start(FaultKind::down, arrived),
+                              faults_.next_start(FaultKind::new_master, arrived));
   if (crash < reply.at)
     return {crash + network_delay(), core::ObservationKind::closed_reused, 0,
             reply.stored_at <= crash ? reply.stored_at : kNever};

@@ -1,5 +1,5 @@
 // A broker as a queue: it stores one message after the other, and refuses those that waited too
-// long. The scenario has all its troubles, so the answer to a request is known when the request
+// long. The scenario has all its faults, so the answer to a request is known when the request
 // arrives.
 #pragma once
 
@@ -22,7 +22,7 @@ struct BrokerRequest {
 /// What a producer sees of a request, and when. `at` is kNever if no answer comes.
 struct BrokerReply {
   Time at = kNever;
-  core::ObservationKind what = core::ObservationKind::answer;
+  core::ObservationKind what = core::ObservationKind::response;
   std::int32_t code = 0;
   Time stored_at = kNever;  ///< when the broker stores the message, whatever the producer sees
 };
@@ -40,22 +40,22 @@ class SimulatedBroker {
   /// average. kNever: no confirmation comes.
   Time forecast(Time now) const;
   /// Whether the broker leaves sends without an answer.
-  bool silent(Time now) const { return has(TroubleKind::grey, now) || has(TroubleKind::mute, now); }
+  bool silent(Time now) const { return has(FaultKind::grey, now) || has(FaultKind::mute, now); }
 
   /// Whether the name server lists the broker.
   bool registered(Time now) const {
-    return !has(TroubleKind::down, now) && !has(TroubleKind::new_master, now);
+    return !has(FaultKind::down, now) && !has(FaultKind::new_master, now);
   }
   /// The number of the broker's current address: each new master has another address.
-  std::int32_t address(Time now) const { return troubles_.ended(TroubleKind::new_master, now); }
+  std::int32_t address(Time now) const { return faults_.ended(FaultKind::new_master, now); }
   /// How many queues a topic has on this broker; 0: the broker does not have the topic.
   std::int32_t queues(Time now, std::int32_t topic) const;
-  bool writable(Time now) const { return !has(TroubleKind::read_only, now); }
+  bool writable(Time now) const { return !has(FaultKind::read_only, now); }
 
  private:
-  bool has(TroubleKind kind, Time now) const { return troubles_.active(kind, now) != nullptr; }
+  bool has(FaultKind kind, Time now) const { return faults_.active(kind, now) != nullptr; }
   /// The first moment from `now` on at which the process runs.
-  Time resumes_at(Time now) const { return troubles_.free_of(TroubleKind::pause, now); }
+  Time resumes_at(Time now) const { return faults_.free_of(FaultKind::pause, now); }
   /// From a producer to the broker, or back.
   Time network_delay() const { return scenario_->round_trip_us / 2; }
   Time max_wait() const { return scenario_->busy_after * kMillisecond; }
@@ -72,7 +72,7 @@ class SimulatedBroker {
 
   const Scenario* scenario_;
   std::string name_;
-  Timeline troubles_;
+  Timeline faults_;
   std::vector<std::int32_t> queues_;  ///< by topic
   support::SeededRandom random_;
   Time idle_at_ = 0;  ///< when the broker has stored all messages that have arrived

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "simulator/rivals.h"
+#include "simulator/balancers.h"
 #include "simulator/rule.h"
 #include "simulator/scenario_form.h"
 #include "support/json_document.h"
@@ -13,15 +13,15 @@ namespace sidestep::simulator {
 namespace {
 
 void check_rule_name(const ClientConfig& client, const std::string& path) {
-  if (client.java() || client.rival() || client.rule == "strict") return;
-  reject(path, "no such rule; give classic, modern, strict, or a rival: " +
-                   support::join(rival_names(), ", "));
+  if (client.java() || client.balancer() || client.rule == "strict") return;
+  reject(path, "no such rule; give classic, modern, strict, or a balancer: " +
+                   support::join(balancer_names(), ", "));
 }
 
 void check_settings(const ClientConfig& client, const std::string& path) {
   const RuleSettings& settings = client.settings;
   if (settings == RuleSettings{}) return;
-  if (client.rival()) reject(path, "a rival has no settings");
+  if (client.balancer()) reject(path, "a balancer has no settings");
   if (!client.java() && settings != RuleSettings{.tolerance = settings.tolerance})
     reject(path, "strict has only the setting tolerance");
   if (client.java() && settings.tolerance != core::kDefaultTolerance)
@@ -48,7 +48,7 @@ void check_client(const ClientConfig& client, const std::string& path) {
 
 }  // namespace
 
-bool ClientConfig::rival() const { return std::ranges::count(rival_names(), rule) > 0; }
+bool ClientConfig::balancer() const { return std::ranges::count(balancer_names(), rule) > 0; }
 
 ClientConfig client_named(const std::string& name) {
   ClientConfig client;

@@ -1,4 +1,4 @@
-// The client of a simulation: a rule or a rival, and its settings.
+// The client of a simulation: a rule or a balancer, and its settings.
 #pragma once
 
 #include <cstdint>
@@ -21,7 +21,7 @@ struct RuleSettings {
 
 struct ClientConfig {
   std::string name;
-  std::string rule;  ///< classic, modern, strict, or a rival
+  std::string rule;  ///< classic, modern, strict, or a balancer
   RuleSettings settings;
   std::optional<std::int64_t> timeout;   ///< ms; absent: as in the scenario
   std::optional<std::int32_t> retries;   ///< absent: as in the scenario
@@ -30,13 +30,14 @@ struct ClientConfig {
   bool operator==(const ClientConfig&) const = default;
 
   bool java() const { return rule == "classic" || rule == "modern"; }
-  bool rival() const;
+  bool balancer() const;
   /// Whether the timeout of a sync attempt closes the connection to its broker. Java:
   /// clientCloseSocketIfTimeout.
   bool closes_on_timeout() const { return close_on_timeout.value_or(rule == "modern"); }
 };
 
-/// `name`: a rule or a rival. `classic-off` and `modern-off` have the switch off. Throws FormError.
+/// `name`: a rule or a balancer. `classic-off` and `modern-off` have the switch off. Throws
+/// FormError.
 ClientConfig client_named(const std::string& name);
 
 /// A line that says so if the client has Java's latency switch on. Otherwise empty.

@@ -22,7 +22,7 @@ double times_slower(const Scenario& scenario, const Summary& mine, const Summary
 }
 
 bool is_calm(const Scenario& scenario) {
-  return scenario.troubles.empty() && scenario.threads == 0 && scenario.load <= kModerateLoad;
+  return scenario.faults.empty() && scenario.threads == 0 && scenario.load <= kModerateLoad;
 }
 
 std::optional<double> median(std::vector<double> values) {

@@ -34,7 +34,7 @@ struct Standing {
   std::vector<Loss> more_failures{};  ///< the worst first
   /// The duplicates beyond those of Java, less the sends that only Java fails. The worst first.
   std::vector<Loss> needless_duplicates{};
-  /// The median of Summary::queues_differ, over the scenarios without trouble and with a load of up
+  /// The median of Summary::queues_differ, over the scenarios without faults and with a load of up
   /// to 60 %. nullopt: there are none.
   std::optional<double> queues_differ{};
 };

@@ -18,7 +18,7 @@ struct SimulationContext {
   const Scenario& scenario;
   const ClientConfig& client;
   std::uint64_t seed;
-  Timeline troubles{scenario};  ///< of the producers
+  Timeline faults{scenario};  ///< of the producers
   TaskQueue tasks{};
   SimulatedCluster cluster{scenario, seed};
   Statistics statistics{scenario};

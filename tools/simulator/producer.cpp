@@ -12,7 +12,7 @@ constexpr Time kThreadsStartWithin = 10 * kMillisecond;
 
 std::int64_t peak_load(const Scenario& scenario) {
   std::int64_t peak = scenario.load;
-  for (const Trouble& trouble : scenario.troubles) peak = std::max(peak, trouble.load.value_or(0));
+  for (const Fault& fault : scenario.faults) peak = std::max(peak, fault.load.value_or(0));
   return peak;
 }
 
@@ -37,10 +37,10 @@ SimulatedProducer::SimulatedProducer(SimulationContext& context, std::uint32_t n
   const Scenario& scenario = context.scenario;
   support::SeededRandom start_times(context.seed, stream_of(RandomStream::start_times, number));
   routes_.start(start_times.between(0, kPollInterval));
-  for (std::size_t i = 0; i < scenario.troubles.size(); ++i) {
-    const Trouble& trouble = scenario.troubles[i];
-    if (trouble.every)
-      add_refused_message((trouble.from + start_times.between(0, *trouble.every)) * kMillisecond,
+  for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
+    const Fault& fault = scenario.faults[i];
+    if (fault.every)
+      add_refused_message((fault.from + start_times.between(0, *fault.every)) * kMillisecond,
                           static_cast<std::int32_t>(i));
   }
   for (std::int64_t thread = 0; thread < scenario.threads; ++thread)
@@ -50,18 +50,17 @@ SimulatedProducer::SimulatedProducer(SimulationContext& context, std::uint32_t n
 }
 
 void SimulatedProducer::run_task(Time now, const Task& task) {
-  if (const Time resumes = context_->troubles.free_of(TroubleKind::client_pause, now);
-      resumes > now)
+  if (const Time resumes = context_->faults.free_of(FaultKind::client_pause, now); resumes > now)
     return context_->tasks.add(resumes, task);
   switch (task.kind) {
     case TaskKind::message: return send_message(now);
     case TaskKind::refused_message: {
-      const Trouble& trouble = context_->scenario.troubles[static_cast<std::size_t>(task.subject)];
+      const Fault& fault = context_->scenario.faults[static_cast<std::size_t>(task.subject)];
       sends_.begin(now, {.topic = context_->cluster.draw_topic(random_),
-                         .refusal = static_cast<std::int32_t>(*trouble.code)});
-      return add_refused_message(now + *trouble.every * kMillisecond, task.subject);
+                         .refusal = static_cast<std::int32_t>(*fault.code)});
+      return add_refused_message(now + *fault.every * kMillisecond, task.subject);
     }
-    case TaskKind::answer: return sends_.answered(now, task);
+    case TaskKind::response: return sends_.on_response(now, task);
     case TaskKind::timer: return sends_.timer(now, task);
     case TaskKind::query_route:
     default: return routes_.poll(now, task.subject, task.generation);
@@ -71,12 +70,12 @@ void SimulatedProducer::run_task(Time now, const Task& task) {
 void SimulatedProducer::send_message(Time now) {
   const Scenario& scenario = context_->scenario;
   Message message{.topic = context_->cluster.draw_topic(random_), .awaited = scenario.threads > 0};
-  for (const Trouble& trouble : scenario.troubles) {
-    if (trouble.kind != TroubleKind::refused_messages || !trouble.one_in) continue;
-    const bool holds = now >= trouble.from * kMillisecond &&
-                       now < trouble.to.value_or(scenario.end) * kMillisecond;
-    if (holds && one_in(random_, *trouble.one_in))
-      message.refusal = static_cast<std::int32_t>(*trouble.code);
+  for (const Fault& fault : scenario.faults) {
+    if (fault.kind != FaultKind::refused_messages || !fault.one_in) continue;
+    const bool holds =
+        now >= fault.from * kMillisecond && now < fault.to.value_or(scenario.end) * kMillisecond;
+    if (holds && one_in(random_, *fault.one_in))
+      message.refusal = static_cast<std::int32_t>(*fault.code);
   }
   sends_.begin(now, message);
   if (!message.awaited) add_message(now);
@@ -89,20 +88,20 @@ void SimulatedProducer::add_message(Time now) {
   for (Time at = now;;) {
     at += static_cast<Time>(exponential(random_, pause_));
     if (at >= context_->scenario.end * kMillisecond) return;
-    const Trouble* surge = context_->troubles.active(TroubleKind::surge, at);
+    const Fault* surge = context_->faults.active(FaultKind::surge, at);
     const std::int64_t load = surge != nullptr ? *surge->load : context_->scenario.load;
     if (load == peak_load_ || random_.between(1, peak_load_) <= load)
       return context_->tasks.add(at, {.kind = TaskKind::message, .producer = number_});
   }
 }
 
-void SimulatedProducer::add_refused_message(Time at, std::int32_t trouble) {
+void SimulatedProducer::add_refused_message(Time at, std::int32_t fault) {
   const Scenario& scenario = context_->scenario;
   const std::int64_t end =
-      scenario.troubles[static_cast<std::size_t>(trouble)].to.value_or(scenario.end);
+      scenario.faults[static_cast<std::size_t>(fault)].to.value_or(scenario.end);
   if (at < end * kMillisecond)
-    context_->tasks.add(
-        at, {.kind = TaskKind::refused_message, .producer = number_, .subject = trouble});
+    context_->tasks.add(at,
+                        {.kind = TaskKind::refused_message, .producer = number_, .subject = fault});
 }
 
 }  // namespace sidestep::simulator

@@ -25,7 +25,7 @@ class SimulatedProducer {
  private:
   void send_message(Time now);
   void add_message(Time now);
-  void add_refused_message(Time at, std::int32_t trouble);
+  void add_refused_message(Time at, std::int32_t fault);
 
   SimulationContext* context_;
   std::uint32_t number_;

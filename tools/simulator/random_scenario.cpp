@@ -64,67 +64,67 @@ void draw_topics(support::Random& random, Scenario& scenario) {
     scenario.topics.insert(scenario.topics.end(), {some, others});
   }
   // Oneway sends come only beside sends that get answers. Without answers, no rule but the oracle
-  // could notice a trouble.
+  // could notice a fault.
   if (scenario.threads == 0 && random.percent(10))
     scenario.topics.push_back({.mode = core::Mode::oneway});
 }
 
-void draw_times(support::Random& random, Trouble& trouble) {
-  using enum TroubleKind;
-  trouble.from = kWarmUp + random.between(0, 10'000);
-  if (trouble.kind != refused_messages && random.percent(20)) {
-    trouble.period = random.between(3000, 12'000);
-    trouble.lasts = random.between(200, 2000);
-  } else if (trouble.kind == pause || trouble.kind == client_pause || trouble.kind == surge) {
-    trouble.to = trouble.from + random.between(300, 4000);
+void draw_times(support::Random& random, Fault& fault) {
+  using enum FaultKind;
+  fault.from = kWarmUp + random.between(0, 10'000);
+  if (fault.kind != refused_messages && random.percent(20)) {
+    fault.period = random.between(3000, 12'000);
+    fault.lasts = random.between(200, 2000);
+  } else if (fault.kind == pause || fault.kind == client_pause || fault.kind == surge) {
+    fault.to = fault.from + random.between(300, 4000);
   } else if (one_in(random, 3)) {
-    trouble.to = trouble.from + random.between(3000, 20'000);
+    fault.to = fault.from + random.between(3000, 20'000);
   }
 }
 
-void draw_strength(support::Random& random, const Scenario& scenario, Trouble& trouble) {
-  switch (trouble.kind) {
-    case TroubleKind::slow:
+void draw_strength(support::Random& random, const Scenario& scenario, Fault& fault) {
+  switch (fault.kind) {
+    case FaultKind::slow:
       // from 30 to 2400 ms, each doubling as likely as the next
-      trouble.delay = std::llround(30 * std::pow(80, uniform(random)));
-      if (random.percent(50)) trouble.one_in = random.of({2, 10, 100});
+      fault.delay = std::llround(30 * std::pow(80, uniform(random)));
+      if (random.percent(50)) fault.one_in = random.of({2, 10, 100});
       break;
-    case TroubleKind::error:
-      trouble.code = random.of({core::kSystemError, core::kSystemError, core::kSystemBusy,
-                                core::kServiceNotAvailable, core::kMessageIllegal});
-      if (trouble.code == core::kSystemError) trouble.one_in = random.of({1, 2, 10});
-      if (trouble.code == core::kMessageIllegal) trouble.one_in = random.of({1, 1, 2});
+    case FaultKind::error:
+      fault.code = random.of({core::kSystemError, core::kSystemError, core::kSystemBusy,
+                              core::kServiceNotAvailable, core::kMessageIllegal});
+      if (fault.code == core::kSystemError) fault.one_in = random.of({1, 2, 10});
+      if (fault.code == core::kMessageIllegal) fault.one_in = random.of({1, 1, 2});
       break;
-    case TroubleKind::refused_messages:
-      trouble.code = random.of({core::kSystemError, core::kMessageIllegal});
-      trouble.one_in = random.of({50, 1000});
+    case FaultKind::refused_messages:
+      fault.code = random.of({core::kSystemError, core::kMessageIllegal});
+      fault.one_in = random.of({50, 1000});
       break;
-    case TroubleKind::weak: trouble.rate = scenario.rate * random.between(10, 70) / 100; break;
-    case TroubleKind::surge: trouble.load = scenario.load * random.between(150, 300) / 100; break;
+    case FaultKind::weak: fault.rate = scenario.rate * random.between(10, 70) / 100; break;
+    case FaultKind::surge: fault.load = scenario.load * random.between(150, 300) / 100; break;
     default: break;
   }
 }
 
-Trouble draw_trouble(support::Random& random, const Scenario& scenario) {
-  using enum TroubleKind;
-  Trouble trouble;
+Fault draw_fault(support::Random& random, const Scenario& scenario) {
+  using enum FaultKind;
+  Fault fault;
   do {
-    trouble.kind = random.of({slow, slow, slow, grey, mute, down, down, pause, busy, error, weak,
-                              refused_messages, client_pause, surge});
-  } while (trouble.kind == surge && scenario.threads > 0);
-  const bool of_all = of_producers(trouble.kind) ||
-                      ((trouble.kind == slow || trouble.kind == pause) && random.percent(15));
+    fault.kind = random.of({slow, slow, slow, grey, mute, down, down, pause, busy, error, weak,
+                            refused_messages, client_pause, surge});
+  } while (fault.kind == surge && scenario.threads > 0);
+  const bool of_all = of_producers(fault.kind) ||
+                      ((fault.kind == slow || fault.kind == pause) && random.percent(15));
   if (!of_all)
-    trouble.brokers = draw_brokers(
-        random, scenario, random.percent(50) ? 1 : random.between(1, scenario.brokers / 2));
-  draw_times(random, trouble);
-  draw_strength(random, scenario, trouble);
-  return trouble;
+    fault.brokers = draw_brokers(random, scenario,
+                                 random.percent(50) ? 1 : random.between(1, scenario.brokers / 2));
+  draw_times(random, fault);
+  draw_strength(random, scenario, fault);
+  return fault;
 }
 
 /// Up to half of the brokers are further away, for the whole time.
-Trouble draw_zone(support::Random& random, const Scenario& scenario) {
-  return {.kind = TroubleKind::slow,
+Fault draw_zone(support::Random& random, const Scenario& scenario) {
+  return {.kind = FaultKind::slow,
           .brokers = draw_brokers(random, scenario, random.between(1, scenario.brokers / 2)),
           .delay = random.of({10, 30, 80, 200})};
 }
@@ -133,28 +133,28 @@ Trouble draw_zone(support::Random& random, const Scenario& scenario) {
 void slow_down_cluster(support::Random& random, Scenario& scenario) {
   const std::int64_t delay = scenario.timeout * random.of({5, 13, 33, 50}) / 100;
   // Only the first delay that applies to a broker counts, so the others must include this one.
-  for (Trouble& trouble : scenario.troubles) {
-    if (trouble.kind != TroubleKind::slow) continue;
-    *trouble.delay += delay;
-    trouble.one_in.reset();
+  for (Fault& fault : scenario.faults) {
+    if (fault.kind != FaultKind::slow) continue;
+    *fault.delay += delay;
+    fault.one_in.reset();
   }
-  scenario.troubles.push_back({.kind = TroubleKind::slow, .delay = delay});
+  scenario.faults.push_back({.kind = FaultKind::slow, .delay = delay});
 }
 
 /// "2 of 8 slow, 1 of 8 down (flapping), surge".
 std::string describe(const Scenario& scenario) {
   std::vector<std::string> parts;
-  for (const Trouble& trouble : scenario.troubles) {
+  for (const Fault& fault : scenario.faults) {
     const std::int64_t brokers =
-        trouble.brokers.empty() ? scenario.brokers : std::ssize(trouble.brokers);
-    const std::string who = of_producers(trouble.kind) ? ""
-                                                       : std::to_string(brokers) + " of " +
-                                                             std::to_string(scenario.brokers) + " ";
-    const std::string what(trouble.from == 0 ? "far" : sidestep::word(trouble.kind));
-    const std::string code = trouble.code ? " " + std::to_string(*trouble.code) : "";
-    parts.push_back(who + what + code + (trouble.period ? " (flapping)" : ""));
+        fault.brokers.empty() ? scenario.brokers : std::ssize(fault.brokers);
+    const std::string who = of_producers(fault.kind) ? ""
+                                                     : std::to_string(brokers) + " of " +
+                                                           std::to_string(scenario.brokers) + " ";
+    const std::string what(fault.from == 0 ? "far" : sidestep::word(fault.kind));
+    const std::string code = fault.code ? " " + std::to_string(*fault.code) : "";
+    parts.push_back(who + what + code + (fault.period ? " (flapping)" : ""));
   }
-  return parts.empty() ? "no trouble" : support::join(parts, ", ");
+  return parts.empty() ? "no fault" : support::join(parts, ", ");
 }
 
 }  // namespace
@@ -166,8 +166,8 @@ Scenario random_scenario(std::uint64_t seed, std::uint64_t number) {
   draw_settings(random, scenario);
   draw_topics(random, scenario);
   for (int left = random.of({0, 1, 1, 1, 1, 2, 2, 3}); left > 0; --left)
-    scenario.troubles.push_back(draw_trouble(random, scenario));
-  if (random.percent(15)) scenario.troubles.push_back(draw_zone(random, scenario));
+    scenario.faults.push_back(draw_fault(random, scenario));
+  if (random.percent(15)) scenario.faults.push_back(draw_zone(random, scenario));
   if (random.percent(20)) slow_down_cluster(random, scenario);
   scenario.about = describe(scenario);
   return scenario;

@@ -7,7 +7,7 @@
 
 namespace sidestep::simulator {
 
-/// The scenario with this number, of this seed. It has 2 to 16 brokers, up to three troubles,
+/// The scenario with this number, of this seed. It has 2 to 16 brokers, up to three faults,
 /// and perhaps a distant zone. Its results count for 35 s.
 Scenario random_scenario(std::uint64_t seed, std::uint64_t number);
 

@@ -3,8 +3,8 @@
 #include <deque>
 
 #include "fault_strategy.h"
+#include "simulator/balancer_rule.h"
 #include "simulator/chance.h"
-#include "simulator/rival_rule.h"
 #include "strict.h"
 
 namespace sidestep::simulator {
@@ -106,7 +106,7 @@ void check_rule_settings(const ClientConfig& client) {
 }
 
 std::unique_ptr<SimulatedRule> make_rule(const SimulationContext& context, std::uint32_t producer) {
-  if (context.client.rival()) return std::make_unique<RivalRule>(context, producer);
+  if (context.client.balancer()) return std::make_unique<BalancerRule>(context, producer);
   support::SeededRandom random(context.seed, stream_of(RandomStream::rule, producer));
   return make_public_rule(context.client, [random]() mutable {
     return static_cast<std::int32_t>(random.below(std::uint64_t{1} << 31U));

@@ -1,4 +1,4 @@
-// What decides for one producer: the public classes of a rule, or a rival.
+// What decides for one producer: the public classes of a rule, or a balancer.
 #pragma once
 
 #include <cstdint>

@@ -23,62 +23,62 @@ void check_range(const std::string& path, std::int64_t value, std::int64_t least
                      std::to_string(most));
 }
 
-/// A set of kinds of trouble, with a bit for each.
-constexpr std::uint32_t kinds(std::initializer_list<TroubleKind> all) {
+/// A set of kinds of fault, with a bit for each.
+constexpr std::uint32_t kinds(std::initializer_list<FaultKind> all) {
   std::uint32_t bits = 0;
-  for (const TroubleKind kind : all) bits |= 1U << static_cast<std::uint32_t>(kind);
+  for (const FaultKind kind : all) bits |= 1U << static_cast<std::uint32_t>(kind);
   return bits;
 }
 
-constexpr bool is_among(TroubleKind kind, std::uint32_t set) { return (kinds({kind}) & set) != 0; }
+constexpr bool is_among(FaultKind kind, std::uint32_t set) { return (kinds({kind}) & set) != 0; }
 
-/// A member that some kinds of trouble have: the kinds that must have it, the kinds that may have
+/// A member that some kinds of fault have: the kinds that must have it, the kinds that may have
 /// it, and its range.
-struct TroubleMember {
+struct FaultMember {
   const char* name;
-  std::optional<std::int64_t> Trouble::* member;
+  std::optional<std::int64_t> Fault::* member;
   std::uint32_t required_by, optional_for;
   std::int64_t least, most;
 };
 
-constexpr std::uint32_t kMayFlap = ~kinds({TroubleKind::new_master, TroubleKind::refused_messages});
+constexpr std::uint32_t kMayFlap = ~kinds({FaultKind::new_master, FaultKind::refused_messages});
 
-constexpr TroubleMember kTroubleMembers[] = {
-    {"period", &Trouble::period, 0, kMayFlap, 2, kMaxDuration},
-    {"lasts", &Trouble::lasts, 0, kMayFlap, 1, kMaxDuration},
-    {"delay", &Trouble::delay, kinds({TroubleKind::slow}), 0, 1, kMaxDuration},
-    {"one_in", &Trouble::one_in, 0,
-     kinds({TroubleKind::slow, TroubleKind::error, TroubleKind::refused_messages}), 1, 1'000'000},
-    {"queues", &Trouble::queues, kinds({TroubleKind::queues}), 0, 1, kMaxQueues},
-    {"every", &Trouble::every, 0, kinds({TroubleKind::refused_messages}), 1, kMaxDuration},
-    {"code", &Trouble::code, kinds({TroubleKind::error, TroubleKind::refused_messages}), 0, 1,
+constexpr FaultMember kFaultMembers[] = {
+    {"period", &Fault::period, 0, kMayFlap, 2, kMaxDuration},
+    {"lasts", &Fault::lasts, 0, kMayFlap, 1, kMaxDuration},
+    {"delay", &Fault::delay, kinds({FaultKind::slow}), 0, 1, kMaxDuration},
+    {"one_in", &Fault::one_in, 0,
+     kinds({FaultKind::slow, FaultKind::error, FaultKind::refused_messages}), 1, 1'000'000},
+    {"queues", &Fault::queues, kinds({FaultKind::queues}), 0, 1, kMaxQueues},
+    {"every", &Fault::every, 0, kinds({FaultKind::refused_messages}), 1, kMaxDuration},
+    {"code", &Fault::code, kinds({FaultKind::error, FaultKind::refused_messages}), 0, 1,
      std::numeric_limits<std::int32_t>::max()},
-    {"rate", &Trouble::rate, kinds({TroubleKind::weak}), 0, 1, kMaxRate},
-    {"load", &Trouble::load, kinds({TroubleKind::surge}), 0, 1, kMaxLoad},
+    {"rate", &Fault::rate, kinds({FaultKind::weak}), 0, 1, kMaxRate},
+    {"load", &Fault::load, kinds({FaultKind::surge}), 0, 1, kMaxLoad},
 };
 
-[[noreturn]] void reject_for_kind(const std::string& path, TroubleKind kind) {
-  reject(path, "does not belong to a trouble of kind " + std::string(sidestep::word(kind)));
+[[noreturn]] void reject_for_kind(const std::string& path, FaultKind kind) {
+  reject(path, "does not belong to a fault of kind " + std::string(sidestep::word(kind)));
 }
 
-void check_members(const Trouble& trouble, const std::string& path) {
-  for (const TroubleMember& part : kTroubleMembers) {
-    const auto& value = trouble.*part.member;
+void check_members(const Fault& fault, const std::string& path) {
+  for (const FaultMember& part : kFaultMembers) {
+    const auto& value = fault.*part.member;
     const std::string where = path + "." + part.name;
-    if (value && !is_among(trouble.kind, part.required_by | part.optional_for))
-      reject_for_kind(where, trouble.kind);
-    if (!value && is_among(trouble.kind, part.required_by)) reject(where, "is missing");
+    if (value && !is_among(fault.kind, part.required_by | part.optional_for))
+      reject_for_kind(where, fault.kind);
+    if (!value && is_among(fault.kind, part.required_by)) reject(where, "is missing");
     if (value) check_range(where, *value, part.least, part.most);
   }
-  if (trouble.code >= core::kFlushDiskTimeout && trouble.code <= core::kFlushSlaveTimeout)
+  if (fault.code >= core::kFlushDiskTimeout && fault.code <= core::kFlushSlaveTimeout)
     reject(path + ".code", "is a store status; give an error code");
-  if (trouble.period.has_value() != trouble.lasts.has_value())
+  if (fault.period.has_value() != fault.lasts.has_value())
     reject(path, "needs both period and lasts, or neither");
-  if (trouble.period) check_range(path + ".lasts", *trouble.lasts, 1, *trouble.period - 1);
-  if (trouble.kind == TroubleKind::refused_messages &&
-      trouble.every.has_value() == trouble.one_in.has_value())
+  if (fault.period) check_range(path + ".lasts", *fault.lasts, 1, *fault.period - 1);
+  if (fault.kind == FaultKind::refused_messages &&
+      fault.every.has_value() == fault.one_in.has_value())
     reject(path, "needs either every or one_in");
-  if (trouble.kind == TroubleKind::client_pause && !trouble.to && !trouble.period)
+  if (fault.kind == FaultKind::client_pause && !fault.to && !fault.period)
     reject(path, "needs to or period, or no send ever ends");
 }
 
@@ -100,14 +100,14 @@ void check_brokers(const Scenario& scenario, const std::vector<std::string>& nam
   }
 }
 
-void check_trouble(const Scenario& scenario, const Trouble& trouble, const std::string& path) {
-  check_range(path + ".from", trouble.from, 0, scenario.end - 1);
-  if (trouble.to) check_range(path + ".to", *trouble.to, trouble.from + 1, scenario.end);
-  if (of_producers(trouble.kind) && !trouble.brokers.empty())
-    reject_for_kind(path + ".brokers", trouble.kind);
-  check_brokers(scenario, trouble.brokers, path + ".brokers");
-  check_members(trouble, path);
-  if (trouble.kind == TroubleKind::surge && scenario.threads > 0)
+void check_fault(const Scenario& scenario, const Fault& fault, const std::string& path) {
+  check_range(path + ".from", fault.from, 0, scenario.end - 1);
+  if (fault.to) check_range(path + ".to", *fault.to, fault.from + 1, scenario.end);
+  if (of_producers(fault.kind) && !fault.brokers.empty())
+    reject_for_kind(path + ".brokers", fault.kind);
+  check_brokers(scenario, fault.brokers, path + ".brokers");
+  check_members(fault, path);
+  if (fault.kind == FaultKind::surge && scenario.threads > 0)
     reject(path, "a surge changes the load; remove it, or the threads");
 }
 
@@ -140,14 +140,14 @@ bool includes(const std::vector<std::string>& brokers, const std::string& name) 
 
 std::int64_t Scenario::first_change() const {
   std::int64_t first = end;
-  for (const Trouble& trouble : troubles)
-    first = std::min(first, trouble.from > 0 ? trouble.from : trouble.to.value_or(0));
-  return troubles.empty() ? 0 : first;
+  for (const Fault& fault : faults)
+    first = std::min(first, fault.from > 0 ? fault.from : fault.to.value_or(0));
+  return faults.empty() ? 0 : first;
 }
 
 std::int64_t Scenario::last_change() const {
   std::int64_t last = 0;
-  for (const Trouble& trouble : troubles) last = std::max(last, trouble.to.value_or(trouble.from));
+  for (const Fault& fault : faults) last = std::max(last, fault.to.value_or(fault.from));
   return last;
 }
 
@@ -171,8 +171,8 @@ void check_ranges(const Scenario& scenario) {
     reject("topics", "must have from 1 to 100 topics");
   for (std::size_t i = 0; i < scenario.topics.size(); ++i)
     check_topic(scenario, scenario.topics[i], "topics[" + std::to_string(i) + "]");
-  for (std::size_t i = 0; i < scenario.troubles.size(); ++i)
-    check_trouble(scenario, scenario.troubles[i], "troubles[" + std::to_string(i) + "]");
+  for (std::size_t i = 0; i < scenario.faults.size(); ++i)
+    check_fault(scenario, scenario.faults[i], "faults[" + std::to_string(i) + "]");
 }
 
 Scenario read_scenario(std::string_view text) {

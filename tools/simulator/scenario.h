@@ -1,4 +1,4 @@
-// What a simulation plays: brokers, their load, and the troubles that happen to them. JSON form:
+// What a simulation plays: brokers, their load, and the faults that happen to them. JSON form:
 // docs/simulator.md.
 #pragma once
 
@@ -12,8 +12,8 @@
 
 namespace sidestep::simulator {
 
-enum class TroubleKind : std::uint8_t {
-  // Troubles of brokers.
+enum class FaultKind : std::uint8_t {
+  // Faults of brokers.
   pause,  ///< the process stops, and goes on later
   /// no process: connections are refused, and the name server forgets the broker; with `from` 0 the
   /// broker joins later
@@ -27,7 +27,7 @@ enum class TroubleKind : std::uint8_t {
   weak,        ///< stores only `rate` messages a second
   read_only,   ///< no topic can be written on these brokers
   queues,      ///< each topic has `queues` queues on these brokers
-  // Troubles of all producers.
+  // Faults of all producers.
   /// every broker refuses some messages with `code`: one in `one_in`, or one more of each producer
   /// every `every` ms
   refused_messages,
@@ -35,18 +35,18 @@ enum class TroubleKind : std::uint8_t {
   client_pause,  ///< the processes of the producers stop, and go on later
 };
 
-constexpr bool of_producers(TroubleKind kind) { return kind >= TroubleKind::refused_messages; }
+constexpr bool of_producers(FaultKind kind) { return kind >= FaultKind::refused_messages; }
 
 /// Times in ms from the simulation's start.
-struct Trouble {
-  TroubleKind kind = TroubleKind::pause;
+struct Fault {
+  FaultKind kind = FaultKind::pause;
   std::vector<std::string> brokers{};  ///< empty: all
   std::int64_t from = 0;
   std::optional<std::int64_t> to{};  ///< absent: until the end
-  /// flapping: the trouble holds only for the first `lasts` ms of every `period` ms
+  /// flapping: the fault holds only for the first `lasts` ms of every `period` ms
   std::optional<std::int64_t> period{}, lasts{};
   std::optional<std::int64_t> delay{}, one_in{}, queues{}, every{}, code{}, rate{}, load{};
-  bool operator==(const Trouble&) const = default;
+  bool operator==(const Fault&) const = default;
 };
 
 /// A topic gets messages in proportion to the number of its brokers.
@@ -76,14 +76,14 @@ struct Scenario {
   std::int64_t timeout = 3000;  ///< ms for a send
   std::int32_t retries = 2;
   std::int64_t late = 100;  ///< ms after which a message counts as late
-  /// ms; absent: the results count from the first change that a trouble makes
+  /// ms; absent: the results count from the first change that a fault makes
   std::optional<std::int64_t> count_from{};
   std::int64_t end = 60000;
   std::vector<Topic> topics = std::vector<Topic>(1);
-  std::vector<Trouble> troubles{};
+  std::vector<Fault> faults{};
   bool operator==(const Scenario&) const = default;
 
-  /// The moments of the first and of the last change that a trouble makes, apart from its flapping.
+  /// The moments of the first and of the last change that a fault makes, apart from its flapping.
   std::int64_t first_change() const;
   std::int64_t last_change() const;
 };
@@ -91,7 +91,7 @@ struct Scenario {
 /// `a` for 0, `z` for 25, `a2` for 26.
 std::string broker_name(std::int64_t number);
 std::int32_t broker_number(const std::string& name);
-/// Whether the `brokers` of a trouble or of a topic include this broker.
+/// Whether the `brokers` of a fault or of a topic include this broker.
 bool includes(const std::vector<std::string>& brokers, const std::string& name);
 
 /// Throws FormError naming the offending part: an unknown or missing member, a wrong type,

@@ -10,40 +10,40 @@
 namespace sidestep {
 
 template <>
-inline constexpr auto kWords<simulator::TroubleKind> = std::to_array<Word<simulator::TroubleKind>>({
-    {simulator::TroubleKind::pause, "pause"},
-    {simulator::TroubleKind::down, "down"},
-    {simulator::TroubleKind::new_master, "new_master"},
-    {simulator::TroubleKind::grey, "grey"},
-    {simulator::TroubleKind::mute, "mute"},
-    {simulator::TroubleKind::busy, "busy"},
-    {simulator::TroubleKind::error, "error"},
-    {simulator::TroubleKind::slow, "slow"},
-    {simulator::TroubleKind::weak, "weak"},
-    {simulator::TroubleKind::read_only, "read_only"},
-    {simulator::TroubleKind::queues, "queues"},
-    {simulator::TroubleKind::refused_messages, "refused_messages"},
-    {simulator::TroubleKind::surge, "surge"},
-    {simulator::TroubleKind::client_pause, "client_pause"},
+inline constexpr auto kWords<simulator::FaultKind> = std::to_array<Word<simulator::FaultKind>>({
+    {simulator::FaultKind::pause, "pause"},
+    {simulator::FaultKind::down, "down"},
+    {simulator::FaultKind::new_master, "new_master"},
+    {simulator::FaultKind::grey, "grey"},
+    {simulator::FaultKind::mute, "mute"},
+    {simulator::FaultKind::busy, "busy"},
+    {simulator::FaultKind::error, "error"},
+    {simulator::FaultKind::slow, "slow"},
+    {simulator::FaultKind::weak, "weak"},
+    {simulator::FaultKind::read_only, "read_only"},
+    {simulator::FaultKind::queues, "queues"},
+    {simulator::FaultKind::refused_messages, "refused_messages"},
+    {simulator::FaultKind::surge, "surge"},
+    {simulator::FaultKind::client_pause, "client_pause"},
 });
 
 template <>
-struct Members<simulator::Trouble> {
+struct Members<simulator::Fault> {
   template <class V>
   static void list(V& v) {
-    v.required("kind", &simulator::Trouble::kind);
-    v.optional("brokers", &simulator::Trouble::brokers);
-    v.optional("from", &simulator::Trouble::from);
-    v.optional("to", &simulator::Trouble::to);
-    v.optional("period", &simulator::Trouble::period);
-    v.optional("lasts", &simulator::Trouble::lasts);
-    v.optional("delay", &simulator::Trouble::delay);
-    v.optional("one_in", &simulator::Trouble::one_in);
-    v.optional("queues", &simulator::Trouble::queues);
-    v.optional("every", &simulator::Trouble::every);
-    v.optional("code", &simulator::Trouble::code);
-    v.optional("rate", &simulator::Trouble::rate);
-    v.optional("load", &simulator::Trouble::load);
+    v.required("kind", &simulator::Fault::kind);
+    v.optional("brokers", &simulator::Fault::brokers);
+    v.optional("from", &simulator::Fault::from);
+    v.optional("to", &simulator::Fault::to);
+    v.optional("period", &simulator::Fault::period);
+    v.optional("lasts", &simulator::Fault::lasts);
+    v.optional("delay", &simulator::Fault::delay);
+    v.optional("one_in", &simulator::Fault::one_in);
+    v.optional("queues", &simulator::Fault::queues);
+    v.optional("every", &simulator::Fault::every);
+    v.optional("code", &simulator::Fault::code);
+    v.optional("rate", &simulator::Fault::rate);
+    v.optional("load", &simulator::Fault::load);
   }
 };
 
@@ -79,7 +79,7 @@ struct Members<simulator::Scenario> {
     v.optional("count_from", &simulator::Scenario::count_from);
     v.optional("end", &simulator::Scenario::end);
     v.optional("topics", &simulator::Scenario::topics);
-    v.optional("troubles", &simulator::Scenario::troubles);
+    v.optional("faults", &simulator::Scenario::faults);
   }
 };
 

@@ -69,7 +69,7 @@ void SimulatedSends::begin(Time now, const Message& message) {
   advance(now, slot, rule_->start(now, slot, message.topic, options_));
 }
 
-void SimulatedSends::answered(Time now, const Task& task) {
+void SimulatedSends::on_response(Time now, const Task& task) {
   Send& send = at(task.subject);
   if (send.answers != task.generation) return;
   send.connection.reset();
@@ -179,8 +179,8 @@ void SimulatedSends::finish(Time now, std::int32_t slot, bool is_confirmed) {
 }
 
 void SimulatedSends::add_answer(std::int32_t slot, std::int32_t attempt, const BrokerReply& reply) {
-  context_->tasks.add(reply.at, {TaskKind::answer, reply.what, reply.code, attempt, producer_, slot,
-                                 at(slot).answers});
+  context_->tasks.add(reply.at, {TaskKind::response, reply.what, reply.code, attempt, producer_,
+                                 slot, at(slot).answers});
 }
 
 void SimulatedSends::set_timer(Time due, std::int32_t slot) {

@@ -27,7 +27,7 @@ class SimulatedSends {
                  std::uint32_t producer);
 
   void begin(Time now, const Message& message);
-  void answered(Time now, const Task& task);
+  void on_response(Time now, const Task& task);
   void timer(Time now, const Task& task);
 
   std::size_t in_flight() const { return sends_.size() - idle_.size(); }

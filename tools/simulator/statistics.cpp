@@ -34,9 +34,9 @@ std::int64_t compared_queues(const Scenario& scenario, const Topic& topic,
                              const std::string& broker) {
   std::int64_t queues =
       includes(topic.brokers, broker) ? topic.queues.value_or(scenario.queues) : 0;
-  for (const Trouble& trouble : scenario.troubles) {
-    if (!includes(trouble.brokers, broker)) continue;
-    queues = trouble.brokers.empty() ? std::min(queues, trouble.queues.value_or(queues)) : 0;
+  for (const Fault& fault : scenario.faults) {
+    if (!includes(fault.brokers, broker)) continue;
+    queues = fault.brokers.empty() ? std::min(queues, fault.queues.value_or(queues)) : 0;
   }
   return queues;
 }

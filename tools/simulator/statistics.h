@@ -39,7 +39,7 @@ struct Summary {
   /// nullopt: not within the simulation.
   std::optional<std::int64_t> recovery{};
   /// The fullest queue minus the emptiest one, in % of their average, for the topic where this is
-  /// most. Only the brokers count that no trouble names, and only the queues that always exist.
+  /// most. Only the brokers count that no fault names, and only the queues that always exist.
   /// nullopt: these queues got no message.
   std::optional<double> queues_differ{};
 

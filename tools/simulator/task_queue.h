@@ -14,17 +14,17 @@ using Time = std::int64_t;
 inline constexpr Time kMillisecond = 1000, kSecond = 1'000'000;
 inline constexpr Time kNever = INT64_MAX;
 
-enum class TaskKind : std::uint8_t { message, refused_message, answer, timer, query_route };
+enum class TaskKind : std::uint8_t { message, refused_message, response, timer, query_route };
 
 /// What a producer does at some moment. The comment of a member names the kinds of task that use
 /// the member.
 struct Task {
   TaskKind kind = TaskKind::message;
-  core::ObservationKind what = core::ObservationKind::answer;  ///< answer
-  std::int32_t code = 0;                                       ///< answer
+  core::ObservationKind what = core::ObservationKind::response;  ///< answer
+  std::int32_t code = 0;                                         ///< answer
   std::int32_t attempt = 0;  ///< answer: the number of the attempt; 0: the last one
   std::uint32_t producer = 0;
-  /// refused_message: the trouble; answer, timer: the caller slot; query_route: the topic
+  /// refused_message: the fault; answer, timer: the caller slot; query_route: the topic
   std::int32_t subject = 0;
   /// answer, timer, query_route: the task is stale unless it has the subject's generation
   std::uint32_t generation = 0;

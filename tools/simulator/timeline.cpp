@@ -5,15 +5,15 @@
 namespace sidestep::simulator {
 
 Timeline::Timeline(const Scenario& scenario, const std::string& broker) {
-  for (const Trouble& trouble : scenario.troubles) {
-    if (!includes(trouble.brokers, broker)) continue;
+  for (const Fault& fault : scenario.faults) {
+    if (!includes(fault.brokers, broker)) continue;
     // Flapping stops with the scenario. Otherwise free_of() would never return if two flapping
-    // troubles fill each other's gaps.
+    // faults fill each other's gaps.
     const Time to =
-        trouble.to || trouble.period ? trouble.to.value_or(scenario.end) * kMillisecond : kNever;
-    entries_.push_back({&trouble, trouble.from * kMillisecond, to,
-                        trouble.period.value_or(0) * kMillisecond,
-                        trouble.lasts.value_or(0) * kMillisecond});
+        fault.to || fault.period ? fault.to.value_or(scenario.end) * kMillisecond : kNever;
+    entries_.push_back({&fault, fault.from * kMillisecond, to,
+                        fault.period.value_or(0) * kMillisecond,
+                        fault.lasts.value_or(0) * kMillisecond});
   }
 }
 
@@ -22,18 +22,18 @@ Time Timeline::Entry::holds_until(Time now) const {
   return period == 0 ? to : std::clamp(period_start(now) + lasts, now, to);
 }
 
-Time Timeline::free_of(TroubleKind kind, Time now) const {
+Time Timeline::free_of(FaultKind kind, Time now) const {
   while (active(kind, now) != nullptr) {
     for (const Entry& entry : entries_)
-      if (entry.trouble->kind == kind) now = entry.holds_until(now);
+      if (entry.fault->kind == kind) now = entry.holds_until(now);
   }
   return now;
 }
 
-Time Timeline::next_start(TroubleKind kind, Time now) const {
+Time Timeline::next_start(FaultKind kind, Time now) const {
   Time next = kNever;
   for (const Entry& entry : entries_) {
-    if (entry.trouble->kind != kind) continue;
+    if (entry.fault->kind != kind) continue;
     const Time start =
         entry.period == 0 || now < entry.from ? entry.from : entry.period_start(now) + entry.period;
     if (start > now && start < entry.to) next = std::min(next, start);
@@ -41,10 +41,9 @@ Time Timeline::next_start(TroubleKind kind, Time now) const {
   return next;
 }
 
-std::int32_t Timeline::ended(TroubleKind kind, Time now) const {
-  return static_cast<std::int32_t>(std::ranges::count_if(entries_, [&](const Entry& entry) {
-    return entry.trouble->kind == kind && now >= entry.to;
-  }));
+std::int32_t Timeline::ended(FaultKind kind, Time now) const {
+  return static_cast<std::int32_t>(std::ranges::count_if(
+      entries_, [&](const Entry& entry) { return entry.fault->kind == kind && now >= entry.to; }));
 }
 
 }  // namespace sidestep::simulator

@@ -1,4 +1,4 @@
-// When the troubles of one broker, or of the producers, hold.
+// When the faults of one broker, or of the producers, hold.
 #pragma once
 
 #include <string>
@@ -11,32 +11,32 @@ namespace sidestep::simulator {
 
 class Timeline {
  public:
-  /// The troubles that `broker` has. Without a broker: the troubles that name no brokers.
+  /// The faults that `broker` has. Without a broker: the faults that name no brokers.
   /// `scenario` must outlive this object.
   explicit Timeline(const Scenario& scenario, const std::string& broker = "");
 
-  /// The first trouble of this kind that holds at `now`; nullptr if none does.
-  const Trouble* active(TroubleKind kind, Time now) const {
+  /// The first fault of this kind that holds at `now`; nullptr if none does.
+  const Fault* active(FaultKind kind, Time now) const {
     for (const Entry& entry : entries_)
-      if (entry.trouble->kind == kind && entry.holds_until(now) > now) return entry.trouble;
+      if (entry.fault->kind == kind && entry.holds_until(now) > now) return entry.fault;
     return nullptr;
   }
-  /// The first moment from `now` on at which no trouble of this kind holds; kNever if there is
+  /// The first moment from `now` on at which no fault of this kind holds; kNever if there is
   /// none.
-  Time free_of(TroubleKind kind, Time now) const;
-  /// The next moment after `now` at which a trouble of this kind begins or comes back; kNever if
+  Time free_of(FaultKind kind, Time now) const;
+  /// The next moment after `now` at which a fault of this kind begins or comes back; kNever if
   /// there is none.
-  Time next_start(TroubleKind kind, Time now) const;
-  /// How many troubles of this kind are over for good at `now`.
-  std::int32_t ended(TroubleKind kind, Time now) const;
+  Time next_start(FaultKind kind, Time now) const;
+  /// How many faults of this kind are over for good at `now`.
+  std::int32_t ended(FaultKind kind, Time now) const;
 
  private:
   struct Entry {
-    const Trouble* trouble;
+    const Fault* fault;
     Time from, to;
-    Time period, lasts;  ///< 0: the trouble does not flap
+    Time period, lasts;  ///< 0: the fault does not flap
 
-    /// `now` if the trouble does not hold at `now`.
+    /// `now` if the fault does not hold at `now`.
     Time holds_until(Time now) const;
     /// The start of the period of flapping that contains `now`.
     Time period_start(Time now) const { return now - (now - from) % period; }

@@ -34,46 +34,46 @@ Reaction Broker::default_reaction(const protocol::Command& request) {
 
 std::optional<protocol::Command> Broker::serve(const protocol::Command& request) {
   if (is_send(request)) {
-    protocol::Command answer = store(request);
+    protocol::Command response = store(request);
     if (request.oneway) return std::nullopt;
-    return answer;
+    return response;
   }
   switch (protocol::RequestCode{request.code}) {
     case protocol::RequestCode::heart_beat: ++heartbeats_; break;
     case protocol::RequestCode::unregister_client: ++unregistrations_; break;
     default:
-      return protocol::answer_to(request, protocol::ResponseCode::request_code_not_supported,
-                                 "this test broker only stores messages");
+      return protocol::response_to(request, protocol::ResponseCode::request_code_not_supported,
+                                   "this test broker only stores messages");
   }
   if (request.oneway) return std::nullopt;
-  return protocol::answer_to(request, protocol::ResponseCode::success);
+  return protocol::response_to(request, protocol::ResponseCode::success);
 }
 
 protocol::Command Broker::store(const protocol::Command& request) {
   auto message = protocol::read_send_request(request);
   if (!message)
-    return protocol::answer_to(request, protocol::ResponseCode::system_error,
-                               protocol::describe(message.error()));
+    return protocol::response_to(request, protocol::ResponseCode::system_error,
+                                 protocol::describe(message.error()));
   std::size_t messages = 1;
   if (message->batch) {
     const auto parts = protocol::read_batch(message->body);
     if (!parts)
-      return protocol::answer_to(request, protocol::ResponseCode::message_illegal,
-                                 protocol::describe(parts.error()));
+      return protocol::response_to(request, protocol::ResponseCode::message_illegal,
+                                   protocol::describe(parts.error()));
     messages = parts->size();
   }
-  protocol::SendAnswer answer;
-  answer.queue_id = message->queue_id;
+  protocol::SendResponse response;
+  response.queue_id = message->queue_id;
   std::int64_t& offset = offsets_[{message->topic, message->queue_id}];
-  answer.queue_offset = std::exchange(offset, offset + static_cast<std::int64_t>(messages));
+  response.queue_offset = std::exchange(offset, offset + static_cast<std::int64_t>(messages));
   for (std::size_t i = 0; i < messages; ++i)
-    answer.message_id.append(i == 0 ? "" : ",").append(name_ + "-" + std::to_string(count_++));
-  answer.region = "DefaultRegion";
+    response.message_id.append(i == 0 ? "" : ",").append(name_ + "-" + std::to_string(count_++));
+  response.region = "DefaultRegion";
   if (message->properties.find("TIMER_DEL") != std::string::npos)  // timed delivery
-    answer.recall_handle =
+    response.recall_handle =
         "recall " + protocol::read_properties(message->properties)->at("UNIQ_KEY");
   if (!discards_) stored_.push_back(std::move(*message));
-  return protocol::answer_to(request, answer);
+  return protocol::response_to(request, response);
 }
 
 }  // namespace sidestep::test_cluster

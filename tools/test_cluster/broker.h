@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "protocol/answers.h"
 #include "protocol/requests.h"
+#include "protocol/responses.h"
 #include "test_cluster/server.h"
 
 namespace sidestep::test_cluster {

@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "protocol/answers.h"
 #include "protocol/frame.h"
+#include "protocol/responses.h"
 
 namespace sidestep::test_cluster {
 
@@ -85,9 +85,9 @@ void Server::perform(const Session& session, const protocol::Command& request,
     case Reaction::Kind::garbage:
       return session->send_bytes(std::make_shared<const std::string>("\xff\xff\xff\xff no frame"));
     case Reaction::Kind::refuse:
-      return answer(
+      return respond(
           session,
-          protocol::answer_to(request, protocol::ResponseCode{reaction.code}, reaction.remark),
+          protocol::response_to(request, protocol::ResponseCode{reaction.code}, reaction.remark),
           reaction);
     case Reaction::Kind::half:
     case Reaction::Kind::serve:
@@ -95,15 +95,15 @@ void Server::perform(const Session& session, const protocol::Command& request,
       if (auto response = serve(request)) {
         if (response->code == protocol::to_int(protocol::ResponseCode::success))
           response->code = static_cast<std::int32_t>(reaction.status);
-        answer(session, *response, reaction);
+        respond(session, *response, reaction);
       }
   }
 }
 
-void Server::answer(const Session& session, const protocol::Command& answer,
-                    const Reaction& reaction) {
-  if (answer.oneway) return;
-  auto frame = protocol::encode(answer);
+void Server::respond(const Session& session, const protocol::Command& response,
+                     const Reaction& reaction) {
+  if (response.oneway) return;
+  auto frame = protocol::encode(response);
   // too long for a frame, for example because it repeats a text of the request
   if (!frame) return session->close();
   if (reaction.damage) reaction.damage(*frame);

@@ -76,7 +76,7 @@ class Server {
   void on_accept(std::unique_ptr<producer::Stream> stream);
   void on_request(const Session& session, const protocol::Command& request);
   void perform(const Session& session, const protocol::Command& request, const Reaction& reaction);
-  void answer(const Session& session, const protocol::Command& answer, const Reaction& reaction);
+  void respond(const Session& session, const protocol::Command& response, const Reaction& reaction);
 
   Environment* environment_;
   Address address_;

@@ -22,7 +22,7 @@ constexpr bool is_uncaught(ObservationKind what) {
 
 /// Whether sendKernelImpl throws RemotingException, MQClientException or MQBrokerException.
 constexpr bool is_failure(ObservationKind what) {
-  return what != ObservationKind::answer && what != ObservationKind::handed_off &&
+  return what != ObservationKind::response && what != ObservationKind::handed_off &&
          what != ObservationKind::interrupted && !is_uncaught(what);
 }
 
@@ -84,8 +84,8 @@ struct SendLoop {
 
   /// [SL-30] [SL-36] `retryable`: whether the rule retries after a broker error with this code.
   constexpr void end_attempt(ObservationKind what, std::int32_t response_code, bool retryable) {
-    if (what == ObservationKind::answer)
-      set_result(Ending::answered, response_code,
+    if (what == ObservationKind::response)
+      set_result(Ending::stored, response_code,
                  response_code == kSuccess || !retry_another_broker_when_not_store_ok);
     else if (!is_failure(what))
       set_result(ending_without_response(what), 0, true);
@@ -116,7 +116,7 @@ struct SendLoop {
 
   /// [SL-36] An error does not replace a store status, because a broker has the message.
   constexpr void set_error(Ending new_ending, std::int32_t new_code, bool ends_send) {
-    if (ending != Ending::answered) set_result(new_ending, new_code, ends_send);
+    if (ending != Ending::stored) set_result(new_ending, new_code, ends_send);
     is_final = ends_send;
   }
 };

@@ -32,7 +32,7 @@ enum class SendErrorKind : std::uint8_t {
   bad_route,           ///< the name server's route data is invalid: see `part`
   broker_error,        ///< the broker answered with an error: see `code`
   connect_failed,
-  no_answer,        ///< no broker answered within the timeout
+  no_response,      ///< no broker answered within the timeout
   connection_lost,  ///< the connection was closed, or the answer was invalid
   no_address,       ///< no route has a valid address for the broker's master
   timed_out,        ///< the send reached its timeout before its first attempt

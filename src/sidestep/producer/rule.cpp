@@ -138,8 +138,8 @@ class JavaRound final : public Round {
   /// [PR-59] Java wraps the cause of a failure, and may hide that a broker has stored the message.
   /// So the result is derived from the outcomes of the attempts.
   void note(std::int32_t attempt, ObservationKind what, std::int32_t code) {
-    if (what == ObservationKind::answer) result_ = {Ending::answered, code, attempt};
-    if (result_ && result_->ending == Ending::answered) return;
+    if (what == ObservationKind::response) result_ = {Ending::stored, code, attempt};
+    if (result_ && result_->ending == Ending::stored) return;
     if (what == ObservationKind::handed_off || what == ObservationKind::cancelled)
       result_.reset();  // Java's own ending says it
     else if (what == ObservationKind::broker_error)

@@ -1,7 +1,7 @@
 # Reads and writes RocketMQ's wire format: frames, headers, requests, answers, route documents. No sockets, no clock.
 
 sidestep_library(protocol
-  answers.cpp
+  responses.cpp
   batch.cpp
   binary_header.cpp
   compression.cpp
@@ -24,5 +24,5 @@ target_link_libraries(sidestep_protocol
   PUBLIC sidestep_support
   PRIVATE ZLIB::ZLIB)
 sidestep_public_headers(protocol
-  answers.h batch.h codes.h command.h compression.h decoder.h error.h frame.h message_id.h
+  responses.h batch.h codes.h command.h compression.h decoder.h error.h frame.h message_id.h
   properties.h requests.h route_document.h signature.h)

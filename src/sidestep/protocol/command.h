@@ -59,14 +59,14 @@ struct Command {
 
 /// The extension fields of the answer to a send. A producer reads no others, and a map for each
 /// answer would cost more than its rule.
-struct AnswerFields {
+struct ResponseFields {
   std::optional<std::string> message_id, queue_id, queue_offset, transaction_id, region,
       recall_handle, trace_on;
 
   /// The member for a field's name; null for other fields.
   std::optional<std::string>* find(std::string_view name);
-  static AnswerFields of(const ExtFields& ext);
-  bool operator==(const AnswerFields&) const = default;
+  static ResponseFields of(const ExtFields& ext);
+  bool operator==(const ResponseFields&) const = default;
 };
 
 }  // namespace sidestep::protocol

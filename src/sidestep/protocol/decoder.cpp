@@ -63,7 +63,7 @@ void Decoder::feed(std::string_view bytes) {
   commit(bytes.size());
 }
 
-Result<std::optional<Command>> Decoder::next(AnswerFields* fields) {
+Result<std::optional<Command>> Decoder::next(ResponseFields* fields) {
   if (failed_) return *failed_;
   Result<std::optional<Command>> taken = attempt([&] { return take(fields); });
   if (taken) return taken;
@@ -74,7 +74,7 @@ Result<std::optional<Command>> Decoder::next(AnswerFields* fields) {
   return *failed_;
 }
 
-std::optional<Command> Decoder::take(AnswerFields* fields) {
+std::optional<Command> Decoder::take(ResponseFields* fields) {
   const std::string_view bytes(buffer_.data() + begin_, pending());
   if (bytes.size() < kFieldSize) return std::nullopt;
   const auto length = load_big_endian<std::uint32_t>(bytes.data());
@@ -87,7 +87,7 @@ std::optional<Command> Decoder::take(AnswerFields* fields) {
   Command command =
       info.form == HeaderForm::json ? read_json_header(header, fields) : read_binary_header(header);
   if (fields != nullptr && info.form == HeaderForm::binary)
-    *fields = AnswerFields::of(std::exchange(command.ext, {}));
+    *fields = ResponseFields::of(std::exchange(command.ext, {}));
   command.body = bytes.substr(2 * kFieldSize + info.size, length - kFieldSize - info.size);
   consume(kFieldSize + length);
   return command;

@@ -40,13 +40,13 @@ class Decoder {
   ///
   /// If `fields` is not null, it gets the fields of an answer to a send, and the command has no
   /// extension fields.
-  Result<std::optional<Command>> next(AnswerFields* fields = nullptr);
+  Result<std::optional<Command>> next(ResponseFields* fields = nullptr);
 
   /// Bytes that have arrived for a command that is still incomplete.
   std::size_t pending() const { return end_ - begin_; }
 
  private:
-  std::optional<Command> take(AnswerFields* fields);
+  std::optional<Command> take(ResponseFields* fields);
   void consume(std::size_t size);
 
   std::size_t limit_;

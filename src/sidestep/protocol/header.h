@@ -13,7 +13,7 @@ namespace sidestep::protocol {
 
 /// Reads a header into a command without a body. Fails if a text is not valid UTF-8. `fields`: see
 /// Decoder::next().
-Command read_json_header(std::string_view bytes, AnswerFields* fields);
+Command read_json_header(std::string_view bytes, ResponseFields* fields);
 Command read_binary_header(std::string_view bytes);
 
 /// Writes a header. The caller has checked that all texts are valid UTF-8.

@@ -48,7 +48,7 @@ class HeaderHandler {
   static constexpr std::size_t max_object_size = std::size_t(-1), max_array_size = std::size_t(-1),
                                max_key_size = std::size_t(-1), max_string_size = std::size_t(-1);
 
-  HeaderHandler(std::string_view bytes, Command& command, AnswerFields* fields)
+  HeaderHandler(std::string_view bytes, Command& command, ResponseFields* fields)
       : bytes_(bytes), command_(command), fields_(fields) {}
 
   bool on_document_begin(error_code&) { return true; }
@@ -170,7 +170,7 @@ class HeaderHandler {
 
   std::string_view bytes_;
   Command& command_;
-  AnswerFields* fields_;
+  ResponseFields* fields_;
   int depth_ = 0;
   bool in_ext_ = false;
   Member member_ = Member::other;  ///< the member of the header itself that was read last
@@ -202,7 +202,7 @@ void put_text(std::string& out, std::string_view text) {
   out += '"';
 }
 
-Command read_json_header(std::string_view bytes, AnswerFields* fields) {
+Command read_json_header(std::string_view bytes, ResponseFields* fields) {
   Command command;
   if (fields != nullptr) *fields = {};
   json::basic_parser<HeaderHandler> parser{json::parse_options{}, bytes, command, fields};

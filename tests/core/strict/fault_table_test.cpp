@@ -49,17 +49,17 @@ TEST_F(StrictFaultTable, TheExampleOfTheSpecification) {
   now = 100200;
   EXPECT_EQ(health("a"), "isolated 200");
   now = 100600;
-  report(answer);
+  report(response);
   EXPECT_EQ(health("a"), "available 5");
   now = 100640;
-  other.report(1, answer, 0, time());
+  other.report(1, response, 0, time());
   EXPECT_EQ(health("a"), "isolated 600");
   now += isolation();
   EXPECT_EQ(now, 105440);
   EXPECT_EQ(begin(), "try a0 1000");
   EXPECT_EQ(health("a"), "isolated 600");
   now += 5;
-  report(answer);
+  report(response);
   EXPECT_EQ(health("a"), "available 5");
 }
 
@@ -112,8 +112,8 @@ TEST_F(StrictFaultTable, EachOutcomeHasItsCost) {
     EXPECT_EQ(health("a"), twice);
   };
   const char* const failing = "isolated and failing 600";
-  expect(answer, 0, "available 0", "available 100");
-  for (const int status : {10, 11, 12}) expect(answer, status, "available 0", "isolated 600");
+  expect(response, 0, "available 0", "available 100");
+  for (const int status : {10, 11, 12}) expect(response, status, "available 0", "isolated 600");
   expect(broker_error, 1, "available 0", failing);
   expect(broker_error, 2, "isolated 600", "isolated 600");
   expect(broker_error, 14, failing, failing);
@@ -281,7 +281,7 @@ TEST_F(StrictFaultTable, ABrokerThatDeclinesIsNoBaselineUntilItStores) {
     attempt_now("b");
     returns_code("b", 1);
     EXPECT_FALSE(is_isolated("a"));
-    took("b", 5, answer, status);
+    took("b", 5, response, status);
     EXPECT_TRUE(is_isolated("a"));
   }
 }
@@ -330,8 +330,8 @@ TEST_F(StrictFaultTable, ASteadyBrokerIsABetterBaselineThanARecentlyBusyOne) {
   for (const int status : {0, 11}) {
     restart();
     b_was_busy();
-    took("a", 2000, answer, status);
-    took("a", 2000, answer, status);
+    took("a", 2000, response, status);
+    took("a", 2000, response, status);
     attempt_now("a");
     EXPECT_FALSE(is_isolated("a"));
   }

@@ -40,7 +40,7 @@ class Fixture : public testing::Test {
     item = core::record_attempt(item, {now - age, state().table.selections});
   }
   /// Records an attempt that ends now.
-  void took(const std::string& broker, Millis latency, ObservationKind what = answer,
+  void took(const std::string& broker, Millis latency, ObservationKind what = response,
             int code = 0) {
     waits(broker, latency);
     core::FaultItem& item = item_of(broker);
@@ -132,11 +132,13 @@ class Fixture : public testing::Test {
   std::string describe(const Step& step) {
     const std::string refresh = step.refresh_route ? ", refresh" : "";
     if (step.end) {
-      static const std::map<Ending, std::string> names{
-          {Ending::answered, "stored"},           {Ending::handed_over, "handed over"},
-          {Ending::client_error, "client error"}, {Ending::broker_error, "broker error"},
-          {Ending::call_timeout, "timeout"},      {Ending::interrupted, "interrupted"},
-          {Ending::cancelled, "cancelled"}};
+      static const std::map<Ending, std::string> names{{Ending::stored, "stored"},
+                                                       {Ending::handed_over, "handed over"},
+                                                       {Ending::client_error, "client error"},
+                                                       {Ending::broker_error, "broker error"},
+                                                       {Ending::call_timeout, "timeout"},
+                                                       {Ending::interrupted, "interrupted"},
+                                                       {Ending::cancelled, "cancelled"}};
       const std::string code = step.end->code == 0 ? "" : " " + std::to_string(step.end->code);
       return names.at(step.end->ending) + code + refresh;
     }

@@ -38,7 +38,7 @@ TEST_F(StrictHedging, TheExampleOfTheSpecification) {
   now = 11005;
   EXPECT_EQ(report_code(2), "try c0 1000");
   now = 11008;
-  EXPECT_EQ(report_attempt(1, answer), "stored, refresh");
+  EXPECT_EQ(report_attempt(1, response), "stored, refresh");
 
   reset(brokers(3));
   took("b", 1200);
@@ -46,7 +46,7 @@ TEST_F(StrictHedging, TheExampleOfTheSpecification) {
   begin();
   EXPECT_EQ(timer(11000), "wait 100, refresh");
   EXPECT_EQ(strategy->cursor("T"), 1);
-  EXPECT_EQ(report(answer), "stored");
+  EXPECT_EQ(report(response), "stored");
 }
 
 // [ST-21]
@@ -91,7 +91,7 @@ TEST_F(StrictHedging, NeedsAMuchFasterBroker) {
   EXPECT_EQ(hedging_delay(), 2 * 5 + 990 + 1);
   for (const int status : {0, 11}) {
     reset(brokers(2));
-    took("b", 3000, answer, status);
+    took("b", 3000, response, status);
     EXPECT_EQ(hedging_delay(), std::nullopt);
   }
 }
@@ -104,12 +104,12 @@ TEST_F(StrictHedging, WaitsForADueResponseUntilTheWaitIsLong) {
     took("b", 450);
     return hedging_delay({.timeout = timeout, .attempt_timeout = 1s});
   };
-  EXPECT_EQ(delay_after(549, answer), 1000);
-  EXPECT_EQ(delay_after(550, answer), 1001);
-  EXPECT_EQ(delay_after(1450, answer), 1901);
-  EXPECT_EQ(delay_after(1451, answer), 1000);
+  EXPECT_EQ(delay_after(549, response), 1000);
+  EXPECT_EQ(delay_after(550, response), 1001);
+  EXPECT_EQ(delay_after(1450, response), 1901);
+  EXPECT_EQ(delay_after(1451, response), 1000);
   EXPECT_EQ(delay_after(900, silent), 1000);
-  EXPECT_EQ(delay_after(1450, answer, 2s), 1500);
+  EXPECT_EQ(delay_after(1450, response, 2s), 1500);
 }
 
 // [ST-23]
@@ -169,7 +169,7 @@ TEST_F(StrictHedging, AResultWithoutAStartTimeIsStale) {
   now = 0;
   begin({.queue = MessageQueue{"b", 0}});
   strategy->set_route("T", brokers(1));
-  report(answer);
+  report(response);
   strategy->set_route("T", brokers(2));
   EXPECT_EQ(hedging_delay(), 2250);
 }
@@ -195,7 +195,7 @@ TEST_F(StrictHedging, ARecentlyBusyBrokerGetsAnEarlyHedgeIfTheOtherHangs) {
   };
   EXPECT_EQ(after(2000, silent), "try b0 1000, refresh");
   EXPECT_EQ(after(1999, silent), "wait 100, refresh");
-  EXPECT_EQ(after(2000, answer), "wait 100, refresh");
+  EXPECT_EQ(after(2000, response), "wait 100, refresh");
 }
 
 // [ST-23]
@@ -222,12 +222,12 @@ TEST_F(StrictHedging, NeverHedgesAtANamedQueue) {
   one_open({.queue = MessageQueue{"a", 0}});
   EXPECT_EQ(timer(11000), "wait 2000, refresh");
   now = 12999;
-  EXPECT_EQ(report(answer), "stored");
+  EXPECT_EQ(report(response), "stored");
 }
 
 // [ST-26]
 TEST_F(StrictHedging, AStalledClientBlamesNoBroker) {
-  for (const auto what : {answer, cancelled}) {
+  for (const auto what : {response, cancelled}) {
     for (const Millis late : {100, 101}) {
       one_open();
       now = 11000 + late;
@@ -241,7 +241,7 @@ TEST_F(StrictHedging, AStalledClientBlamesNoBroker) {
 TEST_F(StrictHedging, TheFirstConfirmationEndsTheSend) {
   for (const int number : {1, 2}) {
     two_open();
-    EXPECT_EQ(report_attempt(number, answer), "stored");
+    EXPECT_EQ(report_attempt(number, response), "stored");
   }
 }
 
@@ -249,7 +249,7 @@ TEST_F(StrictHedging, TheFirstConfirmationEndsTheSend) {
 TEST_F(StrictHedging, IgnoresAnAttemptThatHasEnded) {
   two_open();
   EXPECT_EQ(report_attempt(1, silent), "wait 1000");
-  EXPECT_EQ(report_attempt(1, answer), "wait 1000");
+  EXPECT_EQ(report_attempt(1, response), "wait 1000");
   EXPECT_EQ(report_attempt(1, cancelled), "cancelled");
 }
 
@@ -260,7 +260,7 @@ TEST_F(StrictHedging, OnlyAConfirmationReplacesAFinalError) {
     EXPECT_EQ(report_code(13), "wait 2000");
   };
   gets_code_13();
-  EXPECT_EQ(report_attempt(1, answer), "stored");
+  EXPECT_EQ(report_attempt(1, response), "stored");
   gets_code_13();
   EXPECT_EQ(report_attempt(1, closed_fresh), "broker error 13");
   gets_code_13();
@@ -276,7 +276,7 @@ TEST_F(StrictHedging, AnAttemptStaysOpenDuringARouteQuery) {
     EXPECT_EQ(report_code(16), "query 1000");
   };
   queries();
-  EXPECT_EQ(report_attempt(1, answer), "stored");
+  EXPECT_EQ(report_attempt(1, response), "stored");
   queries();
   EXPECT_EQ(found(brokers(2)), "wait 100");
   EXPECT_EQ(timer(11100), "try b0 1000");
@@ -317,10 +317,10 @@ TEST_F(StrictHedging, TheWaitMustBeUnusualForTheProducer) {
   EXPECT_EQ(delay_after(broker_error, 13), 1000);
   EXPECT_EQ(delay_after(flow_control, 0), 1000);
   EXPECT_EQ(delay_after(cancelled, 0), 1000);
-  EXPECT_EQ(delay_after(answer, 11), 2 * 600 + 25 + 1);
-  EXPECT_EQ(delay_after(answer, 0), 2 * 600 + 25 + 1);
+  EXPECT_EQ(delay_after(response, 11), 2 * 600 + 25 + 1);
+  EXPECT_EQ(delay_after(response, 0), 2 * 600 + 25 + 1);
 
-  report(answer);  // only the latest confirmation counts
+  report(response);  // only the latest confirmation counts
   took("a", 5);
   EXPECT_EQ(hedging_delay(), 1000);
 }
@@ -343,7 +343,7 @@ TEST_F(StrictHedging, TheUsualWaitIs1000SecondsAtMost) {
     reset(brokers(2));
     begin({.timeout = 1500s, .retries = 0, .queue = kElsewhere});
     now += 1'500'000;
-    is_confirmed ? report(answer) : timer(now);
+    is_confirmed ? report(response) : timer(now);
     begin({.timeout = 10000s, .attempt_timeout = 1s});
     EXPECT_EQ(timer(now + 2'000'025), "wait 100, refresh");
     EXPECT_EQ(timer(now + 1), "try b0 1000");
@@ -358,7 +358,7 @@ TEST_F(StrictHedging, EndsAfterAllBrokersHaveTurnedSlow) {
     Step step = send.start(time());
     now += latency;
     while (step.deadline < time()) step = send.timer(step.deadline);
-    return send.report(1, answer, 0, time()).end.value().attempts;
+    return send.report(1, response, 0, time()).end.value().attempts;
   };
   for (const int count : {2, 3, 5}) {
     for (const Millis latency : {1050, 1500, 2900}) {

@@ -33,7 +33,7 @@ TEST_F(StrictSend, EndsIfNoQueryBringsAQueue) {
 TEST_F(StrictSend, AFailedOrLateQueryIsNoUnknownTopic) {
   reset({});
   using enum RouteQueryFailure;
-  for (const auto failure : {bad_answer, timed_out, connect_failed}) {
+  for (const auto failure : {bad_response, timed_out, connect_failed}) {
     begin();
     EXPECT_EQ(not_found(failure), "client error 10005");
   }
@@ -163,19 +163,19 @@ TEST_F(StrictSend, ANamedQueueAndAResendAreNoSelections) {
   is_down("a");  // for two selections
   now += 9000;
   begin({.queue = kB0});
-  report(answer);
+  report(response);
   begin();
   report_code(1500);
-  report(answer);
+  report(response);
   EXPECT_EQ(selections(2), "b0 a0");
 }
 
 // [ST-27]
 TEST_F(StrictSend, AStoreStatusOutranksALaterError) {
   begin();
-  EXPECT_EQ(report(answer, 10), "stored 10");
+  EXPECT_EQ(report(response, 10), "stored 10");
   begin({.retry_not_ok = true});
-  EXPECT_EQ(report(answer, 11), "try a0 1000");
+  EXPECT_EQ(report(response, 11), "try a0 1000");
   EXPECT_EQ(report_code(13), "stored 11");
 }
 
@@ -205,14 +205,14 @@ TEST_F(StrictSend, TheCodeDecidesWhenTheRouteIsRefreshed) {
     reset(brokers(2));
     begin();
     EXPECT_EQ(report_code(code), code > 2 && code < 204 ? "try b0 1000, refresh" : "try b0 1000");
-    EXPECT_EQ(report(answer), code <= 2 ? "stored, refresh" : "stored");
+    EXPECT_EQ(report(response), code <= 2 ? "stored, refresh" : "stored");
   }
 
   reset(brokers(3));
   begin({.retries = 5});
   report_code(1);
   EXPECT_EQ(report_code(14), "try c0 500, refresh");
-  EXPECT_EQ(report(answer), "stored, refresh");
+  EXPECT_EQ(report(response), "stored, refresh");
 }
 
 // [ST-31] [ST-32]
@@ -224,7 +224,7 @@ TEST_F(StrictSend, WaitsForAFreshRouteBeforeItReturnsToABroker) {
     EXPECT_EQ(report_code(code), "query 1500");
     EXPECT_EQ(found({{"a", 2}}), "wait 100");
     EXPECT_EQ(wait_until(10100), "try a0 1000");
-    EXPECT_EQ(report(answer), "stored");
+    EXPECT_EQ(report(response), "stored");
   }
 }
 
@@ -364,7 +364,7 @@ TEST_F(StrictSend, EndsWithItsLastError) {
 // [SL-1] [ST-16]
 TEST_F(StrictSend, IgnoresEventsAfterItsEnd) {
   begin();
-  report(answer);
+  report(response);
   EXPECT_EQ(timer(20000), "stored");
   EXPECT_EQ(cancel(), "stored");
   EXPECT_EQ(health("a"), "available 0");

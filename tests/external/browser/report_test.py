@@ -184,14 +184,14 @@ class Report(unittest.TestCase):
         )
         self.assertIn("log: log <script>", found["text"])
         line = found["timeLines"]["one-busy"]
-        [trouble] = [shape["box"] for shape in line["shapes"] if shape["style"] == "trouble"]
-        above = [label for label in line["labels"] if 0 < trouble[1] - label["box"][1] < 20]
+        [fault] = [shape["box"] for shape in line["shapes"] if shape["style"] == "fault"]
+        above = [label for label in line["labels"] if 0 < fault[1] - label["box"][1] < 20]
         self.assertEqual([label["words"] for label in above], ["broker a: busy"])
         refused, failed = (
             [
                 shape
                 for shape in line["shapes"]
-                if shape["style"] == "bad" and overlap(shape["box"], trouble) == at_a
+                if shape["style"] == "bad" and overlap(shape["box"], fault) == at_a
             ]
             for at_a in (True, False)
         )

@@ -280,7 +280,7 @@ class Site(unittest.TestCase):
         sentences = [self.settled(tab)]
         for change in (
             lambda: tab.get_by_role("slider", name="Load").fill("70"),
-            lambda: tab.select_option("#trouble", "slow"),
+            lambda: tab.select_option("#fault", "slow"),
             lambda: tab.select_option("#left", "classic"),
             lambda: tab.fill("#left_isolation", "0 0 500 500 500 500 500"),
             lambda: tab.select_option("#right", "classic"),
@@ -313,7 +313,7 @@ class Site(unittest.TestCase):
             "duration=",
             "left=9.9",
             "left_latency=5+1",
-            "trouble=x",
+            "fault=x",
         ):
             with self.subTest(settings):
                 tab.goto(f"{self.address}docs/playground.html?{settings}")

@@ -39,14 +39,14 @@ UNCLEAR = re.compile(
     re.I,
 )
 # a crash and a hang are one kind: a Java program may end long after its exception
-FAULTS = re.compile("fails each|MiB")
+FAILURES = re.compile("fails each|MiB")
 OWN_REQUIREMENTS = {"quick": "DL-13", "spread": "DL-12", "one_id": "DL-25"}
 MOVES = "messages leave their key's queue"
 UNNOTICED = "while the name server still lists the killed broker"
 
 
 def ending(suspect):
-    """The steps that end all troubles, and then send [DL-29]. They take long, so only a failure in
+    """The steps that end all faults, and then send [DL-29]. They take long, so only a failure in
     the ending gets them."""
     if not any(" still " in figure for figure in suspect["figures"].values()):
         return []
@@ -56,9 +56,9 @@ def ending(suspect):
         if step["do"] == "state" and not step.get("once")
         for server in step["servers"]
     }
-    sick = [server for server, state in states.items() if state != "healthy"]
+    unhealthy = [server for server, state in states.items() if state != "healthy"]
     return [
-        *({"do": "state", "servers": [each], "state": "healthy"} for each in sick),
+        *({"do": "state", "servers": [each], "state": "healthy"} for each in unhealthy),
         {"do": "end"},
     ]
 
@@ -97,7 +97,7 @@ class Send:
     order: str = ""  # of the brokers in the route
 
 
-class Fault(Exception):
+class ProgramFailure(Exception):
     """The program has crashed, hangs, or can't send at all [DL-16]."""
 
 
@@ -115,7 +115,7 @@ class Play:
             cluster,
             suffix,
         )
-        self.process, self.fault, self.changed_at = None, None, time.monotonic()
+        self.process, self.failure, self.changed_at = None, None, time.monotonic()
         self.sends, self.answered = {}, threading.Condition()
         # requirement, the words that name the symptom, figure, whether the symptom shows
         self.findings = []
@@ -139,8 +139,8 @@ class Play:
                 else:
                     yield True
                     self.changed_at = time.monotonic()
-        except Fault as fault:
-            self.fault = f"the program {fault}"
+        except ProgramFailure as failure:
+            self.failure = f"the program {failure}"
         finally:
             time.sleep(SETTLE)
             self.stop()
@@ -178,7 +178,7 @@ class Play:
         for topic in topics[not burst and first.error is None :]:
             if not any(self.succeeds(topic, pause) for pause in [0, *[SETTLE] * 5]):
                 error = self.of_processes[-1][-1].error
-                raise Fault(f"fails each of its first 6 sends: {error}")
+                raise ProgramFailure(f"fails each of its first 6 sends: {error}")
         for _ in range(warm_up - 1):
             self.succeeds(TOPICS[0], 0)
 
@@ -230,12 +230,12 @@ class Play:
         with self.answered:
             while not all(send.answers for send in self.sends.values()):
                 if not self.answered.wait(1) and self.process.poll() is not None:
-                    raise Fault(f"ends with the status {self.process.returncode}")
+                    raise ProgramFailure(f"ends with the status {self.process.returncode}")
                 if (
                     time.monotonic() - max(send.ended or send.began for send in self.sends.values())
                     > SILENCE
                 ):
-                    raise Fault(f"gives no answer within {SILENCE} s")
+                    raise ProgramFailure(f"gives no answer within {SILENCE} s")
 
     def places(self, send):
         """A proxy chooses the queue, so only the broker counts for gRPC."""
@@ -424,11 +424,11 @@ class Play:
     def verdict(self, requirement, suspicion):
         """The status and the figure. Only the symptom of the figure `suspicion` counts."""
         if suspicion.startswith("the program"):
-            if not self.fault:
-                # the fault may have come in the ending, which was not played
+            if not self.failure:
+                # the failure may have come in the ending, which was not played
                 return "not shown", "the program answers each send"
-            is_same = FAULTS.findall(self.fault)[:1] == FAULTS.findall(suspicion)[:1]
-            return "confirmed" if is_same else "not shown", self.fault
+            is_same = FAILURES.findall(self.failure)[:1] == FAILURES.findall(suspicion)[:1]
+            return "confirmed" if is_same else "not shown", self.failure
         same = [
             (shows, figure)
             for own, words, figure, shows in self.of_every_send() + self.findings
@@ -437,8 +437,8 @@ class Play:
         shows, figure = max(same, default=(False, None))
         if shows:
             return "confirmed", figure
-        if self.fault or not same:
-            return "not shown", self.fault or "this is not measured on real servers"
+        if self.failure or not same:
+            return "not shown", self.failure or "this is not measured on real servers"
         return "not shown" if self.case.get("host_names") else "refuted", figure
 
     def verdicts(self):
@@ -465,7 +465,7 @@ def play_together(cluster, suspects, suffix, other_way):
                     [topic + suffix for topic in step["topics"]] if "topics" in step else TOPICS,
                 )
             elif step.get("once"):
-                timer = cluster.trouble_once(step["servers"], step["state"])
+                timer = cluster.fault_once(step["servers"], step["state"])
             elif step.get("new_address"):
                 cluster.move(step["servers"])
             elif step["servers"][0] in real_cluster.NAME_SERVER_HOSTS:

@@ -7,7 +7,7 @@ from confirm import CASES
 from install import CLIENTS
 from real_cluster import VERSION
 
-# The kinds of trouble, and their requirements. The last kind has all others.
+# The kinds of fault, and their requirements. The last kind has all others.
 KINDS = {
     "a broker is killed": "DL-2 DL-4",
     "a broker refuses messages": "DL-3",
@@ -46,7 +46,7 @@ What do the producers of RocketMQ clients do when brokers fail? [`sidestep \
 check`](test-your-client.md) played [{cases} cases](../spec/check.md) with each client, and \
 real servers played each failure again. `./dev slow clients --write` wrote this page.
 
-Each column is a kind of trouble, and a cell shows its worst case. ✓ is good, and – is not judged. \
+Each column is a kind of fault, and a cell shows its worst case. ✓ is good, and – is not judged. \
 Plain text is *weak*: users suffer. **Bold text** is *broken*: the client's own maintainers would \
 call it a bug. † marks a failure that real servers have not shown.
 
@@ -79,13 +79,13 @@ this page leaves out.
 
 They are a name server and three brokers {version}, each inside a proxy in local mode. \
 [Signals, a firewall, strace and the admin protocol](../tests/external/clients/real_cluster.py) \
-cause the troubles. If a kill shows nothing, the firewall also hides it from the name server, as \
+cause the faults. If a kill shows nothing, the firewall also hides it from the name server, as \
 after a crash of the machine.
 """
 
 
 def kind_of(row):
-    """A crash or a hang counts for the trouble that has caused it."""
+    """A crash or a hang counts for the fault that has caused it."""
     requirement = CASES[row.case]["requirement"] if row.requirement == "DL-16" else row.requirement
     return next((kind for kind, own in KINDS.items() if requirement in own.split()), "other")
 

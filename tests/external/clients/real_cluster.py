@@ -1,4 +1,4 @@
-"""A published name server and brokers, and real ways to get them into trouble. It needs its own
+"""A published name server and brokers, and real ways to get them into fault. It needs its own
 network namespace.
 
 Each broker runs inside a proxy in local mode, so that one process serves both protocols. gRPC
@@ -362,7 +362,7 @@ class Cluster:
         shell("ip link set lo up; ip link add eth0 type veth")
         # A route gives all proxies the port of the entry, as if each had a machine of its own.
         shell(
-            "nft 'add table ip t; add chain ip t trouble { type filter hook input priority 0; };"
+            "nft 'add table ip t; add chain ip t fault { type filter hook input priority 0; };"
             "add chain ip t ports { type nat hook output priority -100; };"
             + "".join(
                 f"add rule ip t ports ip daddr {{ {each.host}, {each.second_host} }} tcp dport"
@@ -408,10 +408,10 @@ class Cluster:
         """Replaces the rules that have this key."""
         self.rules[key] = rules
         shell(
-            f"nft 'flush chain ip t trouble; add rule ip t trouble ip saddr {ADMIN} accept; add"
-            f" rule ip t trouble ip daddr {ADMIN} accept;"
+            f"nft 'flush chain ip t fault; add rule ip t fault ip saddr {ADMIN} accept; add"
+            f" rule ip t fault ip daddr {ADMIN} accept;"
             + "".join(
-                f"add rule ip t trouble {rule};" for each in self.rules.values() for rule in each
+                f"add rule ip t fault {rule};" for each in self.rules.values() for rule in each
             )
             + "'"
         )
@@ -623,13 +623,13 @@ class Cluster:
                 f"ip saddr {broker.host} tcp dport {{ {ports} }} drop",
             )
 
-    def trouble_once(self, letters, state):
-        """Holds back the answers until the trouble has ended, so that only the first attempt of a
+    def fault_once(self, letters, state):
+        """Holds back the answers until the fault has ended, so that only the first attempt of a
         send meets it. Returns the timer."""
         hosts = [self.brokers[letter].host for letter in letters]
 
         def end():
-            if state == "loses_answers":
+            if state == "loses_responses":
                 shell("ss -K -t " + " or ".join(f"dst {host}" for host in hosts))
             else:
                 for letter in letters:
@@ -648,6 +648,6 @@ class Cluster:
         for key in list(self.rules):
             self.firewall(key)
         self.start_name_server(later_topics)
-        if sick := [letter for letter, state in self.states.items() if state != "healthy"]:
-            self.set_state(sick, "healthy")
+        if unhealthy := [letter for letter, state in self.states.items() if state != "healthy"]:
+            self.set_state(unhealthy, "healthy")
         self.set_route([{"broker": letter} for letter in "abc"], TOPICS)

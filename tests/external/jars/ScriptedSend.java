@@ -50,7 +50,7 @@ final class ScriptedSend {
         int code = nextNumber();
         Injected.now += nextNumber();
         switch (outcome) {
-            case "answer":
+            case "response":
                 SendResult result = new SendResult();
                 result.setSendStatus(STATUSES.get(STATUS_CODES.indexOf(code)));
                 return result;
@@ -76,7 +76,7 @@ final class ScriptedSend {
             SendResult result = mode.equals("named")
                     ? producer.send(message, new MessageQueue(message.getTopic(), "a", 0))
                     : producer.send(message);
-            return "answered " + STATUS_CODES.get(STATUSES.indexOf(result.getSendStatus()));
+            return "stored " + STATUS_CODES.get(STATUSES.indexOf(result.getSendStatus()));
         } catch (MQClientException e) {
             return "client_error " + e.getResponseCode();
         } catch (MQBrokerException e) {

@@ -29,7 +29,7 @@ void Cluster::apply(const SetRoute& route) {
   for (const std::string& server : kBrokers) note_change(server);
 }
 
-std::vector<std::string> Cluster::sick_servers() const {
+std::vector<std::string> Cluster::unhealthy_servers() const {
   std::vector<std::string> servers;
   for (const auto& [server, set] : states_)
     if (set.state != State::healthy) servers.push_back(server);
@@ -125,8 +125,8 @@ Reply Cluster::receive(const std::string& topic, const MessageQueue& queue,
                   .was_offered = offered_[topic].contains(queue),
                   .is_in_route = std::ranges::count(writable(topic), queue) > 0,
                   .route = last_read_[topic]};
-  const bool loses_answer = set.state == State::loses_answers;
-  if (attempt.is_stored && !loses_answer) attempt.confirmed_at = attempt.at + reply.delay;
+  const bool loses_response = set.state == State::loses_responses;
+  if (attempt.is_stored && !loses_response) attempt.confirmed_at = attempt.at + reply.delay;
   for (const Arrival& message : messages) {
     const std::optional<std::size_t> send = send_of(topic, message);
     if (!send || record_.sends[*send].attempts.size() >= kMostRecorded) continue;
@@ -137,7 +137,7 @@ Reply Cluster::receive(const std::string& topic, const MessageQueue& queue,
     record_.sends[*send].attempts.push_back(attempt);
   }
   if (set.once) apply(SetState{.servers = set.servers});
-  return loses_answer ? Reply{Reply::Kind::close} : reply;
+  return loses_response ? Reply{Reply::Kind::close} : reply;
 }
 
 }  // namespace sidestep::check

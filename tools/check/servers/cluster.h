@@ -41,7 +41,7 @@ class Cluster {
   void apply(const SetState& set);
   void apply(const SetRoute& route);
   State state(const std::string& server) const { return states_.at(server).state; }
-  std::vector<std::string> sick_servers() const;
+  std::vector<std::string> unhealthy_servers() const;
   /// Gives a topic the usual route, unless the topic has a writable queue.
   void make_writable(const std::string& topic);
   /// The writable queues of the healthy brokers.

@@ -72,8 +72,8 @@ class Remoting final : public Protocol {
       else if (test_cluster::is_send(*request))
         store(*request);
       else
-        answer(*request,
-               protocol::answer_to(*request, ResponseCode::success));  // heartbeats and probes
+        respond(*request,
+                protocol::response_to(*request, ResponseCode::success));  // heartbeats and probes
     }
   }
 
@@ -85,7 +85,7 @@ class Remoting final : public Protocol {
           delay = site_.cluster.route_delay(topic);
           return route_of(topic);
         });
-    link_.after(delay, [this, request, response] { answer(request, response); });
+    link_.after(delay, [this, request, response] { respond(request, response); });
   }
 
   std::optional<RouteData> route_of(const std::string& topic) {
@@ -110,7 +110,7 @@ class Remoting final : public Protocol {
     const std::vector<Arrival> messages = messages_of(send);
     const Reply reply = site_.cluster.receive(send.topic, {site_.server, send.queue_id}, messages);
     const auto refuse = [&](ResponseCode code, std::string remark) {
-      answer(request, protocol::answer_to(request, code, std::move(remark)));
+      respond(request, protocol::response_to(request, code, std::move(remark)));
     };
     switch (reply.kind) {
       case Reply::Kind::busy: return refuse(ResponseCode::system_busy, test_cluster::busy().remark);
@@ -128,16 +128,17 @@ class Remoting final : public Protocol {
     }
     // clients read a host, a port and an offset
     const std::vector<std::string> ids(messages.size(), "7F00000100002A9F0000000000000000");
-    const protocol::SendAnswer stored{
+    const protocol::SendResponse stored{
         .status = reply.is_flushed ? ResponseCode::success : unflushed_status(sends_++),
         .message_id = support::join(ids, ","),
         .queue_id = send.queue_id,
         .region = "DefaultRegion"};
-    link_.after(reply.delay,
-                [this, request, stored] { answer(request, protocol::answer_to(request, stored)); });
+    link_.after(reply.delay, [this, request, stored] {
+      respond(request, protocol::response_to(request, stored));
+    });
   }
 
-  void answer(const protocol::Command& request, protocol::Command response) {
+  void respond(const protocol::Command& request, protocol::Command response) {
     response.language = protocol::Language::java;
     response.version = protocol::kVersion;
     if (!request.oneway) link_.write(value_of(protocol::encode(response)));

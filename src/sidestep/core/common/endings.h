@@ -7,7 +7,7 @@ namespace sidestep::core {
 
 /// How a send ended.
 enum class Ending : std::uint8_t {
-  answered,     ///< the broker stored the message; `code` is the store status
+  stored,       ///< the broker stored the message; `code` is the store status
   handed_over,  ///< a oneway message was handed to the socket
   /// `code` 10001: connect, 10002: timeout, 10003: client, 10004: no name server, 10005: no route,
   /// -1: other

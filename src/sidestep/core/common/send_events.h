@@ -42,8 +42,8 @@ struct SendEvent {
   SelectResult selection = SelectResult::queue;  ///< selected
   Queue queue;                                   ///< selected with SelectResult::queue
   std::int32_t tried = 0;  ///< the same: the number of the last attempt at its broker; 0: none
-  ObservationKind what = ObservationKind::answer;  ///< observed
-  std::int32_t code = 0;                           ///< observed
+  ObservationKind what = ObservationKind::response;  ///< observed
+  std::int32_t code = 0;                             ///< observed
   std::int32_t attempt = 0;  ///< observed: the number of the attempt; 0: the last one that is open
 };
 
@@ -102,7 +102,7 @@ enum class SendActionKind : std::uint8_t {
 
 /// How a send ended.
 struct SendEnd {
-  Ending ending = Ending::answered;
+  Ending ending = Ending::stored;
   std::int32_t code = 0;      ///< 0 if the ending has no code
   std::int32_t attempts = 0;  ///< the number of attempts made
 };

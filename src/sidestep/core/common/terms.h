@@ -13,14 +13,14 @@ enum class RouteQueryFailure : std::uint8_t {
   no_name_server,
   connect_failed,
   timed_out,
-  bad_answer
+  bad_response
 };
 
 enum class Mode : std::uint8_t { sync, async, oneway };
 
 /// What the producer saw of an attempt. The table of ST-2 says what follows from it.
 enum class ObservationKind : std::uint8_t {
-  answer,        ///< an answer with a store status; its `code` is 0 (OK), 10, 11 or 12
+  response,      ///< an answer with a store status; its `code` is 0 (OK), 10, 11 or 12
   broker_error,  ///< an answer with an error code
   connect_refused,
   connect_timed_out,

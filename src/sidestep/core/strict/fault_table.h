@@ -53,7 +53,7 @@ inline constexpr Millis kNoThreshold = kTimeEnd;   ///< [ST-7] no broker is a st
 /// [ST-2] `code`: the store status or the error code.
 constexpr AttemptResult result_of(ObservationKind what, std::int32_t code) {
   switch (what) {
-    case ObservationKind::answer:
+    case ObservationKind::response:
       return code == kSuccess ? AttemptResult::stored : AttemptResult::unsafe;
     case ObservationKind::broker_error:
       if (code == kSystemError) return AttemptResult::rejected;
@@ -129,8 +129,8 @@ constexpr FaultItem record_result(FaultItem item, AttemptResult result, Millis w
   }
   if (is_confirmation(result)) item.declines = 0;
   // The code 1 may be about the message, too. So it counts only after other bad news.
-  const bool had_trouble = item.last == AttemptResult::rejected || is_failing(item);
-  if (result == AttemptResult::rejected && had_trouble) result = AttemptResult::failed;
+  const bool had_error = item.last == AttemptResult::rejected || is_failing(item);
+  if (result == AttemptResult::rejected && had_error) result = AttemptResult::failed;
   item.last = result;
   if (result == AttemptResult::busy) item.busy_at = now;
   if (result == AttemptResult::unanswered) {
@@ -163,7 +163,7 @@ constexpr FaultItem record_hand_over(FaultItem item, Millis now) {
 constexpr Millis much_more_than(Millis cost, Millis tolerance) { return 2 * cost + tolerance; }
 
 /// [ST-7] The highest cost that is acceptable beside this broker.
-constexpr Millis threshold_beside(const FaultItem& item, Millis now, Millis tolerance) {
+constexpr Millis threshold_from(const FaultItem& item, Millis now, Millis tolerance) {
   // Quick errors must not isolate the brokers that work.
   if (is_failing_or_busy(item) || item.declines > 0) return kNoThreshold;
   const Millis least = was_busy(item, now) ? kPenalty : 0;

@@ -92,7 +92,7 @@ constexpr Millis threshold_of(const SelectionView& view) {
   for (std::uint32_t seat = 0; seat < view.turn.seats; ++seat) {
     const FaultItem& item = view.table[view.turn.brokers[seat].id];
     if (ignores_busy && was_busy(item, view.now.time)) continue;
-    threshold = min(threshold, threshold_beside(item, view.now.time, view.tolerance));
+    threshold = min(threshold, threshold_from(item, view.now.time, view.tolerance));
   }
   return threshold;
 }

@@ -46,7 +46,7 @@ struct SendState {
   std::int32_t attempts = 0;       ///< the number of attempts made
   std::int32_t open = 0;           ///< how many of them are open
   std::int32_t failed_last = -1;   ///< the number of the attempt that failed last; -1: none
-  ObservationKind failure = ObservationKind::answer;  ///< how it failed
+  ObservationKind failure = ObservationKind::response;  ///< how it failed
   std::int32_t backed_off_after = 0;     ///< the number of attempts made before the latest back-off
   Millis next_back_off = kFirstBackOff;  ///< [ST-32]
   bool stale = false;                    ///< [ST-31] the route may be out of date
@@ -217,8 +217,8 @@ struct StrictSend {
     close(number - 1, result_of(event.what, event.code));
     // [ST-27]
     const bool is_good_enough = event.code == kSuccess || !state.request.retry_not_ok;
-    if (event.what == ObservationKind::answer && is_good_enough)
-      return finish(Ending::answered, event.code);
+    if (event.what == ObservationKind::response && is_good_enough)
+      return finish(Ending::stored, event.code);
     // [ST-33] The broker wants a new connection, and has stored nothing. That costs no retry, but
     // only once: a broker that always says so must not keep the send for ever.
     const bool go_away = event.what == ObservationKind::broker_error && event.code == kGoAway;
@@ -247,7 +247,7 @@ struct StrictSend {
 
   /// [ST-35] Notes the error of a failed attempt, and what it says about the route.
   constexpr void note_failure(std::int32_t index, ObservationKind what, std::int32_t code) {
-    if (what == ObservationKind::answer) {
+    if (what == ObservationKind::response) {
       state.unsafe_status = code;  // [ST-27]
     } else if (what == ObservationKind::broker_error) {
       note_error(Ending::broker_error, code, !is_transient(code, state.request.explicit_queue));
@@ -365,7 +365,7 @@ struct StrictSend {
   /// error.
   constexpr SendAction fail_with(Ending ending, std::int32_t code) {
     return state.unsafe_status == kSuccess ? finish(ending, code)
-                                           : finish(Ending::answered, state.unsafe_status);
+                                           : finish(Ending::stored, state.unsafe_status);
   }
 
   /// [ST-16]

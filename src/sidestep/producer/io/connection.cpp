@@ -60,8 +60,8 @@ void Connection::expect_answer(std::int32_t opaque) {
   expected_.insert(opaque);
 }
 
-void Connection::answer(const protocol::Command& answer) {
-  if (check_unread_answers()) send(answer, nullptr, {});
+void Connection::respond(const protocol::Command& response) {
+  if (check_unread_answers()) send(response, nullptr, {});
 }
 
 void Connection::send_bytes(Bytes bytes) {
@@ -175,7 +175,7 @@ void Connection::on_read(std::optional<IoError> error, std::size_t size) {
   ++reads_;
   decoder_.commit(size);
   for (;;) {
-    auto next = decoder_.next(callbacks_.is_producer ? &answer_fields_ : nullptr);
+    auto next = decoder_.next(callbacks_.is_producer ? &response_fields_ : nullptr);
     if (!next) {
       close_reason_ = protocol::describe(next.error());
       return fail(RequestError::undecodable);

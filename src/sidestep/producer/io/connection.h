@@ -40,7 +40,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
     std::function<void(Connection&, const protocol::Command&)> on_request;
     const Signer* signer = nullptr;  ///< signs the requests; null: they stay unsigned
     bool encrypted = false;
-    bool is_producer = false;  ///< commands arrive without extension fields; see answer_fields()
+    bool is_producer = false;  ///< commands arrive without extension fields; see response_fields()
   };
 
   Connection(Environment& environment, Address peer, std::unique_ptr<Stream> stream,
@@ -61,7 +61,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   void send(protocol::Command head, Bytes body, RequestCallbacks request);
   /// Answers a request of the server. A peer that keeps sending requests without reading the
   /// answers is disconnected.
-  void answer(const protocol::Command& answer);
+  void respond(const protocol::Command& response);
   /// Sends bytes unchanged: an answer of a test server. Disconnects the peer in the same case as
   /// answer().
   void send_bytes(Bytes bytes);
@@ -88,7 +88,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   const std::string& close_reason() const { return close_reason_; }
   std::size_t pending() const { return pending_.size(); }
   /// The fields of the answer that done() is getting.
-  protocol::AnswerFields& answer_fields() { return answer_fields_; }
+  protocol::ResponseFields& response_fields() { return response_fields_; }
   /// How many times data has arrived.
   std::uint64_t reads() const { return reads_; }
   /// How many whole answers to our requests have arrived, and when the last one did. Neither single
@@ -143,7 +143,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   std::unique_ptr<Stream> stream_;
   Callbacks callbacks_;
   protocol::Decoder decoder_;
-  protocol::AnswerFields answer_fields_;
+  protocol::ResponseFields response_fields_;
   std::unordered_map<std::int32_t, Pending> pending_;
   std::set<std::int32_t> expected_;  ///< see expect_answer()
   bool has_wrong_ids_ = false;

@@ -93,13 +93,13 @@ std::size_t Connections::pending() const {
 /// not supported.
 void Connections::on_request(Connection& connection, const protocol::Command& request) {
   if (request.oneway) return;
-  protocol::Command answer;
-  answer.form = request.form;
-  answer.code = protocol::to_int(protocol::ResponseCode::request_code_not_supported);
-  answer.opaque = request.opaque;
-  answer.response = true;
-  answer.remark = "this producer does not support requests from servers";
-  connection.answer(answer);
+  protocol::Command response;
+  response.form = request.form;
+  response.code = protocol::to_int(protocol::ResponseCode::request_code_not_supported);
+  response.opaque = request.opaque;
+  response.response = true;
+  response.remark = "this producer does not support requests from servers";
+  connection.respond(response);
 }
 
 void Connections::on_close(Connection& connection) {

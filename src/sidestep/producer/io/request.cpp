@@ -37,7 +37,7 @@ void Request::send(Connections& connections, const Address& to, protocol::Comman
 
 void Request::on_reply(ResponseOrError&& reply, bool is_fresh) {
   if (const auto* error = std::get_if<RequestError>(&reply))
-    return finish(Failure{.kind = RouteQueryFailure::bad_answer,
+    return finish(Failure{.kind = RouteQueryFailure::bad_response,
                           .text = describe(*error, *connection_),
                           .was_reused = !is_fresh && *error != RequestError::undecodable});
   finish(std::get<protocol::Command>(std::move(reply)));

@@ -35,7 +35,7 @@ struct NameServers::Query {
   Address fallback_server;  ///< … and the address of that server
   /// that answer does no harm, so silent servers are not asked again
   bool may_skip_retries = false;
-  std::optional<protocol::Command> invalid_answer;  ///< the last invalid answer
+  std::optional<protocol::Command> invalid_response;  ///< the last invalid answer
 
   void add_error(const std::string& what) {
     errors += (errors.empty() ? "" : "; ") + producer::text(server) + ": " + in_brief(what);
@@ -174,9 +174,9 @@ void NameServers::ask_next(Query& query) {
 
 void NameServers::on_result(Query& query, Request::Result result) {
   query.current.reset();
-  if (auto* answer = std::get_if<protocol::Command>(&result)) {
-    if (answer->code == core::kGoAway) query.reconnect_once();
-    return finish_try(query, std::move(*answer));
+  if (auto* response = std::get_if<protocol::Command>(&result)) {
+    if (response->code == core::kGoAway) query.reconnect_once();
+    return finish_try(query, std::move(*response));
   }
   const auto& failure = std::get<Request::Failure>(result);
   query.add_error(failure.text);
@@ -190,20 +190,21 @@ void NameServers::on_result(Query& query, Request::Result result) {
 }
 
 /// Returns whether the answer is good. Other answers are kept in case no server gives a good one.
-bool NameServers::accept(Query& query, const protocol::Command& answer) {
-  const Classification classification = query.classify(answer);
-  if (classification.kind == RouteAnswer::invalid) {
+bool NameServers::accept(Query& query, const protocol::Command& response) {
+  const Classification classification = query.classify(response);
+  if (classification.kind == RouteResponse::invalid) {
     query.add_error(classification.error);
-    query.invalid_answer = answer;
+    query.invalid_response = response;
   }
-  const bool is_incomplete = classification.kind == RouteAnswer::topic_not_found ||
-                             classification.kind == RouteAnswer::would_remove_all_queues;
-  if (classification.kind == RouteAnswer::no_queues || (is_incomplete && !query.fallback_answer)) {
-    query.may_skip_retries = classification.kind != RouteAnswer::would_remove_all_queues;
-    query.fallback_answer = answer;
+  const bool is_incomplete = classification.kind == RouteResponse::topic_not_found ||
+                             classification.kind == RouteResponse::would_remove_all_queues;
+  if (classification.kind == RouteResponse::no_queues ||
+      (is_incomplete && !query.fallback_answer)) {
+    query.may_skip_retries = classification.kind != RouteResponse::would_remove_all_queues;
+    query.fallback_answer = response;
     query.fallback_server = query.server;
   }
-  return classification.kind == RouteAnswer::good;
+  return classification.kind == RouteResponse::good;
 }
 
 void NameServers::rotate_addresses(const std::string& host) {
@@ -235,8 +236,8 @@ void NameServers::ask_other_address(Query& query) {
   query.remaining.push_back(query.server);
 }
 
-void NameServers::finish_try(Query& query, NameServerResult answer) {
-  const protocol::Command* command = std::get_if<protocol::Command>(&answer);
+void NameServers::finish_try(Query& query, NameServerResult response) {
+  const protocol::Command* command = std::get_if<protocol::Command>(&response);
   const bool is_good = command && accept(query, *command);
   if (!is_good) ask_other_address(query);
   const bool is_last =
@@ -248,14 +249,14 @@ void NameServers::finish_try(Query& query, NameServerResult answer) {
     set_current(query.server, 0);
   } else if (query.fallback_answer) {
     set_current(query.fallback_server, 0);
-    answer = std::move(*query.fallback_answer);
+    response = std::move(*query.fallback_answer);
   } else {
     set_current(query.server, 1);
-    if (query.invalid_answer) answer = std::move(*query.invalid_answer);
+    if (query.invalid_response) response = std::move(*query.invalid_response);
   }
   const auto done = std::move(query.done);
   std::erase_if(queries_, [&](const Query& other) { return &other == &query; });
-  done(std::move(answer));
+  done(std::move(response));
 }
 
 /// Begins the next query with the server `offset` places after this one. The list may have changed

@@ -17,7 +17,7 @@ using NameServerResult = std::variant<protocol::Command, RouteQueryFailure>;
 
 /// What a name server's answer says about a topic. Unless the answer is good, another server may
 /// know more.
-enum class RouteAnswer : std::uint8_t {
+enum class RouteResponse : std::uint8_t {
   good,
   topic_not_found,
   no_queues,  ///< the route has no queues, and the topic has none so far
@@ -36,7 +36,7 @@ class NameServers {
   ~NameServers();
 
   struct Classification {
-    RouteAnswer kind = RouteAnswer::good;
+    RouteResponse kind = RouteResponse::good;
     std::string error;  ///< why the answer is invalid
   };
   using Classifier = std::function<Classification(const protocol::Command&)>;
@@ -75,8 +75,8 @@ class NameServers {
   void rotate_addresses(const std::string& host);
   void return_to_timed_out_address(Query& query);
   void ask_other_address(Query& query);
-  static bool accept(Query& query, const protocol::Command& answer);
-  void finish_try(Query& query, NameServerResult answer);
+  static bool accept(Query& query, const protocol::Command& response);
+  void finish_try(Query& query, NameServerResult response);
   void set_current(const Address& server, std::size_t offset);
 
   Environment& environment_;

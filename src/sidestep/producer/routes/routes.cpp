@@ -7,8 +7,8 @@
 
 #include "core/common/codes.h"
 #include "producer/sends/outcome.h"
-#include "protocol/answers.h"
 #include "protocol/requests.h"
+#include "protocol/responses.h"
 
 namespace sidestep::producer {
 
@@ -54,26 +54,26 @@ bool has_empty_order(const RouteData& route) {
 /// route above our limits [PR-51]. `has_queues`: the topic has queues so far. A server that was
 /// just restarted may know too little about them [PR-47].
 NameServers::Classifier make_classifier(bool has_queues, const Signer& signer) {
-  return [has_queues, &signer](const protocol::Command& answer) -> NameServers::Classification {
-    if (answer.code == core::kTopicNotExist) return {RouteAnswer::topic_not_found, ""};
-    const auto route = protocol::read_route_answer(answer);
+  return [has_queues, &signer](const protocol::Command& response) -> NameServers::Classification {
+    if (response.code == core::kTopicNotExist) return {RouteResponse::topic_not_found, ""};
+    const auto route = protocol::read_route_response(response);
     if (!route) {
       // a proxy checks the keys of route queries [PR-67]
       const std::optional<std::string> cause = signer.explain(route.error().text);
-      return {RouteAnswer::invalid,
+      return {RouteResponse::invalid,
               (cause ? *cause + "; " : "") + protocol::describe(route.error())};
     }
-    if (is_usable(*route)) return {RouteAnswer::good, ""};
-    return {has_queues ? RouteAnswer::would_remove_all_queues : RouteAnswer::no_queues, ""};
+    if (is_usable(*route)) return {RouteResponse::good, ""};
+    return {has_queues ? RouteResponse::would_remove_all_queues : RouteResponse::no_queues, ""};
   };
 }
 
-RouteResult to_route_result(const NameServerResult& answer) {
-  if (const auto* failure = std::get_if<RouteQueryFailure>(&answer)) return *failure;
-  auto route = protocol::read_route_answer(std::get<protocol::Command>(answer));
+RouteResult to_route_result(const NameServerResult& response) {
+  if (const auto* failure = std::get_if<RouteQueryFailure>(&response)) return *failure;
+  auto route = protocol::read_route_response(std::get<protocol::Command>(response));
   if (route) return std::move(*route);
   const bool unknown = route.error().code == core::kTopicNotExist;
-  return unknown ? RouteQueryFailure::unknown_topic : RouteQueryFailure::bad_answer;
+  return unknown ? RouteQueryFailure::unknown_topic : RouteQueryFailure::bad_response;
 }
 
 }  // namespace
@@ -255,17 +255,18 @@ void Routes::ask(TopicState& entry) {
   if (was_doubted && entry.was_in_vain) name_servers_.move_on();  // [PR-65]
   name_servers_.ask(protocol::to_command(protocol::RouteRequest{entry.topic}),
                     make_classifier(has_queues(entry.topic), signer_),
-                    [this, topic = entry.topic, was_doubted](const NameServerResult& answer) {
-                      on_answer(topic, answer, was_doubted);
+                    [this, topic = entry.topic, was_doubted](const NameServerResult& response) {
+                      on_answer(topic, response, was_doubted);
                     });
 }
 
-void Routes::on_answer(const std::string& topic, const NameServerResult& answer, bool was_doubted) {
-  RouteResult found = to_route_result(answer);
+void Routes::on_answer(const std::string& topic, const NameServerResult& response,
+                       bool was_doubted) {
+  RouteResult found = to_route_result(response);
   TopicState& entry = state_of(topic);
   entry.in_flight = false;
   entry.answered_at = environment_.now();
-  const auto* command = std::get_if<protocol::Command>(&answer);
+  const auto* command = std::get_if<protocol::Command>(&response);
   const std::size_t before =
       std::exchange(entry.fingerprint, command ? std::hash<std::string>()(command->body) : 0);
   entry.was_in_vain = was_doubted && command && entry.fingerprint == before;
@@ -285,7 +286,7 @@ void Routes::on_answer(const std::string& topic, const NameServerResult& answer,
   const bool is_template = entry.is_template;
   schedule_next(entry);
   // or each send would check it again [PR-49]
-  if (!failure && !is_applied && has_queues(topic)) found = RouteQueryFailure::bad_answer;
+  if (!failure && !is_applied && has_queues(topic)) found = RouteQueryFailure::bad_response;
   for (const auto& done : waiting) done(found);
   // the send that needed the template may have ended in the meantime
   if (is_template) drop_template(topic);

@@ -128,7 +128,7 @@ class Routes {
   void poll_with_template(const std::string& topic, const std::string& fallback);
   /// Looks up a template, and uses its route for the topic.
   void use_template(const std::string& topic, const std::string& fallback, RouteCallback done);
-  void on_answer(const std::string& topic, const NameServerResult& answer, bool was_doubted);
+  void on_answer(const std::string& topic, const NameServerResult& response, bool was_doubted);
   void on_template_result(const std::string& topic, const RouteResult& found);
   /// Returns whether a route was found and accepted.
   bool apply(TopicState& entry, const RouteResult& found);

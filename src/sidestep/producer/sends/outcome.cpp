@@ -15,7 +15,7 @@ const char* cause(RouteQueryFailure why) {
     case no_name_server: return "no name server is set";
     case connect_failed: return "could not connect to any name server";
     case timed_out: return "no name server answered in time";
-    case bad_answer: return "no name server gave a usable answer";
+    case bad_response: return "no name server gave a usable answer";
     default:
       return "no name server knows the topic or the template topic; create the topic, or start its "
              "brokers";
@@ -32,7 +32,7 @@ std::string asked_of(const NameServerStatus& asked) {
 SendErrorKind kind_of_client_error(std::int32_t code) {
   switch (code) {
     case core::kClientConnectFailed: return SendErrorKind::connect_failed;
-    case core::kClientTimeout: return SendErrorKind::no_answer;
+    case core::kClientTimeout: return SendErrorKind::no_response;
     case core::kClientBrokerNotExist: return SendErrorKind::no_address;
     default: return SendErrorKind::connection_lost;
   }
@@ -123,7 +123,7 @@ const char* text(SendErrorKind kind) {
     case bad_route: return "bad_route";
     case broker_error: return "broker_error";
     case connect_failed: return "connect_failed";
-    case no_answer: return "no_answer";
+    case no_response: return "no_response";
     case connection_lost: return "connection_lost";
     case no_address: return "no_address";
     case timed_out: return "timed_out";
@@ -135,7 +135,7 @@ const char* text(SendErrorKind kind) {
 const char* text(ObservationKind what) {
   switch (what) {
     using enum core::ObservationKind;
-    case answer: return "the broker stored the message";
+    case response: return "the broker stored the message";
     case broker_error: return "the broker answered with an error";
     case connect_refused: return "connection refused";
     case connect_timed_out: return "connecting timed out";
@@ -239,7 +239,7 @@ void settle(Send& send, const core::SendEnd& finished, const Routes& routes) {
   SendResult& result = send.result;
   if (finished.ending == Ending::handed_over) {
     result.queue = result.attempts.back().queue;
-  } else if (finished.ending == Ending::answered) {
+  } else if (finished.ending == Ending::stored) {
     result.status = static_cast<SendStatus>(finished.code);
     result.may_be_stored = false;
   } else {

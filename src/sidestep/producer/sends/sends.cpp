@@ -5,7 +5,7 @@
 
 #include "core/strict/retry.h"
 #include "producer/sends/outcome.h"
-#include "protocol/answers.h"
+#include "protocol/responses.h"
 
 namespace sidestep::producer {
 
@@ -29,7 +29,7 @@ bool is_transient(const SendError& error) {
 bool may_be_due_to_the_route(const SendError& error) {
   using enum SendErrorKind;
   return error.kind == no_route || error.kind == connect_failed || error.kind == no_address ||
-         error.kind == no_answer || error.code == core::kNoPermission ||
+         error.kind == no_response || error.code == core::kNoPermission ||
          error.code == core::kTopicNotExist;
 }
 
@@ -232,7 +232,8 @@ void Sends::take_route(Send& send, RouteResult& found, bool stands_in) {
     send.route_query_failure = failure;
   }
   end_route_query(send);
-  perform(send, round_of(send)->looked_up(tick(), error ? RouteQueryFailure::bad_answer : failure));
+  perform(send,
+          round_of(send)->looked_up(tick(), error ? RouteQueryFailure::bad_response : failure));
 }
 
 void Sends::begin_route_query(Send& send, Millis limit) {
@@ -287,7 +288,7 @@ void Sends::send_request(OpenAttempt& attempt, OpenConnection opened) {
   const bool oneway = send.mode == core::Mode::oneway;
   RequestCallbacks callbacks{
       .written = [this, &attempt] { handed_over(attempt); },
-      .done = [this, &attempt](const ResponseOrError& reply) { answered(attempt, reply); }};
+      .done = [this, &attempt](const ResponseOrError& reply) { on_response(attempt, reply); }};
   // [PR-28] Repeated hand-overs keep a slow link from looking like a silent broker.
   if (!oneway)
     callbacks.leaving = [this, &attempt] { observe(attempt, ObservationKind::handed_off); };
@@ -314,13 +315,14 @@ void Sends::handed_over(OpenAttempt& attempt) {
   observe(attempt, ObservationKind::handed_off);
 }
 
-void Sends::answered(OpenAttempt& attempt, const ResponseOrError& reply) {
+void Sends::on_response(OpenAttempt& attempt, const ResponseOrError& reply) {
   if (const auto* lost = std::get_if<RequestError>(&reply))
     return fail(attempt, seen(*lost, attempt.fresh), describe(*lost, *attempt.connection));
   const auto& command = std::get<protocol::Command>(reply);
-  auto answer = protocol::read_send_answer(command, std::move(attempt.connection->answer_fields()));
-  if (!answer) {
-    const protocol::Error& error = answer.error();
+  auto response =
+      protocol::read_send_response(command, std::move(attempt.connection->response_fields()));
+  if (!response) {
+    const protocol::Error& error = response.error();
     if (!error.code) return fail(attempt, ObservationKind::undecodable, protocol::describe(error));
     attempt.send.remarks.emplace_back(
         attempt.index, signer_.explain(error.text).value_or(explain_proxy(error.text)));
@@ -329,13 +331,13 @@ void Sends::answered(OpenAttempt& attempt, const ResponseOrError& reply) {
   }
   // the message is stored, so the send will succeed [ST-27] [PR-59]
   SendResult& result = attempt.send.result;
-  result.queue = {result.attempts[attempt.index].queue.broker_name, answer->queue_id};
-  result.queue_offset = answer->queue_offset;
-  result.offset_message_id = std::move(answer->message_id);
-  result.transaction_id = std::move(answer->transaction_id);
-  result.region = std::move(answer->region);
-  result.recall_handle = std::move(answer->recall_handle);
-  observe(attempt, ObservationKind::answer, command.code);
+  result.queue = {result.attempts[attempt.index].queue.broker_name, response->queue_id};
+  result.queue_offset = response->queue_offset;
+  result.offset_message_id = std::move(response->message_id);
+  result.transaction_id = std::move(response->transaction_id);
+  result.region = std::move(response->region);
+  result.recall_handle = std::move(response->recall_handle);
+  observe(attempt, ObservationKind::response, command.code);
 }
 
 /// The code 1 has many causes, which only its remark tells apart.
@@ -401,7 +403,7 @@ void Sends::finish(Send& send, const Step& last) {
   const core::SendEnd& finished = *last.end;
   round_of(send).reset();
   const bool is_cut_short =
-      finished.ending == core::Ending::answered || finished.ending == core::Ending::cancelled;
+      finished.ending == core::Ending::stored || finished.ending == core::Ending::cancelled;
   while (!send.open.empty())
     end_attempt(send.open.back(), is_cut_short && !send.open.back().is_overdue(stepped_at_)
                                       ? ObservationKind::cancelled
@@ -558,7 +560,7 @@ void Sends::expire(Send& send) {
       return arm(send, now() + send.back_off);
     case Stage::batched:
       if (send.wakes_at < send.deadline()) return wait_for_batch(send);
-      return end_part_early(send, {SendErrorKind::no_answer, 0, "",
+      return end_part_early(send, {SendErrorKind::no_response, 0, "",
                                    "no broker confirmed the message's batch in time"});
     default: break;
   }

@@ -109,7 +109,7 @@ class Sends : SendTools {
   void send_request(OpenAttempt& attempt, OpenConnection opened);
   void send_heartbeat_first(OpenAttempt& attempt, OpenConnection opened);
   void handed_over(OpenAttempt& attempt);
-  void answered(OpenAttempt& attempt, const ResponseOrError& reply);
+  void on_response(OpenAttempt& attempt, const ResponseOrError& reply);
   /// The code that the rule and the user get for a broker's error response.
   std::int32_t effective_code(const OpenAttempt& attempt, std::int32_t code,
                               std::string_view remark) const;

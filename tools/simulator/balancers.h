@@ -1,6 +1,6 @@
 // Other ways to choose a broker, to compare `strict` with. They are our simple versions of
-// published algorithms, not the code of their projects. A rival knows no send loop: rival_rule.h
-// connects it to that of `strict`.
+// published algorithms, not the code of their projects. A balancer knows no send loop:
+// balancer_rule.h connects it to that of `strict`.
 #pragma once
 
 #include <cstdint>
@@ -18,30 +18,30 @@ namespace sidestep::simulator {
 /// topic's turn.
 using Candidates = std::vector<std::int32_t>;
 
-struct RivalChoice {
+struct BalancerChoice {
   std::int32_t broker = 0;
   /// only the oracle: how long the broker needs for its confirmation, on average, or kNever
   std::optional<Time> forecast{};
 };
 
-/// What a rival may use. All of it must outlive the rival. Only the oracle looks at the state of
-/// the brokers.
-struct RivalContext {
+/// What a balancer may use. All of it must outlive the balancer. Only the oracle looks at the state
+/// of the brokers.
+struct BalancerContext {
   const Scenario& scenario;
   const SimulatedCluster& cluster;
   support::Random& random;
 };
 
-/// The rival of one producer. It serves all topics.
-class Rival {
+/// The balancer of one producer. It serves all topics.
+class Balancer {
  public:
-  explicit Rival(const RivalContext& context)
+  explicit Balancer(const BalancerContext& context)
       : context_(context), in_flight_(static_cast<std::size_t>(context.cluster.size())) {}
-  virtual ~Rival() = default;
+  virtual ~Balancer() = default;
 
   /// May remove candidates. nullopt: no attempt starts. The send may also wait instead of using the
   /// choice.
-  virtual std::optional<RivalChoice> choose(Time now, Candidates& candidates) = 0;
+  virtual std::optional<BalancerChoice> choose(Time now, Candidates& candidates) = 0;
 
   /// An attempt that expects an answer has begun.
   void attempt_began(std::int32_t broker) { ++in_flight_[static_cast<std::size_t>(broker)]; }
@@ -53,18 +53,18 @@ class Rival {
 
  protected:
   virtual void learn(Time /*now*/, std::int32_t /*broker*/, bool /*stored*/, Time /*took*/) {}
-  const RivalContext& context() const { return context_; }
+  const BalancerContext& context() const { return context_; }
   std::int64_t in_flight(std::int32_t broker) const {
     return in_flight_[static_cast<std::size_t>(broker)];
   }
 
  private:
-  RivalContext context_;
+  BalancerContext context_;
   std::vector<std::int64_t> in_flight_;  ///< by broker
 };
 
-std::vector<std::string> rival_names();
-/// nullptr if `name` is not among rival_names().
-std::unique_ptr<Rival> make_rival(const std::string& name, const RivalContext& context);
+std::vector<std::string> balancer_names();
+/// nullptr if `name` is not among balancer_names().
+std::unique_ptr<Balancer> make_balancer(const std::string& name, const BalancerContext& context);
 
 }  // namespace sidestep::simulator

@@ -1,4 +1,4 @@
-#include "simulator/rival_rule.h"
+#include "simulator/balancer_rule.h"
 
 #include <algorithm>
 
@@ -6,35 +6,36 @@
 
 namespace sidestep::simulator {
 
-RivalRule::RivalRule(const SimulationContext& context, std::uint32_t producer)
+BalancerRule::BalancerRule(const SimulationContext& context, std::uint32_t producer)
     : context_(&context),
       random_(context.seed, stream_of(RandomStream::rule, producer)),
-      rival_(make_rival(context.client.rule, {context.scenario, context.cluster, random_})),
+      balancer_(make_balancer(context.client.rule, {context.scenario, context.cluster, random_})),
       items_(static_cast<std::size_t>(context.cluster.size())) {}
 
-Step RivalRule::report(Time now, std::int32_t slot, std::int32_t attempt, ObservationKind what,
-                       std::int32_t code) {
+Step BalancerRule::report(Time now, std::int32_t slot, std::int32_t attempt, ObservationKind what,
+                          std::int32_t code) {
   return drive(now, send_of(slot), core::send_observed(what, code, attempt));
 }
 
-Step RivalRule::timer(Time now, std::int32_t slot) {
+Step BalancerRule::timer(Time now, std::int32_t slot) {
   return drive(now, send_of(slot), core::send_timer());
 }
 
-Step RivalRule::looked_up(Time now, std::int32_t slot, std::optional<RouteQueryFailure> failure) {
+Step BalancerRule::looked_up(Time now, std::int32_t slot,
+                             std::optional<RouteQueryFailure> failure) {
   Send& send = send_of(slot);
   if (failure) return drive(now, send, core::send_route_query_failed(*failure));
   return drive(now, send,
                core::send_looked_up(std::ranges::any_of(send.route->brokers, &Queues::count)));
 }
 
-RivalRule::Send& RivalRule::send_of(std::int32_t slot) {
+BalancerRule::Send& BalancerRule::send_of(std::int32_t slot) {
   if (slot >= std::ssize(sends_)) sends_.resize(static_cast<std::size_t>(slot) + 1);
   return sends_[static_cast<std::size_t>(slot)];
 }
 
 /// Each turn starts at random, so that the producers do not move in step.
-RivalRule::Turn& RivalRule::route_of(std::int32_t topic) {
+BalancerRule::Turn& BalancerRule::route_of(std::int32_t topic) {
   Turn& route = routes_[topic];
   if (!route.brokers.empty()) return route;
   for (std::int32_t b = 0; b < context_->cluster.size(); ++b)
@@ -43,14 +44,15 @@ RivalRule::Turn& RivalRule::route_of(std::int32_t topic) {
   return route;
 }
 
-void RivalRule::set_route(std::int32_t topic, const Route& route) {
+void BalancerRule::set_route(std::int32_t topic, const Route& route) {
   std::vector<Queues>& brokers = route_of(topic).brokers;
   for (Queues& queues : brokers) queues.count = 0;
   for (const auto& [name, count] : route)
     brokers[static_cast<std::size_t>(broker_number(name))].count = count;
 }
 
-Step RivalRule::start(Time now, std::int32_t slot, std::int32_t topic, const SendOptions& options) {
+Step BalancerRule::start(Time now, std::int32_t slot, std::int32_t topic,
+                         const SendOptions& options) {
   Send& send = send_of(slot);
   send.state = {};
   send.route = &route_of(topic);
@@ -66,7 +68,7 @@ Step RivalRule::start(Time now, std::int32_t slot, std::int32_t topic, const Sen
   return drive(now, send, core::send_begin(request));
 }
 
-Step RivalRule::drive(Time now, Send& send, const core::SendEvent& event) {
+Step BalancerRule::drive(Time now, Send& send, const core::SendEvent& event) {
   core::SendAction action = step_loop(now, send, event);
   if (action.kind == core::SendActionKind::select) action = select_and_step(now, send);
   Step step{.deadline = detail::time_of(send.state.timer_at)};
@@ -85,7 +87,7 @@ Step RivalRule::drive(Time now, Send& send, const core::SendEvent& event) {
   return step;
 }
 
-core::SendAction RivalRule::step_loop(Time now, Send& send, const core::SendEvent& event) {
+core::SendAction BalancerRule::step_loop(Time now, Send& send, const core::SendEvent& event) {
   core::FaultTable table{.items = items_.data(), .usual_wait = usual_wait_};
   send.attempts.emplace_back();
   const core::SendAction action =
@@ -94,24 +96,24 @@ core::SendAction RivalRule::step_loop(Time now, Send& send, const core::SendEven
   send.attempts.resize(static_cast<std::size_t>(send.state.attempts));
   for (std::size_t i = 0; i < send.awaited_since.size(); ++i) {
     if (send.attempts[i].open || send.awaited_since[i] == kNever) continue;
-    const bool stored = event.what == core::ObservationKind::answer &&
+    const bool stored = event.what == core::ObservationKind::response &&
                         static_cast<std::size_t>(event.attempt) == i + 1;
-    rival_->attempt_ended(now, static_cast<std::int32_t>(send.attempts[i].queue.broker), stored,
-                          now - send.awaited_since[i]);
+    balancer_->attempt_ended(now, static_cast<std::int32_t>(send.attempts[i].queue.broker), stored,
+                             now - send.awaited_since[i]);
     send.awaited_since[i] = kNever;
   }
   if (action.kind == core::SendActionKind::attempt &&
       send.state.request.mode != core::Mode::oneway) {
     send.awaited_since.push_back(now);
-    rival_->attempt_began(static_cast<std::int32_t>(send.attempts.back().queue.broker));
+    balancer_->attempt_began(static_cast<std::int32_t>(send.attempts.back().queue.broker));
   }
   return action;
 }
 
-core::SendAction RivalRule::select_and_step(Time now, Send& send) {
+core::SendAction BalancerRule::select_and_step(Time now, Send& send) {
   find_candidates(send);
-  const std::optional<RivalChoice> choice =
-      candidates_.empty() ? std::nullopt : rival_->choose(now, candidates_);
+  const std::optional<BalancerChoice> choice =
+      candidates_.empty() ? std::nullopt : balancer_->choose(now, candidates_);
   if (!choice) return step_loop(now, send, core::send_none_selected());
   const auto broker = static_cast<core::BrokerId>(choice->broker);
   if (choice->forecast) trust_forecast(now, send, broker, *choice->forecast);
@@ -128,7 +130,7 @@ core::SendAction RivalRule::select_and_step(Time now, Send& send) {
 
 /// [ST-14] As in `strict`: the brokers that the send has not tried, or else the broker that it
 /// tried longest ago.
-void RivalRule::find_candidates(const Send& send) {
+void BalancerRule::find_candidates(const Send& send) {
   const Turn& route = *send.route;
   const std::size_t size = route.brokers.size();
   marks_.assign(size, {});
@@ -148,7 +150,7 @@ void RivalRule::find_candidates(const Send& send) {
 
 /// The oracle must not lose by what the loop has not seen. So the forecast replaces the fault item,
 /// and the send waits for the answer.
-void RivalRule::trust_forecast(Time now, Send& send, std::size_t broker, Time forecast) {
+void BalancerRule::trust_forecast(Time now, Send& send, std::size_t broker, Time forecast) {
   items_[broker] = {.last = core::AttemptResult::stored,
                     .latest = std::min(forecast / kMillisecond, core::kMaxCost),
                     .attempted_at = now / kMillisecond};

@@ -1,5 +1,5 @@
-// Plants the rules of wrong_rules.json in a copy of the library, each with a switch.
-// usage: sidestep_plant LIST SOURCE TARGET
+// Injects the rules of wrong_rules.json in a copy of the library, each with a switch.
+// usage: sidestep_inject LIST SOURCE TARGET
 //
 // SOURCE is the folder src/sidestep. The members of a wrong rule are:
 // - `file`, `old`, `new`: in this file of src/sidestep/core/strict, the expression `new` replaces
@@ -61,7 +61,7 @@ std::string with_switches(ChangedFile file) {
   return "#include \"proptests/wrong_rules/switches.h\"\n" + file.text;
 }
 
-void plant(const std::string& list, const std::string& source, const std::string& target) {
+void inject(const std::string& list, const std::string& source, const std::string& target) {
   using std::filesystem::copy_options;
   std::filesystem::create_directories(target);
   std::filesystem::copy(source, target, copy_options::recursive | copy_options::overwrite_existing);
@@ -75,15 +75,15 @@ void plant(const std::string& list, const std::string& source, const std::string
     add_switch(files[path], rule, ++number);
   }
   for (const auto& [path, file] : files) support::write_file(target + path, with_switches(file));
-  support::write_file(target + "/planted", "");
+  support::write_file(target + "/injected", "");
 }
 
 }  // namespace
 
 int main(int argc, char** argv) {
   try {
-    if (argc != 4) throw std::runtime_error("usage: sidestep_plant LIST SOURCE TARGET");
-    plant(argv[1], argv[2], argv[3]);
+    if (argc != 4) throw std::runtime_error("usage: sidestep_inject LIST SOURCE TARGET");
+    inject(argv[1], argv[2], argv[3]);
     return 0;
   } catch (const std::exception& error) {
     std::cerr << error.what() << "\n";

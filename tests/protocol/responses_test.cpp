@@ -1,5 +1,5 @@
 // Reads and writes answers, including those that report an error.
-#include "protocol/answers.h"
+#include "protocol/responses.h"
 
 #include <gtest/gtest.h>
 
@@ -19,24 +19,24 @@ Command answer_of(const char* servers, const char* id) {
 }
 
 TEST(Answers, ReadsTheAnswerToASend) {
-  EXPECT_EQ(*read_send_answer(answer_of("5.4.0", "java/json/send-async")),
-            (SendAnswer{.message_id = "7F000001000051AF0000000000000309",
-                        .queue_id = 3,
-                        .queue_offset = 1,
-                        .transaction_id = "C00002026BE930946E09982422560003",
-                        .region = "DefaultRegion"}));
-  EXPECT_EQ(read_send_answer(answer_of("4.9.7", "java/binary/send-async"))->transaction_id, "");
+  EXPECT_EQ(*read_send_response(answer_of("5.4.0", "java/json/send-async")),
+            (SendResponse{.message_id = "7F000001000051AF0000000000000309",
+                          .queue_id = 3,
+                          .queue_offset = 1,
+                          .transaction_id = "C00002026BE930946E09982422560003",
+                          .region = "DefaultRegion"}));
+  EXPECT_EQ(read_send_response(answer_of("4.9.7", "java/binary/send-async"))->transaction_id, "");
 }
 
 TEST(Answers, ReadsEveryRecordedAnswerToASend) {
   int read = 0, refused = 0;
   for (const test::Recorded& frame : recorded()) {
     if (frame.request || frame.id.find("/send-") == std::string::npos) continue;
-    const Command answer = test::decoded(frame.bytes);
-    const Result<SendAnswer> result = read_send_answer(answer);
-    EXPECT_EQ(result.has_value(), answer.code == to_int(ResponseCode::success))
+    const Command response = test::decoded(frame.bytes);
+    const Result<SendResponse> result = read_send_response(response);
+    EXPECT_EQ(result.has_value(), response.code == to_int(ResponseCode::success))
         << testing::PrintToString(frame);
-    EXPECT_TRUE(result || result.error().code == answer.code) << testing::PrintToString(frame);
+    EXPECT_TRUE(result || result.error().code == response.code) << testing::PrintToString(frame);
     (result ? read : refused) += 1;
   }
   EXPECT_EQ(read, 55);
@@ -44,21 +44,21 @@ TEST(Answers, ReadsEveryRecordedAnswerToASend) {
 }
 
 TEST(Answers, AcceptsTheFourStoreStatusesAndNoOtherCode) {
-  Command answer =
-      answer_to({.opaque = 5}, SendAnswer{.message_id = "m", .queue_id = 1, .queue_offset = 2});
+  Command response =
+      response_to({.opaque = 5}, SendResponse{.message_id = "m", .queue_id = 1, .queue_offset = 2});
   for (const std::int32_t status : {0, 10, 11, 12}) {
-    answer.code = status;
-    EXPECT_EQ(read_send_answer(answer)->status, static_cast<ResponseCode>(status));
+    response.code = status;
+    EXPECT_EQ(read_send_response(response)->status, static_cast<ResponseCode>(status));
   }
   for (const std::int32_t code : {1, 2, 13, 14, 16, 17, 29, 215, 1500, -1, 4711}) {
-    answer.code = code;
-    EXPECT_EQ(read_send_answer(answer).error().code, code);
+    response.code = code;
+    EXPECT_EQ(read_send_response(response).error().code, code);
   }
 }
 
 TEST(Answers, ErrorsShowTheServersCodeItsNameAndItsRemark) {
   const auto text = [](const char* servers, const char* id) {
-    return describe(read_send_answer(answer_of(servers, id)).error());
+    return describe(read_send_response(answer_of(servers, id)).error());
   };
   EXPECT_EQ(text("4.9.7", "broker/send-longtopic"),
             "code 1 SYSTEM_ERROR: The specified topic is longer than topic max length.");
@@ -71,7 +71,7 @@ TEST(Answers, ErrorsShowTheServersCodeItsNameAndItsRemark) {
 
 TEST(Answers, ErrorsNameTheMissingOrInvalidField) {
   const auto part = [](const ExtFields& ext) {
-    const Result<SendAnswer> result = read_send_answer({.ext = ext});
+    const Result<SendResponse> result = read_send_response({.ext = ext});
     return result ? "" : std::string(word(result.error().kind)) + " " + result.error().part;
   };
   EXPECT_EQ(part({}), "missing extFields.msgId");
@@ -83,21 +83,21 @@ TEST(Answers, ErrorsNameTheMissingOrInvalidField) {
 }
 
 TEST(Answers, Report_ClientCpp222_DistinguishesARouteAnUnknownTopicAndAMissingBody) {
-  EXPECT_EQ(read_route_answer(answer_of("4.9.7", "java/json/route-T4"))->queue_datas->size(), 2U);
+  EXPECT_EQ(read_route_response(answer_of("4.9.7", "java/json/route-T4"))->queue_datas->size(), 2U);
   for (const char* servers : {"4.9.7", "5.4.0"}) {
     for (const char* probe :
          {"java/json/route-TBW102", "java/binary/route-notexist", "name-server/route-notopic",
           "name-server/route-emptytopic", "name-server/route-noext"})
-      EXPECT_EQ(read_route_answer(answer_of(servers, probe)).error().code,
+      EXPECT_EQ(read_route_response(answer_of(servers, probe)).error().code,
                 to_int(ResponseCode::topic_not_exist))
           << servers << probe;
   }
-  EXPECT_EQ(read_route_answer({}).error().kind, ErrorKind::not_json);
-  EXPECT_EQ(read_route_answer({}).error().code, std::nullopt);
-  EXPECT_EQ(read_route_answer({.code = 1, .body = "{}"}).error().code, 1);
-  EXPECT_EQ(read_route_answer({.body = R"({"queueDatas":[],"brokerDatas":[]})"}).error().kind,
+  EXPECT_EQ(read_route_response({}).error().kind, ErrorKind::not_json);
+  EXPECT_EQ(read_route_response({}).error().code, std::nullopt);
+  EXPECT_EQ(read_route_response({.code = 1, .body = "{}"}).error().code, 1);
+  EXPECT_EQ(read_route_response({.body = R"({"queueDatas":[],"brokerDatas":[]})"}).error().kind,
             ErrorKind::missing);
-  EXPECT_TRUE(read_route_answer(
+  EXPECT_TRUE(read_route_response(
       {.body =
            R"({"queueDatas":[],"brokerDatas":[{"brokerName":"a","brokerAddrs":{"0":"h:1"}}]})"}));
 }
@@ -113,24 +113,24 @@ TEST(Answers, ChecksAnswersWithoutData) {
 
 TEST(Answers, ClientsReadBackWhatServersWrite) {
   const Command request{.form = HeaderForm::binary, .code = 310, .opaque = -9};
-  SendAnswer stored{.status = ResponseCode::flush_slave_timeout,
-                    .message_id = "m",
-                    .queue_id = 1,
-                    .queue_offset = 1LL << 40,
-                    .transaction_id = "t",
-                    .region = "r",
-                    .recall_handle = "h",
-                    .trace_on = false};
-  const Command answer = answer_to(request, stored);
-  EXPECT_EQ(*read_send_answer(answer), stored);
-  EXPECT_EQ(answer.form, HeaderForm::binary);
-  EXPECT_EQ(answer.opaque, -9);
-  EXPECT_TRUE(answer.response);
+  SendResponse stored{.status = ResponseCode::flush_slave_timeout,
+                      .message_id = "m",
+                      .queue_id = 1,
+                      .queue_offset = 1LL << 40,
+                      .transaction_id = "t",
+                      .region = "r",
+                      .recall_handle = "h",
+                      .trace_on = false};
+  const Command response = response_to(request, stored);
+  EXPECT_EQ(*read_send_response(response), stored);
+  EXPECT_EQ(response.form, HeaderForm::binary);
+  EXPECT_EQ(response.opaque, -9);
+  EXPECT_TRUE(response.response);
   RouteData route;
   route.order_topic_conf = "a:1";
   for (const IntegerKeys keys : {IntegerKeys::quoted, IntegerKeys::bare})
-    EXPECT_EQ(*read_route_answer(answer_to(request, route, keys)), route);
-  EXPECT_EQ(error_of(answer_to(request, ResponseCode::go_away, "gone")),
+    EXPECT_EQ(*read_route_response(response_to(request, route, keys)), route);
+  EXPECT_EQ(error_of(response_to(request, ResponseCode::go_away, "gone")),
             (Error{ErrorKind::refused, "code", "gone", 1500}));
 }
 
@@ -155,22 +155,22 @@ TEST(Codes, EveryCodeHasItsOwnName) {
 }
 
 TEST(Answers, TheDecoderReadsTheFieldsOfASendAnswerWithoutAMap) {
-  const SendAnswer stored{.message_id = "id",
-                          .queue_id = 3,
-                          .queue_offset = 7,
-                          .transaction_id = "t",
-                          .region = "r",
-                          .recall_handle = "h"};
+  const SendResponse stored{.message_id = "id",
+                            .queue_id = 3,
+                            .queue_offset = 7,
+                            .transaction_id = "t",
+                            .region = "r",
+                            .recall_handle = "h"};
   Decoder decoder;
-  AnswerFields fields;
+  ResponseFields fields;
   for (const HeaderForm form : {HeaderForm::json, HeaderForm::binary}) {
-    decoder.feed(*encode(answer_to(Command{.form = form}, stored)));
-    const Command answer = **decoder.next(&fields);
-    EXPECT_TRUE(answer.ext.empty());
-    EXPECT_EQ(*read_send_answer(answer, AnswerFields(fields)), stored);
-    decoder.feed(*encode(answer_to(Command{.form = form}, ResponseCode::success)));
+    decoder.feed(*encode(response_to(Command{.form = form}, stored)));
+    const Command response = **decoder.next(&fields);
+    EXPECT_TRUE(response.ext.empty());
+    EXPECT_EQ(*read_send_response(response, ResponseFields(fields)), stored);
+    decoder.feed(*encode(response_to(Command{.form = form}, ResponseCode::success)));
     ASSERT_TRUE(decoder.next(&fields));
-    EXPECT_EQ(fields, AnswerFields{}) << "nothing is left of the earlier answer";
+    EXPECT_EQ(fields, ResponseFields{}) << "nothing is left of the earlier answer";
   }
 }
 

@@ -112,7 +112,7 @@ class RandomFaultRun {
   std::optional<DirectClient> client_;
 };
 
-TEST(JavaTroubles, EachSendEndsOnceInTimeAndHonestly) {
+TEST(JavaFaults, EachSendEndsOnceInTimeAndHonestly) {
   for (unsigned seed = 0; seed < 32; ++seed) {
     SCOPED_TRACE(seed);
     const bool on = seed % 2 == 0;

@@ -1,4 +1,4 @@
-// Trouble that users of RocketMQ have reported: slow, refusing and silent brokers, a slow link, a
+// Fault that users of RocketMQ have reported: slow, refusing and silent brokers, a slow link, a
 // pause of the client.
 #include <gtest/gtest.h>
 
@@ -48,7 +48,7 @@ std::size_t copies(SimCluster& sim) {
 }
 
 // [ST-23] [PR-7]
-TEST(Troubles, ASlowClusterStoresEachMessageOnce) {
+TEST(Faults, ASlowClusterStoresEachMessageOnce) {
   for (const auto& [brokers, delay, timeout] :
        {std::tuple(3U, 1200, 3000), {3U, 2200, 3000}, {1U, 1200, 3000}, {3U, 40, 100}}) {
     WatchedCluster fixture({.timeout = milliseconds(timeout)}, 4, brokers);
@@ -60,7 +60,7 @@ TEST(Troubles, ASlowClusterStoresEachMessageOnce) {
 }
 
 // [ST-23]
-TEST(Troubles, ASlowClusterUnderLoadFailsNoSend) {
+TEST(Faults, ASlowClusterUnderLoadFailsNoSend) {
   SimCluster sim(3, 4);
   for (const auto& broker : sim.brokers) {
     // stores 50 messages a second
@@ -77,7 +77,7 @@ TEST(Troubles, ASlowClusterUnderLoadFailsNoSend) {
 }
 
 // [ST-22] [PR-28]
-TEST(Troubles, NoSecondCopyStartsWhileBytesLeaveOverASlowLink) {
+TEST(Faults, NoSecondCopyStartsWhileBytesLeaveOverASlowLink) {
   for (const std::size_t at_once : {1U, 3U}) {
     SimCluster sim;
     sim.start({.compress_above = 100000});
@@ -94,7 +94,7 @@ TEST(Troubles, NoSecondCopyStartsWhileBytesLeaveOverASlowLink) {
 }
 
 // [ST-22] [PR-28]
-TEST(Troubles, ARequestWhoseBytesAreStuckIsSentToAnotherBroker) {
+TEST(Faults, ARequestWhoseBytesAreStuckIsSentToAnotherBroker) {
   WatchedCluster fixture;
   fixture.sim.warm_up();
   fixture.faults = [first = true](IoStep step, std::size_t, const Address&) mutable {
@@ -107,7 +107,7 @@ TEST(Troubles, ARequestWhoseBytesAreStuckIsSentToAnotherBroker) {
 }
 
 // [ST-4] [ST-14]
-TEST(Troubles, BrokersThatRefuseEverythingAreIsolated) {
+TEST(Faults, BrokersThatRefuseEverythingAreIsolated) {
   for (const std::int32_t code : {kServiceNotAvailable, kSystemError}) {
     SimCluster sim(6, 4);
     for (std::size_t i = 0; i < 3; ++i)
@@ -120,7 +120,7 @@ TEST(Troubles, BrokersThatRefuseEverythingAreIsolated) {
 }
 
 // [ST-4] [ST-25]
-TEST(Troubles, OneBadMessageIsolatesNobody) {
+TEST(Faults, OneBadMessageIsolatesNobody) {
   WatchedCluster fixture;
   fixture.sim.warm_up();
   for (const auto& broker : fixture.sim.brokers)
@@ -130,7 +130,7 @@ TEST(Troubles, OneBadMessageIsolatesNobody) {
 }
 
 // [ST-4]
-TEST(Troubles, ABrokerWithAReplicaIsPreferred) {
+TEST(Faults, ABrokerWithAReplicaIsPreferred) {
   for (const bool retry_not_ok : {false, true}) {
     SimCluster sim(2, 4);
     on_messages(sim.broker(0), {.status = protocol::ResponseCode::slave_not_available});
@@ -142,7 +142,7 @@ TEST(Troubles, ABrokerWithAReplicaIsPreferred) {
 }
 
 // [ST-30]
-TEST(Troubles, SilenceAsksForTheNewMaster) {
+TEST(Faults, SilenceAsksForTheNewMaster) {
   for (const producer::SendOptions& options :
        {producer::SendOptions{}, producer::SendOptions{.selector = producer::by_key("k")}}) {
     SimCluster sim(1, 4);
@@ -159,7 +159,7 @@ TEST(Troubles, SilenceAsksForTheNewMaster) {
 }
 
 // [ST-11] [ST-23]
-TEST(Troubles, TheFirstSendLeavesAZoneThatIsLost) {
+TEST(Faults, TheFirstSendLeavesAZoneThatIsLost) {
   for (std::int32_t cursor = 0; cursor < 24; ++cursor) {
     SimCluster sim(6, 4);
     sim.environment.inject([](IoStep step, std::size_t, const Address& peer) {
@@ -173,7 +173,7 @@ TEST(Troubles, TheFirstSendLeavesAZoneThatIsLost) {
 }
 
 // [ST-26]
-TEST(Troubles, APauseOfTheClientIsNotHeldAgainstABroker) {
+TEST(Faults, APauseOfTheClientIsNotHeldAgainstABroker) {
   for (const Millis pause : {1500, 6000}) {
     WatchedCluster fixture;
     fixture.sim.environment.set_latency(1);
@@ -195,7 +195,7 @@ TEST(Troubles, APauseOfTheClientIsNotHeldAgainstABroker) {
 }
 
 // [ST-25]
-TEST(Troubles, OnewaySendsAreNoSilence) {
+TEST(Faults, OnewaySendsAreNoSilence) {
   WatchedCluster fixture;
   for (int i = 0; i < 20; ++i) {
     fixture.sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {},
@@ -207,7 +207,7 @@ TEST(Troubles, OnewaySendsAreNoSilence) {
 }
 
 // [ST-8]
-TEST(Troubles, TheToleranceSaysWhichBrokerIsSlow) {
+TEST(Faults, TheToleranceSaysWhichBrokerIsSlow) {
   for (const Millis tolerance : {50, 300}) {
     WatchedCluster fixture({.rule = producer::StrictRule{milliseconds(tolerance)}});
     on_messages(fixture.broker(0), {.delay = 300});

@@ -1,4 +1,4 @@
-"""Plants a fault in a copy of src/sidestep/core, and lets Coq show that a theorem is then false.
+"""Injects a fault in a copy of src/sidestep/core, and lets Coq show that a theorem is then false.
 
 So no repair of the proofs could let this fault pass. The scripts `refute.py` have the faults.
 """
@@ -57,7 +57,7 @@ def prepare(folder, *names):
     for name in names:
         shutil.copy(COMMON / f"{name}.v", folder)
         if not compiles(folder, name):
-            sys.exit(f"planting.py: formal/common/{name}.v does not compile")
+            sys.exit(f"injection.py: formal/common/{name}.v does not compile")
 
 
 def translate(folder, rule, header, old, new):
@@ -67,7 +67,7 @@ def translate(folder, rule, header, old, new):
     path = folder / "core" / header
     if path.read_text().count(old) != 1:
         sys.exit(
-            f"planting.py: src/sidestep/core/{header} must have this text once, to plant a fault:"
+            f"injection.py: src/sidestep/core/{header} must have this text once, to inject a fault:"
             f" {old}"
         )
     path.write_text(path.read_text().replace(old, new))
@@ -94,7 +94,7 @@ def is_refuted(folder, base, translation, wording, claim, proof):
 
 
 def refute_all(folder, rule, wording, faults):
-    """Plants each fault in the header of `rule`, classic or modern."""
+    """Injects each fault in the header of `rule`, classic or modern."""
     prepare(folder, "Machine", "Logic")
     files = [
         COMMON / "Names.v",
@@ -104,5 +104,5 @@ def refute_all(folder, rule, wording, faults):
     for statement, old, new, proof, header in faults + SEND_FAULTS:
         translation = translate(folder, rule, header or f"{rule}.h", old, new)
         if not is_refuted(folder, "Logic", translation, files, statement, proof):
-            sys.exit(f"planting.py: Coq does not show that `{new}` makes {statement} false")
+            sys.exit(f"injection.py: Coq does not show that `{new}` makes {statement} false")
         print(f"{rule}: the fault `{new}` makes the theorem {statement} false", flush=True)

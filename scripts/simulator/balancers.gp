@@ -1,4 +1,4 @@
-# Four figures of each client as bars. rivals.py sets the variables data and out. The first row is the rule, and the last one the oracle.
+# Four figures of each client as bars. balancers.py sets the variables data and out. The first row is the rule, and the last one the oracle.
 set datafile separator tab
 set terminal svg size 640, 500 font "Helvetica,16" background "white"
 set output out

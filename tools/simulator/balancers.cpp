@@ -1,4 +1,4 @@
-#include "simulator/rivals.h"
+#include "simulator/balancers.h"
 
 #include <algorithm>
 #include <cmath>
@@ -14,7 +14,7 @@ void avoid(Candidates& candidates, auto bad) {
 }
 
 /// "The power of two choices": the cheaper one of two random candidates.
-RivalChoice cheaper_of_two(support::Random& random, const Candidates& candidates, auto cost) {
+BalancerChoice cheaper_of_two(support::Random& random, const Candidates& candidates, auto cost) {
   const std::size_t size = candidates.size();
   if (size == 1) return {candidates.front()};
   const std::size_t first = random.below(size),
@@ -23,12 +23,12 @@ RivalChoice cheaper_of_two(support::Random& random, const Candidates& candidates
                                                              : candidates[first]};
 }
 
-/// A rival that remembers a `Record` of each broker.
+/// A balancer that remembers a `Record` of each broker.
 template <class Record>
-class RivalWith : public Rival {
+class BalancerWith : public Balancer {
  public:
-  explicit RivalWith(const RivalContext& context)
-      : Rival(context), records_(static_cast<std::size_t>(context.cluster.size())) {}
+  explicit BalancerWith(const BalancerContext& context)
+      : Balancer(context), records_(static_cast<std::size_t>(context.cluster.size())) {}
 
  protected:
   Record& record(std::int32_t broker) { return records_[static_cast<std::size_t>(broker)]; }
@@ -39,22 +39,22 @@ class RivalWith : public Rival {
 };
 
 /// The brokers take turns, whatever their health.
-class RoundRobin final : public Rival {
+class RoundRobin final : public Balancer {
  public:
-  using Rival::Rival;
+  using Balancer::Balancer;
 
-  std::optional<RivalChoice> choose(Time, Candidates& candidates) override {
-    return RivalChoice{candidates.front()};
+  std::optional<BalancerChoice> choose(Time, Candidates& candidates) override {
+    return BalancerChoice{candidates.front()};
   }
 };
 
 /// After Kafka's adaptive partitioner (KIP-794): the shorter a backlog, the likelier the broker.
 /// The backlog is the attempts in flight.
-class Kafka final : public Rival {
+class Kafka final : public Balancer {
  public:
-  using Rival::Rival;
+  using Balancer::Balancer;
 
-  std::optional<RivalChoice> choose(Time, Candidates& candidates) override {
+  std::optional<BalancerChoice> choose(Time, Candidates& candidates) override {
     std::int64_t longest = 0, total = 0;
     for (const std::int32_t broker : candidates) longest = std::max(longest, in_flight(broker));
     const auto weight = [&](std::int32_t broker) { return longest + 1 - in_flight(broker); };
@@ -62,7 +62,7 @@ class Kafka final : public Rival {
     auto drawn = candidates.begin();
     for (std::int64_t rest = context().random.between(1, total); rest > weight(*drawn); ++drawn)
       rest -= weight(*drawn);
-    return RivalChoice{*drawn};
+    return BalancerChoice{*drawn};
   }
 };
 
@@ -74,11 +74,11 @@ struct Outlier {
 
 /// After Envoy's "least request" with outlier detection: failures in a row eject a broker, each
 /// time for longer.
-class Envoy final : public RivalWith<Outlier> {
+class Envoy final : public BalancerWith<Outlier> {
  public:
-  using RivalWith::RivalWith;
+  using BalancerWith::BalancerWith;
 
-  std::optional<RivalChoice> choose(Time now, Candidates& candidates) override {
+  std::optional<BalancerChoice> choose(Time now, Candidates& candidates) override {
     avoid(candidates, [&](std::int32_t broker) { return now < record(broker).ejected_until; });
     return cheaper_of_two(context().random, candidates,
                           [&](std::int32_t broker) { return in_flight(broker); });
@@ -116,11 +116,11 @@ struct PeakLatency {
 /// After Finagle and Linkerd: a broker costs its latency times its attempts in flight. The latency
 /// is a moving average that jumps to each peak. Failures in a row remove a broker, each time for
 /// twice as long.
-class PeakEwma final : public RivalWith<PeakLatency> {
+class PeakEwma final : public BalancerWith<PeakLatency> {
  public:
-  using RivalWith::RivalWith;
+  using BalancerWith::BalancerWith;
 
-  std::optional<RivalChoice> choose(Time now, Candidates& candidates) override {
+  std::optional<BalancerChoice> choose(Time now, Candidates& candidates) override {
     avoid(candidates, [&](std::int32_t broker) { return now < record(broker).removed_until; });
     return cheaper_of_two(context().random, candidates,
                           [&](std::int32_t broker) { return cost(now, broker); });
@@ -160,13 +160,13 @@ class PeakEwma final : public RivalWith<PeakLatency> {
 
 /// Knows the true state of every broker, takes the broker that confirms first, and waits for that
 /// answer. The oracle does not plan ahead, so it is a yardstick, and no proved limit.
-class Oracle final : public Rival {
+class Oracle final : public Balancer {
  public:
-  using Rival::Rival;
+  using Balancer::Balancer;
 
-  std::optional<RivalChoice> choose(Time now, Candidates& candidates) override {
+  std::optional<BalancerChoice> choose(Time now, Candidates& candidates) override {
     const SimulatedCluster& cluster = context().cluster;
-    std::optional<RivalChoice> best;
+    std::optional<BalancerChoice> best;
     Time soonest = context().scenario.timeout * kMillisecond;
     for (const std::int32_t broker : candidates) {
       const Time forecast = cluster.broker(broker).forecast(now);
@@ -177,21 +177,21 @@ class Oracle final : public Rival {
     // a hopeless attempt would take time from the other messages
     if (best || context().scenario.busy_cost > 0) return best;
     avoid(candidates, [&](std::int32_t broker) { return cluster.broker(broker).silent(now); });
-    return RivalChoice{candidates.front(), kNever};
+    return BalancerChoice{candidates.front(), kNever};
   }
 };
 
-struct NamedRival {
+struct NamedBalancer {
   std::string_view name;
-  std::unique_ptr<Rival> (*make)(const RivalContext&);
+  std::unique_ptr<Balancer> (*make)(const BalancerContext&);
 };
 
 template <class T>
-std::unique_ptr<Rival> construct(const RivalContext& context) {
+std::unique_ptr<Balancer> construct(const BalancerContext& context) {
   return std::make_unique<T>(context);
 }
 
-constexpr NamedRival kRivals[] = {
+constexpr NamedBalancer kBalancers[] = {
     {"round-robin", construct<RoundRobin>},
     {"kafka", construct<Kafka>},
     {"envoy", construct<Envoy>},
@@ -201,15 +201,15 @@ constexpr NamedRival kRivals[] = {
 
 }  // namespace
 
-std::vector<std::string> rival_names() {
+std::vector<std::string> balancer_names() {
   std::vector<std::string> names;
-  for (const NamedRival& rival : kRivals) names.emplace_back(rival.name);
+  for (const NamedBalancer& balancer : kBalancers) names.emplace_back(balancer.name);
   return names;
 }
 
-std::unique_ptr<Rival> make_rival(const std::string& name, const RivalContext& context) {
-  const auto* found = std::ranges::find(kRivals, name, &NamedRival::name);
-  return found == std::end(kRivals) ? nullptr : found->make(context);
+std::unique_ptr<Balancer> make_balancer(const std::string& name, const BalancerContext& context) {
+  const auto* found = std::ranges::find(kBalancers, name, &NamedBalancer::name);
+  return found == std::end(kBalancers) ? nullptr : found->make(context);
 }
 
 }  // namespace sidestep::simulator

@@ -1,5 +1,5 @@
-// A rival in the send loop of `strict`. The loop decides about retries, limits and routes; the
-// rival chooses the broker, and the queues of a broker take turns. The loop has its own fault
+// A balancer in the send loop of `strict`. The loop decides about retries, limits and routes; the
+// balancer chooses the broker, and the queues of a broker take turns. The loop has its own fault
 // table, to decide about a second open attempt [ST-23]. No other file of the simulator knows
 // core::StrictSend.
 #pragma once
@@ -10,15 +10,15 @@
 #include <vector>
 
 #include "core/strict/send.h"
-#include "simulator/rivals.h"
+#include "simulator/balancers.h"
 #include "simulator/rule.h"
 
 namespace sidestep::simulator {
 
-class RivalRule final : public SimulatedRule {
+class BalancerRule final : public SimulatedRule {
  public:
-  /// The context's client must be a rival.
-  RivalRule(const SimulationContext& context, std::uint32_t producer);
+  /// The context's client must be a balancer.
+  BalancerRule(const SimulationContext& context, std::uint32_t producer);
 
   void set_route(std::int32_t topic, const Route& route) override;
   Step start(Time now, std::int32_t slot, std::int32_t topic, const SendOptions& options) override;
@@ -41,7 +41,7 @@ class RivalRule final : public SimulatedRule {
     core::SendState state;
     Turn* route = nullptr;
     std::vector<core::AttemptState> attempts;
-    /// by attempt; kNever: the rival expects no answer to it, or no longer
+    /// by attempt; kNever: the balancer expects no answer to it, or no longer
     std::vector<Time> awaited_since;
   };
 
@@ -49,7 +49,7 @@ class RivalRule final : public SimulatedRule {
   Turn& route_of(std::int32_t topic);
   /// Steps the send loop until its next action needs the caller.
   Step drive(Time now, Send& send, const core::SendEvent& event);
-  /// Steps the send loop once, and shows the rival the attempts that begin and end.
+  /// Steps the send loop once, and shows the balancer the attempts that begin and end.
   core::SendAction step_loop(Time now, Send& send, const core::SendEvent& event);
   core::SendAction select_and_step(Time now, Send& send);
   /// Fills `marks_` and `candidates_`.
@@ -58,7 +58,7 @@ class RivalRule final : public SimulatedRule {
 
   const SimulationContext* context_;
   support::SeededRandom random_;
-  std::unique_ptr<Rival> rival_;
+  std::unique_ptr<Balancer> balancer_;
   std::map<std::int32_t, Turn> routes_;  ///< by topic
   std::vector<Send> sends_;              ///< by caller slot
   std::vector<core::FaultItem> items_;   ///< by broker

@@ -19,7 +19,7 @@
 namespace sidestep::protocol {
 
 /// The broker stored the message. `status` shows how safely.
-struct SendAnswer {
+struct SendResponse {
   /// or flush_disk_timeout, slave_not_available, flush_slave_timeout
   ResponseCode status = ResponseCode::success;
   std::string message_id;  ///< the broker's id; for a batch one id per message, separated by commas
@@ -31,24 +31,24 @@ struct SendAnswer {
   /// identifies a message with timed delivery that may still be recalled; since 5.3
   std::string recall_handle{};
   bool trace_on = true;  ///< as in Java, only the text "false" means false
-  bool operator==(const SendAnswer&) const = default;
+  bool operator==(const SendResponse&) const = default;
 };
-Result<SendAnswer> read_send_answer(const Command& answer);
+Result<SendResponse> read_send_response(const Command& response);
 /// The same for an answer whose fields the decoder has put into `fields`.
-Result<SendAnswer> read_send_answer(const Command& answer, AnswerFields&& fields);
+Result<SendResponse> read_send_response(const Command& response, ResponseFields&& fields);
 
 /// Reads a topic's route. Errors: `refused` with code 17 if the name server does not know the
 /// topic; `not_json` if the answer has no body; `missing` if the route has neither queues nor
 /// brokers. (No existing topic has such a route.)
-Result<RouteData> read_route_answer(const Command& answer);
+Result<RouteData> read_route_response(const Command& response);
 
 /// The error of an answer that carries no data: the answers to a heartbeat, to unregistering and to
 /// a topic update. Nullopt on success.
-std::optional<Error> error_of(const Command& answer);
+std::optional<Error> error_of(const Command& response);
 
 /// Answers `request`: with the same header form and request id, without body and fields.
-Command answer_to(const Command& request, ResponseCode code, std::string remark = {});
-Command answer_to(const Command& request, const SendAnswer& answer);
-Command answer_to(const Command& request, const RouteData& route, IntegerKeys keys);
+Command response_to(const Command& request, ResponseCode code, std::string remark = {});
+Command response_to(const Command& request, const SendResponse& response);
+Command response_to(const Command& request, const RouteData& route, IntegerKeys keys);
 
 }  // namespace sidestep::protocol

@@ -1,4 +1,4 @@
-"""Draws docs/rivals.svg from the table of the random scenarios in docs/simulator.md. Needs
+"""Draws docs/balancers.svg from the table of the random scenarios in docs/simulator.md. Needs
 gnuplot."""
 import os
 import re
@@ -17,7 +17,9 @@ def main():
     with tempfile.NamedTemporaryFile("w", encoding="utf-8") as data:
         data.writelines("\t".join((title_of(client), *figures)) + "\n" for client, *figures in rows)
         data.flush()
-        gnuplot("rivals.gp", {"data": data.name, "out": os.path.join(ROOT, "docs/rivals.svg")})
+        gnuplot(
+            "balancers.gp", {"data": data.name, "out": os.path.join(ROOT, "docs/balancers.svg")}
+        )
 
 
 if __name__ == "__main__":
