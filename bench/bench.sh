@@ -15,8 +15,19 @@ time_include() {
         NR == 1 || $1 + $2 < least { least = $1 + $2 } END { printf "%.2f s to include %s\n", least, headers }'
 }
 
+measure_detector() {
+  need python java faults
+  tests/external/jars/build.sh 5.5.1
+  javac --release 11 -d build/java/programs -cp "build/java/jars/5.5.1/*" tests/external/detector/Producers.java
+  python3 -B tests/external/detector/measure.py
+}
+
 cmd_bench() {
-  case ${1:-} in "" | --write) ;; *) die "bench: unknown option $1" ;; esac
+  case $* in
+    "" | --write) ;;
+    --detector) measure_detector; return ;;
+    *) die "bench: unknown option $*" ;;
+  esac
   need build test bench java
   need_programs go
   build test sidestep_bench sidestep_bench_client sidestep_bench_bare sidestep

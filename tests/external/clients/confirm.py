@@ -481,8 +481,6 @@ def play_together(cluster, suspects, suffix, other_way):
 
 def work(folder, scenes):
     """Plays again what the first play has not confirmed."""
-    # the machine's disk must not make a broker slow
-    real_cluster.shell(f"mount -t tmpfs servers {folder}")
     cluster = real_cluster.Cluster(folder)
     for number, suspects in enumerate(scenes):
         for is_last in (False, True):
@@ -538,17 +536,7 @@ def scenes_of(suspects):
 
 def play_scenes(waiting, lock):
     """Starts a cluster, and gives it scenes until `waiting` has no more."""
-    command = [
-        "unshare",
-        "--map-root-user",
-        "--net",
-        "--pid",
-        "--kill-child",
-        "--mount-proc",
-        sys.executable,
-        "-B",
-        os.path.abspath(__file__),
-    ]
+    command = [*real_cluster.ISOLATED_PYTHON, os.path.abspath(__file__)]
     with (
         tempfile.TemporaryDirectory() as folder,
         processes.start(

@@ -30,6 +30,8 @@ from admin import until
 from processes import Failed
 
 VERSION = "5.4.0"
+# Starts Python in the namespaces that a Cluster needs.
+ISOLATED_PYTHON = [*"unshare --map-root-user --net --pid --kill-child --mount-proc".split(), sys.executable, "-B"]
 # The name server and the entry listen on all addresses, so each also plays a second server.
 NAME_SERVER_HOSTS = {"name-server": "127.0.0.1", "name-server-2": "127.0.2.1"}
 NAME_SERVER_PORT, PROXY_PORT = 9876, 8081
@@ -327,6 +329,7 @@ class Broker(servers.Server):
 
 class Cluster:
     def __init__(self, folder):
+        shell(f"mount -t tmpfs servers {folder}")  # the machine's disk must not slow a broker down
         plain, release = jars()
         file = guard.Guard(folder).file  # a proxy needs seconds to create its own certificates
         release.certificate = {
