@@ -31,51 +31,48 @@ markdown_extensions:
       custom_fences: [{name: mermaid, class: mermaid, format: !!python/name:pymdownx.superfences.fence_code_format ""}]
 
 nav:
-  - Start: README.md
+  - Overview:
+      - README.md
+      - 简介: README.zh-CN.md
+      - CHANGELOG.md
   - Playground: docs/playground.md
-  - Use the core: docs/use-the-core.md
-  - The rule:
+  - Guides:
+      - docs/use-the-core.md
       - docs/rule.md
+      - docs/producer.md
+      - docs/test-your-port.md
+      - docs/test-your-client.md
+      - docs/java-advice.md
+      - docs/java-advice.zh-CN.md
+  - Specification:
+      - spec/README.md
+      - spec/vocabulary.md
+      - spec/guarantees.md
       - spec/classic.md
       - spec/modern.md
       - spec/send.md
+      - spec/releases.md
       - spec/strict/fault-table.md
       - spec/strict/selection.md
       - spec/strict/send.md
-      - docs/properties.md
-  - Test your port:
-      - docs/test-your-port.md
-      - spec/guarantees.md
-  - Test your client:
-      - docs/test-your-client.md
-      - spec/check.md
-  - Findings:
-      - docs/findings.md
-      - docs/clients.md
-      - docs/java-bugs.md
-      - docs/java-advice.md
-      - docs/simulator.md
-  - The producer:
-      - docs/producer.md
-      - docs/real-servers.md
-      - docs/speed.md
-  - Reference:
-      - spec/README.md
-      - spec/vocabulary.md
       - spec/route.md
       - spec/validation.md
       - spec/producer.md
       - docs/wire-format.md
-      - spec/releases.md
-      - spec/reports.md
-      - CHANGELOG.md
-  - How it is checked:
+      - spec/check.md
+  - Results:
+      - docs/findings.md
+      - docs/clients.md
+      - docs/java-bugs.md
+      - docs/simulator.md
+      - docs/real-servers.md
+      - docs/speed.md
+  - Verification:
       - docs/testing.md
+      - docs/properties.md
       - formal/classic/README.md
       - formal/modern/README.md
       - formal/strict/README.md
+      - spec/reports.md
       - CONTRIBUTING.md
       - SECURITY.md
-  - 中文:
-      - 简介: README.zh-CN.md
-      - docs/java-advice.zh-CN.md
