@@ -1,14 +1,14 @@
 """Runs every check of this folder that needs no build."""
-import arrows
 import citations
-import house
+import dependencies
+import files
 import tree
 import version
 
 if __name__ == "__main__":
-    checks = (arrows, citations, house, version)
+    checks = (citations, dependencies, files, version)
     tree.main(
-        "house rules",
+        "lint",
         lambda root: [complaint for one in checks for complaint in one.check(root)],
         __doc__,
     )

@@ -1,4 +1,4 @@
-"""The project's own files, and how a check of the house reports what it found."""
+"""The project's own files, and the command line that the lint checks share."""
 import argparse
 import os
 import subprocess
