@@ -6,9 +6,9 @@ add_library(sidestep_replay_main OBJECT replay_main.cpp)
 target_include_directories(sidestep_replay_main PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(sidestep_replay_main PRIVATE sidestep_warnings)
 
-# sidestep_fuzz(SUBJECT FAULTS LIBRARY SOURCE… [INPUTS FOLDER] [ENVIRONMENT NAME=VALUE]): a harness that can inject FAULTS faults. The tests
-# replay its corpus, or only this folder of the corpus. These inputs must reveal each fault.
-function(sidestep_fuzz subject faults library)
+# sidestep_fuzz(SUBJECT BUGS LIBRARY SOURCE… [INPUTS FOLDER] [ENVIRONMENT NAME=VALUE]): a harness that can inject BUGS bugs. The tests
+# replay its corpus, or only this folder of the corpus. These inputs must reveal each bug.
+function(sidestep_fuzz subject bugs library)
   cmake_parse_arguments(PARSE_ARGV 3 test "" "INPUTS;ENVIRONMENT" "")
   set(corpus ${PROJECT_SOURCE_DIR}/fuzz/corpus/${subject}/${test_INPUTS})
   add_library(sidestep_${subject}_harness OBJECT ${test_UNPARSED_ARGUMENTS})
@@ -19,10 +19,10 @@ function(sidestep_fuzz subject faults library)
   target_link_libraries(sidestep_${subject}_replay PRIVATE sidestep_replay_main sidestep_${subject}_harness)
   add_test(NAME fuzz.${subject} COMMAND sidestep_${subject}_replay ${corpus})
   set_property(TEST fuzz.${subject} PROPERTY ENVIRONMENT ${test_ENVIRONMENT})
-  foreach(fault RANGE 1 ${faults})
-    set(test fuzz.${subject}.fault${fault})
+  foreach(bug RANGE 1 ${bugs})
+    set(test fuzz.${subject}.bug${bug})
     add_test(NAME ${test} COMMAND sidestep_${subject}_replay ${corpus})
-    set_property(TEST ${test} PROPERTY ENVIRONMENT SIDESTEP_INJECTED=${fault} ${test_ENVIRONMENT})
+    set_property(TEST ${test} PROPERTY ENVIRONMENT SIDESTEP_INJECTED=${bug} ${test_ENVIRONMENT})
     set_property(TEST ${test} PROPERTY PASS_REGULAR_EXPRESSION "found: ")
   endforeach()
 

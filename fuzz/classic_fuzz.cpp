@@ -12,10 +12,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const InputRecord record = reader.next();
     bytes.push_back({record.kind, record.target, record.x, record.y});
   }
-  proptests::play_classic(bytes, [](proptests::Classic state, proptests::ClassicCall call) {
+  proptests::run_classic(bytes, [](proptests::Classic state, proptests::ClassicCall call) {
     for (const auto& [name, holds, false_with] : proptests::statements::kAll) {
       const bool is_injected = injected == static_cast<int>(false_with);
-      state.fault = is_injected ? false_with : proptests::ClassicFault::none;
+      state.bug = is_injected ? false_with : proptests::ClassicBug::none;
       if (holds(state, call) == false)
         throw PropertyViolation(std::string(name) + " is false with " + state.in_words());
     }

@@ -63,8 +63,8 @@ def explain(programs, name, found, log):
     """Shrinks the input, keeps it, and returns the report."""
     data = found.read_bytes()
     if (programs / f"sidestep_{name}_shrink").exists() and found.name.startswith("crash-"):
-        quick = {"ASAN_OPTIONS": "symbolize=0", "UBSAN_OPTIONS": "symbolize=0"}
-        data = run(programs / f"sidestep_{name}_shrink", found, **quick)[0] or data
+        no_symbols = {"ASAN_OPTIONS": "symbolize=0", "UBSAN_OPTIONS": "symbolize=0"}
+        data = run(programs / f"sidestep_{name}_shrink", found, **no_symbols)[0] or data
     kept = REPORT / f"{name}-{hashlib.sha1(data).hexdigest()[:8]}"
     draft = kept.with_suffix(".part")
     draft.write_bytes(data)

@@ -31,7 +31,7 @@ inline void require(bool holds, const char* property,
 /// Gets the scenario of an input while it runs. Null while nobody reads it, as in a fuzzer.
 inline std::ostream* scenario_out = nullptr;
 
-/// The fault that the harness injects between itself and the code: 1, 2 and so on, from
+/// The bug that the harness injects between itself and the code: 1, 2 and so on, from
 /// SIDESTEP_INJECTED. 0: none. The tests check that the corpus reveals each.
 inline const int injected = [] {
   const char* const number = std::getenv("SIDESTEP_INJECTED");

@@ -14,8 +14,8 @@
 
 namespace sidestep::proptests {
 
-/// A fault between a test and the code, to show that the test can fail.
-enum class ClassicFault : std::uint8_t {
+/// A bug between a test and the code, to show that the test can fail.
+enum class ClassicBug : std::uint8_t {
   none,
   clock_runs_ahead,
   counter_steps_twice,
@@ -37,7 +37,7 @@ struct Classic {
   std::int32_t counter = 0, pick_counter = 0;
   bool is_on = false;
   core::Millis now = 0;
-  ClassicFault fault = ClassicFault::none;
+  ClassicBug bug = ClassicBug::none;
 
   core::BrokerId brokers() const { return static_cast<core::BrokerId>(items.size()); }
   std::int32_t size() const { return static_cast<std::int32_t>(list.size()); }
@@ -60,28 +60,28 @@ struct Classic {
     core::classic::MQFaultStrategy strategy = view();
     std::vector<std::int32_t> seen_nums = write_queue_nums;
     for (std::int32_t& nums : seen_nums) {
-      if (fault == ClassicFault::write_queues_are_fewer) --nums;
-      if (fault == ClassicFault::write_queues_are_more) ++nums;
+      if (bug == ClassicBug::write_queues_are_fewer) --nums;
+      if (bug == ClassicBug::write_queues_are_more) ++nums;
     }
     strategy.tp_info.write_queue_nums = seen_nums.data();
-    if (fault == ClassicFault::counter_steps_twice) strategy.tp_info.select_one_message_queue();
-    if (fault == ClassicFault::last_broker_is_lost) last = core::kNoBroker;
-    const core::Millis time = fault == ClassicFault::clock_runs_ahead ? now + 1 : now;
+    if (bug == ClassicBug::counter_steps_twice) strategy.tp_info.select_one_message_queue();
+    if (bug == ClassicBug::last_broker_is_lost) last = core::kNoBroker;
+    const core::Millis time = bug == ClassicBug::clock_runs_ahead ? now + 1 : now;
     const std::int32_t position = strategy.select_one_message_queue(last, time);
-    if (fault != ClassicFault::counter_is_lost) counter = strategy.tp_info.send_which_queue.value;
+    if (bug != ClassicBug::counter_is_lost) counter = strategy.tp_info.send_which_queue.value;
     pick_counter = strategy.latency_fault_tolerance.which_item_worst.value;
     return static_cast<std::size_t>(position);
   }
 
   void update(core::BrokerId broker, core::Millis latency, bool isolation) {
-    if (fault == ClassicFault::latency_is_lower) --latency;
+    if (bug == ClassicBug::latency_is_lower) --latency;
     view().update_fault_item(broker, latency, isolation, now);
   }
 
   core::BrokerId pick() {
     core::classic::LatencyFaultTolerance table = view().latency_fault_tolerance;
     const core::BrokerId broker =
-        table.pick_one_at_least(fault == ClassicFault::pick_sees_no_isolation ? 0 : now);
+        table.pick_one_at_least(bug == ClassicBug::pick_sees_no_isolation ? 0 : now);
     pick_counter = table.which_item_worst.value;
     return broker;
   }
@@ -148,7 +148,7 @@ inline Classic classic_start(FourBytes bytes) {
 
 /// Calls `probe(state, call)` before each step. The first four bytes decide the start.
 template <class Probe>
-void play_classic(std::span<const FourBytes> bytes, Probe probe) {
+void run_classic(std::span<const FourBytes> bytes, Probe probe) {
   // Both sides of each limit.
   static constexpr core::Millis kLatencies[] = {-1,   0,    49,   50,   100,  549,   550,   999,
                                                 1000, 1999, 2000, 2999, 3000, 14999, 15000, 30000};

@@ -107,23 +107,23 @@ inline Holds available_brokers_take_turns(Classic s, ClassicCall /*call*/) {
 struct Statement {
   std::string_view name;
   Holds (*holds)(Classic, ClassicCall);
-  ClassicFault false_with;
+  ClassicBug false_with;
 };
 
 inline constexpr Statement kAll[] = {
     {"first_attempts_avoid_isolated_brokers", first_attempts_avoid_isolated_brokers,
-     ClassicFault::clock_runs_ahead},
-    {"first_attempts_take_turns", first_attempts_take_turns, ClassicFault::counter_steps_twice},
+     ClassicBug::clock_runs_ahead},
+    {"first_attempts_take_turns", first_attempts_take_turns, ClassicBug::counter_steps_twice},
     {"retries_avoid_the_last_broker", retries_avoid_the_last_broker,
-     ClassicFault::last_broker_is_lost},
+     ClassicBug::last_broker_is_lost},
     {"updates_isolate_as_the_tables_say", updates_isolate_as_the_tables_say,
-     ClassicFault::latency_is_lower},
+     ClassicBug::latency_is_lower},
     {"selections_only_remove_items", selections_only_remove_items,
-     ClassicFault::write_queues_are_fewer},
+     ClassicBug::write_queues_are_fewer},
     {"picks_from_the_better_half", picks_from_the_better_half,
-     ClassicFault::pick_sees_no_isolation},
-    {"chosen_queue_exists", chosen_queue_exists, ClassicFault::write_queues_are_more},
-    {"available_brokers_take_turns", available_brokers_take_turns, ClassicFault::counter_is_lost},
+     ClassicBug::pick_sees_no_isolation},
+    {"chosen_queue_exists", chosen_queue_exists, ClassicBug::write_queues_are_more},
+    {"available_brokers_take_turns", available_brokers_take_turns, ClassicBug::counter_is_lost},
 };
 
 }  // namespace sidestep::proptests::statements

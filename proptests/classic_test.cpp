@@ -20,7 +20,7 @@ void check_random_history() {
   const auto* statement = std::ranges::find(statements::kAll, name, &statements::Statement::name);
   RC_ASSERT(statement != std::end(statements::kAll));
   bool is_at_stake = false;
-  play_classic(random_history(), [&](const Classic& state, ClassicCall call) {
+  run_classic(random_history(), [&](const Classic& state, ClassicCall call) {
     const statements::Holds holds = statement->holds(state, call);
     is_at_stake = is_at_stake || holds.has_value();
     if (holds == false)
@@ -44,8 +44,8 @@ TEST(Classic, an_injected_bug_makes_each_statement_false) {
     std::mt19937_64 random(1);
     bool is_false = false;
     for (int history = 0; history < 500 && !is_false; ++history) {
-      play_classic(random_bytes(random), [&](Classic state, ClassicCall call) {
-        state.fault = statement.false_with;
+      run_classic(random_bytes(random), [&](Classic state, ClassicCall call) {
+        state.bug = statement.false_with;
         is_false = is_false || statement.holds(state, call) == false;
       });
     }

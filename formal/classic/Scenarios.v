@@ -35,32 +35,32 @@ Definition perform w step := match step with
   | Retry topic last => attempt topic last w
   end.
 (* The broker and the id of each queue that is chosen in the scenario. *)
-Definition play routes scenario := chosen (fold_left perform scenario (Build_world new_strategy (fun t => topic_of (nth t routes [])) 0 [])).
+Definition run_scenario routes scenario := chosen (fold_left perform scenario (Build_world new_strategy (fun t => topic_of (nth t routes [])) 0 [])).
 
 (* [GU-3] The retry takes the isolated broker a, although b is an alternative. *)
-Example breaks_avoids_in_a_retry : play [[1; 1; 0]] [Fails a 10; Retry 0 a] = [(a, 0)].
+Example breaks_avoids_in_a_retry : run_scenario [[1; 1; 0]] [Fails a 10; Retry 0 a] = [(a, 0)].
 Proof. now vm_compute. Qed.
 
 (* [GU-3] The topic 0 avoids a, until a send to the topic 1 removes the fault item of a. No time has passed. *)
 Example breaks_avoids_after_another_topic :
-  play [[1; 1; 0]; [0; 0; 1]] [Fails a 10; Fails c 20; FirstAttempts 0 2; FirstAttempts 1 1; FirstAttempts 0 2] =
+  run_scenario [[1; 1; 0]; [0; 0; 1]] [Fails a 10; Fails c 20; FirstAttempts 0 2; FirstAttempts 1 1; FirstAttempts 0 2] =
   [(b, 0); (b, 0)] ++ [(c, 0)] ++ [(b, 0); (a, 0)].
 Proof. now vm_compute. Qed.
 
 (* [GU-4] Nobody is isolated, and each retry still takes the last broker. *)
-Example breaks_moves_on : play [[1; 1; 0]] [Retry 0 a; Retry 0 a] = [(a, 0); (a, 0)].
+Example breaks_moves_on : run_scenario [[1; 1; 0]] [Retry 0 a; Retry 0 a] = [(a, 0); (a, 0)].
 Proof. now vm_compute. Qed.
 
 (* [GU-6] The second retry overwrites the only queue of b, which has never failed. *)
-Example breaks_returns : play [[1; 1; 0]] [Fails a 10; Retry 0 a; Retry 0 a; FirstAttempts 0 6] = [(a, 0); (a, 0)] ++ repeat (a, 0) 6.
+Example breaks_returns : run_scenario [[1; 1; 0]] [Fails a 10; Retry 0 a; Retry 0 a; FirstAttempts 0 6] = [(a, 0); (a, 0)] ++ repeat (a, 0) 6.
 Proof. now vm_compute. Qed.
 
 (* [GU-7] One retry overwrites a queue of b. After the isolation has ended, each round has one queue twice. *)
 Example breaks_shares : let round := [(a, 0); (a, 1); (a, 1); (b, 1)] in
-  play [[2; 2; 0]] [Fails a 10; Retry 0 a; Wait 600000; FirstAttempts 0 8] = [(a, 1)] ++ round ++ round.
+  run_scenario [[2; 2; 0]] [Fails a 10; Retry 0 a; Wait 600000; FirstAttempts 0 8] = [(a, 1)] ++ round ++ round.
 Proof. now vm_compute. Qed.
 
 (* [GU-7] While a is isolated, the first queue of b also gets the turns of a. *)
 Example breaks_shares_during_an_isolation : let round := [(b, 0); (b, 0); (b, 1); (b, 0)] in
-  play [[2; 2; 0]] [Fails a 10; FirstAttempts 0 8] = round ++ round.
+  run_scenario [[2; 2; 0]] [Fails a 10; FirstAttempts 0 8] = round ++ round.
 Proof. now vm_compute. Qed.

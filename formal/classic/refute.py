@@ -1,4 +1,4 @@
-"""Injects faults in a copy of src/sidestep/core/classic.h. Each makes one theorem false.
+"""Injects bugs in a copy of src/sidestep/core/classic.h. Each makes one theorem false.
 
 usage: refute.py FOLDER
 """
@@ -6,10 +6,10 @@ import pathlib
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
-from injection import Fault, refute_all  # noqa: E402
+from injection import Bug, refute_all  # noqa: E402
 
-FAULTS = [
-    Fault(
+BUGS = [
+    Bug(
         "first_attempts_avoid_isolated_brokers",
         "is_available(broker, now) && is_wanted",
         "is_available(broker, now) || is_wanted",
@@ -18,13 +18,13 @@ FAULTS = [
             " [easy..|now exists 2|now vm_compute in H]."
         ),
     ),
-    Fault(
+    Bug(
         "first_attempts_take_turns",
         "java_add(value, 1)",
         "java_add(value, 3)",
         "now apply (Holds id (sample false 2) 0 1 (sample_is_ok _)).",
     ),
-    Fault(
+    Bug(
         "retries_avoid_the_last_broker",
         "broker != last_broker_name",
         "broker == last_broker_name",
@@ -33,7 +33,7 @@ FAULTS = [
             " [easy..|now exists 2|vm_compute in H; now apply H]."
         ),
     ),
-    Fault(
+    Bug(
         "updates_isolate_as_the_tables_say",
         "duration_for(current_latency,",
         "duration_for(current_latency - 1,",
@@ -44,7 +44,7 @@ FAULTS = [
            destruct D as [_ ->]. specialize (Until 0). vm_compute in Until.
            discriminate (proj2 Until eq_refl).""",
     ),
-    Fault(
+    Bug(
         "selections_only_remove_items",
         "if (write_queue_nums > 0) {",
         "if (write_queue_nums > 1) {",
@@ -53,13 +53,13 @@ FAULTS = [
             " vm_compute in H. destruct (H 1) as [H1|[_ H1]]; now cbv in H1."
         ),
     ),
-    Fault(
+    Bug(
         "picks_from_the_better_half",
         "index % (items / 2)",
         "index % items",
         "destruct (Holds _ 0 (proj1 (sample_is_ok true))) as [_ H]. now vm_compute in H.",
     ),
-    Fault(
+    Bug(
         "chosen_queue_exists",
         "id % write_queue_nums}",
         "id}",
@@ -70,7 +70,7 @@ FAULTS = [
             " vm_compute in E. injection E as <- <-. now vm_compute in H."
         ),
     ),
-    Fault(
+    Bug(
         "available_brokers_take_turns",
         "tp_info.position_of(java_add(index, i))",
         "tp_info.position_of(i)",
@@ -82,4 +82,4 @@ FAULTS = [
 ]
 
 if __name__ == "__main__":
-    refute_all(pathlib.Path(sys.argv[1]).resolve(), "classic", ["Statements.v", "Sample.v"], FAULTS)
+    refute_all(pathlib.Path(sys.argv[1]).resolve(), "classic", ["Statements.v", "Sample.v"], BUGS)

@@ -1,6 +1,6 @@
-"""Injects a fault in a copy of src/sidestep/core, and lets Coq show that a theorem is then false.
+"""Injects a bug in a copy of src/sidestep/core, and lets Coq show that a theorem is then false.
 
-So no repair of the proofs could let this fault pass. The scripts `refute.py` have the faults.
+So no repair of the proofs could let this bug pass. The scripts `refute.py` have the bugs.
 """
 import pathlib
 import re
@@ -13,7 +13,7 @@ COMMON = pathlib.Path(__file__).resolve().parent
 ROOT = COMMON.parents[1]
 
 
-class Fault(NamedTuple):
+class Bug(NamedTuple):
     statement: str
     old: str  # a text that the header has once
     new: str
@@ -21,9 +21,9 @@ class Fault(NamedTuple):
     header: str = ""  # by default classic.h or modern.h
 
 
-# Both send loops are built on java_send.h, so these faults apply to both rules.
-SEND_FAULTS = [
-    Fault(
+# Both send loops are built on java_send.h, so these bugs apply to both rules.
+SEND_BUGS = [
+    Bug(
         "send_ends_within_its_attempts",
         "times >= times_total()",
         "times > times_total()",
@@ -34,7 +34,7 @@ SEND_FAULTS = [
            apply Holds in Run. apply Run. vm_compute. reflexivity.""",
         "java_send.h",
     ),
-    Fault(
+    Bug(
         "send_has_no_undefined_behaviour",
         "oneway ? 1 : std::int64_t{1} + retry_times_when_send_failed",
         "1 + retry_times_when_send_failed",
@@ -67,7 +67,7 @@ def translate(folder, rule, header, old, new):
     path = folder / "core" / header
     if path.read_text().count(old) != 1:
         sys.exit(
-            f"injection.py: src/sidestep/core/{header} must have this text once, to inject a fault:"
+            f"injection.py: src/sidestep/core/{header} must have this text once, to inject a bug:"
             f" {old}"
         )
     path.write_text(path.read_text().replace(old, new))
@@ -93,16 +93,16 @@ def is_refuted(folder, base, translation, wording, claim, proof):
     return compiles(folder, "Refuted")
 
 
-def refute_all(folder, rule, wording, faults):
-    """Injects each fault in the header of `rule`, classic or modern."""
+def refute_all(folder, rule, wording, bugs):
+    """Injects each bug in the header of `rule`, classic or modern."""
     prepare(folder, "Machine", "Logic")
     files = [
         COMMON / "Names.v",
         COMMON / "SendRuns.v",
         *(ROOT / "formal" / rule / name for name in wording),
     ]
-    for statement, old, new, proof, header in faults + SEND_FAULTS:
+    for statement, old, new, proof, header in bugs + SEND_BUGS:
         translation = translate(folder, rule, header or f"{rule}.h", old, new)
         if not is_refuted(folder, "Logic", translation, files, statement, proof):
             sys.exit(f"injection.py: Coq does not show that `{new}` makes {statement} false")
-        print(f"{rule}: the fault `{new}` makes the theorem {statement} false", flush=True)
+        print(f"{rule}: the bug `{new}` makes the theorem {statement} false", flush=True)

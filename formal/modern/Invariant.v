@@ -39,6 +39,6 @@ Definition far_from_overflow t reset random := has_room (counter t) (2 * T.size 
 (* Far from the overflow, the chosen broker is neither isolated nor the last one, if the list has such a broker. *)
 Definition isolated_broker_is_never_chosen := forall start history topic last reset random now,
   is_new start -> Forall (is_valid start) (Select topic last reset random now :: history) -> far_from_overflow topic reset random ->
-  let is_alternative broker := ~ isolated start history broker now /\ broker <> last in
-  some_queue topic is_alternative ->
-  gives (select (after start history) topic last reset random now) (fun '(pos, _) => is_alternative (broker_at topic pos)).
+  let is_eligible broker := ~ isolated start history broker now /\ broker <> last in
+  some_queue topic is_eligible ->
+  gives (select (after start history) topic last reset random now) (fun '(pos, _) => is_eligible (broker_at topic pos)).

@@ -7,7 +7,7 @@ Definition topic counter := T.make (array_of (Queue.make 0 0) [Queue.make 0 1; Q
 Definition sample := S.make (L.make {| size_of := 2; get _ := FaultItem.default |} 2) (topic 0) true
   (array_of 50 [100; 550; 1800; 3000; 5000; 15000]) (array_of 0 [0; 2000; 5000; 6000; 10000; 30000]) 7.
 Notation fails b reachable := (Update b 5 true reachable 0).
-Notation is_quick b := (Update b 5 false true 0).
+Notation responds_fast b := (Update b 5 false true 0).
 
 Ltac each_of_seven i := assert (i = 0 \/ i = 1 \/ i = 2 \/ i = 3 \/ i = 4 \/ i = 5 \/ i = 6) as [->|[->|[->|[->|[->|[->| ->]]]]]] by lia.
 

@@ -1,4 +1,4 @@
-"""Injects faults in a copy of src/sidestep/core/modern.h. Each makes one theorem false.
+"""Injects bugs in a copy of src/sidestep/core/modern.h. Each makes one theorem false.
 
 usage: refute.py FOLDER
 """
@@ -6,7 +6,7 @@ import pathlib
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
-from injection import Fault, refute_all  # noqa: E402
+from injection import Bug, refute_all  # noqa: E402
 
 
 def one_selection(history, last, contradiction):
@@ -22,15 +22,15 @@ def one_selection(history, last, contradiction):
 # `H` says that the broker 0 is not isolated, or not both isolated and unreachable.
 BUT_IT_IS = "apply H. change (Queue.broker _) with 0. conditions."
 
-FAULTS = [
+BUGS = [
     # A quick answer ends an isolation, as up to 5.1.3.
-    Fault(
+    Bug(
         "isolated_broker_is_never_chosen",
         "if (not_available_duration > 0) start = max(start, now + not_available_duration);",
         "start = now + not_available_duration;",
-        one_selection("[is_quick 0; fails 0 true]", "none", f"apply proj1 in H. {BUT_IT_IS}"),
+        one_selection("[responds_fast 0; fails 0 true]", "none", f"apply proj1 in H. {BUT_IT_IS}"),
     ),
-    Fault(
+    Bug(
         "answers",
         "return index % size;",
         "return index;",
@@ -39,32 +39,32 @@ FAULTS = [
             " by (apply Holds; conditions). vm_compute in H. now decompose [and] H."
         ),
     ),
-    Fault(
+    Bug(
         "exists_",
         "if (reachable != kNoQueue) return reachable;",
         "return reachable;",
         one_selection("[fails 0 false]", "1", "lia."),
     ),
-    Fault(
+    Bug(
         "avoids",
         "passes && broker != last_broker_name",
         "passes || broker != last_broker_name",
         one_selection("[fails 0 true]", "none", BUT_IT_IS),
     ),
-    Fault(
+    Bug(
         "moves_on",
         "if (passes && broker != last_broker_name)",
         "if (passes)",
         one_selection("[]", "0", "now apply H."),
     ),
-    Fault(
+    Bug(
         "last_resort",
         ": table.is_reachable(broker);",
         ": true;",
         one_selection("[fails 0 false; fails 1 true]", "none", BUT_IT_IS),
     ),
     # An unreachable broker never comes back, as in 5.1.4.
-    Fault(
+    Bug(
         "returns",
         "table.is_available(broker, now)",
         "table.is_available(broker, now) && table.is_reachable(broker)",
@@ -74,7 +74,7 @@ FAULTS = [
             " assert (k = 0 \\/ k = 1 \\/ k = 2) as [->|[->| ->]] by lia; now vm_compute in H."
         ),
     ),
-    Fault(
+    Bug(
         "shares",
         "java_add(value, 1)",
         "java_add(value, 3)",
@@ -84,7 +84,7 @@ FAULTS = [
         ),
     ),
     # The last resort does not step the counter, so the two whole passes always end at one queue.
-    Fault(
+    Bug(
         "shares_during_an_isolation",
         "return tp_info.select_one_message_queue();",
         "return without_sign_bit(tp_info.send_which_queue.value) % tp_info.size;",
@@ -93,16 +93,16 @@ FAULTS = [
              [easy|conditions|easy|now intros k pos|easy|easy|now right|].
            apply H. vm_compute. reflexivity.""",
     ),
-    Fault(
+    Bug(
         "no_undefined_behaviour",
         "picked == kNoBroker || lots[b] < lots[picked]",
         "lots[b] < lots[picked]",
         (
-            "destruct (Holds (table (after sample [is_quick 0])) (Build_array _ 2 id) 0)"
+            "destruct (Holds (table (after sample [responds_fast 0])) (Build_array _ 2 id) 0)"
             " as [_ H]; [conditions..|]. vm_compute in H. now decompose [and] H."
         ),
     ),
-    Fault(
+    Bug(
         "send_records_its_failures",
         "&& !java::is_client_exception(what)",
         "&& what != ObservationKind::silent",
@@ -112,7 +112,7 @@ FAULTS = [
         "modern_send.h",
     ),
     # A retry forgets the last broker, and reads a clock that is ahead.
-    Fault(
+    Bug(
         "send_fails_at_no_broker_twice",
         "select_one_message_queue(progress.mq.broker, reset_index, random_number, now)",
         "select_one_message_queue(kNoBroker, reset_index, random_number, now + kErrorLatency)",
@@ -127,4 +127,4 @@ FAULTS = [
 
 if __name__ == "__main__":
     wording = ["Invariant.v", "Statements.v", "WholeSend.v", "Sample.v"]
-    refute_all(pathlib.Path(sys.argv[1]).resolve(), "modern", wording, FAULTS)
+    refute_all(pathlib.Path(sys.argv[1]).resolve(), "modern", wording, BUGS)

@@ -114,14 +114,14 @@ Proof.
   - intros ? (others & -> & Size & Each). apply Done; auto. intros. rewrite Each. cbn. by_cases; auto; lia.
 Qed.
 
-(* `result` matches the outsider's news for this observation, once a repeated rejection and a stalled attempt count as neutral. *)
+(* `result` matches the outsider's feedback for this observation, once a repeated rejection and a stalled attempt count as neutral. *)
 Definition classifies what code result :=
   (result =? R.stored) || (result =? R.unsafe) = (what =? ObservationKind.response) /\
   forall a now r,
   r = (if (result =? R.rejected) && returns a || (result =? R.unanswered) && stalled a then R.neutral else result) ->
-    means (news_of a what code now) a now r.
+    means (feedback_of a what code now) a now r.
 
-Ltac classify := split; [cbn; arithmetic|]; intros a time r ->; unfold news_of, broken_connection; cbn [no_connection]; decide_ifs; cbn; try lia.
+Ltac classify := split; [cbn; arithmetic|]; intros a time r ->; unfold feedback_of, broken_connection; cbn [no_connection]; decide_ifs; cbn; try lia.
 (* result_of() gives the matching result for each observation but a cancellation or an interruption. *)
 Lemma result_of_spec what code : what <> ObservationKind.cancelled -> what <> ObservationKind.interrupted -> gives (result_of what code) (classifies what code).
 Proof. intros. enter. execute; classify; arithmetic. Qed.
@@ -179,7 +179,7 @@ Proof.
   enter. execute; try (enter; execute); try (exfalso; lia); rewrite ?Target, ?Since, ?Held in *; try assumption.
   all: try match goal with |- context [record_result ?item ?r ?wait _] =>
     first [pose proof Begun as Before; lazymatch item with value _ => idtac end | pose proof (Items (target a)) as Before];
-    destruct (record_result_ok _ item _ (news_of a what code time) a time r wait Before Time) as [? After];
+    destruct (record_result_ok _ item _ (feedback_of a what code time) a time r wait Before Time) as [? After];
       [revert Classifies; by_cases; auto; exfalso; lia|cbn; arithmetic|]; try assumption end.
   all: split; [reflexivity|]; unfold tracks, send_ok; cbn; fold a; splits; try assumption; try reflexivity; try lia.
   all: try solve [destruct Repeats, FirstLimit as [(? & ? & Refused)]; apply Shut;
@@ -187,7 +187,7 @@ Proof.
   all: eapply (table_changes _ _ _ _ _ _ _ _ _ _ Table);
     [assumption|simplify; reflexivity| |intros other ?; cbn; unfold update; by_cases; auto; lia|cbn; arithmetic].
   all: unfold note_end; destruct (SendRequest.mode (request (the_send n)) =? Mode.oneway) eqn:Mode; try (exfalso; lia); try assumption.
-  all: destruct (news_of a what code time) as [[]| | |]; try assumption; try apply Items; exfalso; cbn in Classifies; revert Classifies;
+  all: destruct (feedback_of a what code time) as [[]| | |]; try assumption; try apply Items; exfalso; cbn in Classifies; revert Classifies;
     by_cases; lia.
 Qed.
 #[global] Arguments StrictSend_close : simpl never.

@@ -22,24 +22,24 @@ Record view_ok : Prop := {
   has_marks : forall b, 0 <= tried b /\ (V.is_retry view = false -> tried b = 0) }.
 Hypothesis Ok : view_ok.
 
-Definition beside seat := value (threshold_from (item (id_at seat)) time (V.tolerance view)).
+Definition seat_threshold seat := value (threshold_from (item (id_at seat)) time (V.tolerance view)).
 Definition threshold := value (threshold_of view).
 #[global] Arguments threshold : simpl never. #[global] Arguments threshold_of : simpl never.
 
 (* threshold_from() meets its specification for each broker of the view. *)
-Lemma beside_spec seat :
+Lemma seat_threshold_spec seat :
   gives (threshold_from (item (id_at seat)) time (V.tolerance view))
-        (is_beside (item (id_at seat)) time (V.tolerance view)).
+        (is_threshold_from (item (id_at seat)) time (V.tolerance view)).
 Proof. pose proof (has_ranges Ok). eapply threshold_from_spec; [apply Ok|lia..]. Qed.
 
-Definition is_calm_standard s := is_standard (item (id_at s)) = true /\ busy_lately (item (id_at s)) time = false.
+Definition is_calm_baseline s := is_baseline (item (id_at s)) = true /\ busy_lately (item (id_at s)) time = false.
 
 (* has_steady_broker() holds only if the list has a standard that was not busy within 10 s. *)
 Lemma has_steady_broker_spec :
-  gives (has_steady_broker view) (fun found => found = true -> exists s, 0 <= s < Turn.seats turn /\ is_calm_standard s).
+  gives (has_steady_broker view) (fun found => found = true -> exists s, 0 <= s < Turn.seats turn /\ is_calm_baseline s).
 Proof.
   pose proof (has_ranges Ok). pose proof (sizes (has_turn Ok)). enter. execute.
-  apply gives_for with (I := fun _ found => found = true -> exists s, 0 <= s < Turn.seats turn /\ is_calm_standard s);
+  apply gives_for with (I := fun _ found => found = true -> exists s, 0 <= s < Turn.seats turn /\ is_calm_baseline s);
     [lia|discriminate| |intros; now execute].
   intros s found S Before. pose proof (of_seat (has_turn Ok) s S).
   destruct (is_steady_spec _ _ time (V.tolerance view) (has_items Ok (id_at s))) as [? Steady]; [lia..|].
@@ -50,8 +50,8 @@ Qed.
 
 (* t is the lowest threshold that the first n brokers set. Brokers that were busy need not count if a steady broker exists. *)
 Definition is_lowest n t :=
-  (forall s, 0 <= s < n -> value (has_steady_broker view) && busy_lately (item (id_at s)) time = false -> t <= beside s) /\
-  (t = time_end \/ exists s, 0 <= s < n /\ t = beside s).
+  (forall s, 0 <= s < n -> value (has_steady_broker view) && busy_lately (item (id_at s)) time = false -> t <= seat_threshold s) /\
+  (t = time_end \/ exists s, 0 <= s < n /\ t = seat_threshold s).
 
 (* threshold_of() gives this lowest threshold for the whole list. *)
 Lemma threshold_spec : gives (threshold_of view) (is_lowest (Turn.seats turn)).
@@ -59,12 +59,12 @@ Proof.
   pose proof (has_ranges Ok). pose proof (sizes (has_turn Ok)). pose proof (proj1 has_steady_broker_spec).
   enter. execute.
   apply gives_for with (I := is_lowest); [lia|split; [lia|auto]| |intros; now execute].
-  intros s t S [Below Found]. pose proof (of_seat (has_turn Ok) s S). pose proof (proj1 (beside_spec s)).
+  intros s t S [Below Found]. pose proof (of_seat (has_turn Ok) s S). pose proof (proj1 (seat_threshold_spec s)).
   pose proof (has_items Ok (id_at s)) as Range. unfold in_range in Range.
-  execute; fold (beside s); clear Range; split.
+  execute; fold (seat_threshold s); clear Range; split.
   1, 3: intros r R; destruct (Z.eq_dec r s) as [->|]; [|specialize (Below r)]; lia.
   - destruct Found as [|(r & ? & ?)]; [left|right; exists r]; lia.
-  - destruct (Z_le_gt_dec (beside s) t); [right; exists s; lia|].
+  - destruct (Z_le_gt_dec (seat_threshold s) t); [right; exists s; lia|].
     destruct Found as [|(r & ? & ?)]; [left|right; exists r]; lia.
 Qed.
 
@@ -72,16 +72,16 @@ Qed.
 Lemma threshold_range : threshold = time_end \/ V.tolerance view <= threshold <= 5000000.
 Proof.
   destruct threshold_spec as (_ & _ & [|(s & _ & Equal)]); [auto|]. unfold threshold. rewrite Equal.
-  pose proof (proj2 (beside_spec s)) as Beside. pose proof (silent_for_range (FaultItem.silent_since (item (id_at s))) time). cbn in Beside.
-  unfold beside. lia.
+  pose proof (proj2 (seat_threshold_spec s)) as Compared. pose proof (silent_for_range (FaultItem.silent_since (item (id_at s))) time). cbn in Compared.
+  unfold seat_threshold. lia.
 Qed.
 
 (* A list with a standard has a threshold. *)
-Lemma threshold_exists seat : 0 <= seat < Turn.seats turn -> is_standard (item (id_at seat)) = true -> threshold <> time_end.
+Lemma threshold_exists seat : 0 <= seat < Turn.seats turn -> is_baseline (item (id_at seat)) = true -> threshold <> time_end.
 Proof.
-  intros S Standard. destruct threshold_spec as (_ & Below & _). fold threshold in Below.
+  intros S Baseline. destruct threshold_spec as (_ & Below & _). fold threshold in Below.
   destruct (value (has_steady_broker view)) eqn:Steady; [destruct (proj2 has_steady_broker_spec Steady) as (s & ? & ? & ?)|rename seat into s].
-  all: specialize (Below s ltac:(assumption)); pose proof (proj2 (beside_spec s)) as Beside; unfold beside in Below; cbn in Beside; lia.
+  all: specialize (Below s ltac:(assumption)); pose proof (proj2 (seat_threshold_spec s)) as Compared; unfold seat_threshold in Below; cbn in Compared; lia.
 Qed.
 
 (* A broker is isolated until both the duration and its number of selections have passed since its latest attempt. *)

@@ -38,7 +38,7 @@ Proof.
   assert (can_try_another_broker m = false) by (unfold can_try_another_broker; cbn; clear - Unrouted; lia).
   enter. execute; apply gives_left;
     [apply fail_spec; auto; [|split; [assumption|unfold has_reason_to_fail]]; cbn; lia|].
-  apply ask_for_route_spec; [exact Calm|exact Tracks|keep_records Stories|simplify; lia|congruence].
+  apply ask_for_route_spec; [exact Calm|exact Tracks|keep_records LogFacts|simplify; lia|congruence].
 Qed.
 
 (* The send has a reason to fail before its first attempt. *)
@@ -75,7 +75,7 @@ Proof.
     lazymatch code with context [StrictSend.make ?st ?a ?t ?c] =>
     assert (follows (StrictSend.make st a t c) (Observer.noted moment)) as Tracks by (unfold tracks, send_ok, same_attempts, has_room in
       *; cbn in *; splits; auto; lia);
-    assert (records st (send_at moment)) as Records by (unfold Sends.records, numbers, stories, attempt_timeout_of; simplify; rewrite <- ?Attempts; splits;
+    assert (records st (send_at moment)) as Records by (unfold Sends.records, numbers, log_facts, attempt_timeout_of; simplify; rewrite <- ?Attempts; splits;
       auto; arithmetic)
   end end.
   execute; [apply next_spec|apply query_route_spec];
@@ -88,18 +88,18 @@ Lemma looked_up_spec this n e : SendEvent.kind e = SendEventKind.looked_up -> ha
   value (waits_for_route (state this)) = true -> gives (StrictSend_looked_up this e) (steps_well (hears e n)).
 Proof.
   intros Kind Room' Tracks Records Waits. hear. open_send Tracks. clear SomeOpen. open_records Records. cbn in Waits. enter. execute.
-  - pose proof Stories as (Status & Unsafe & Looking & _). cbn in Status, Unsafe, Looking. specialize (Looking ltac:(lia)).
+  - pose proof LogFacts as (Status & Unsafe & Looking & _). cbn in Status, Unsafe, Looking. specialize (Looking ltac:(lia)).
     replace (unsafe =? 0) with true in Status by lia. clear Unsafe. enter.
-    execute; [apply query_route_spec; [calm|exact Tracks|keep_records Stories|cbn; lia]|..].
+    execute; [apply query_route_spec; [calm|exact Tracks|keep_records LogFacts|cbn; lia]|..].
     all: apply finish_early; [exact Tracks| |lia].
     all: unfold ends_early, can_try_another_broker, has_reason_to_fail, finds_no_route; cbn; splits; try assumption; try reflexivity; lia.
   - apply set_each with (change := fun x => A.set_refused x false); [apply Count|cbn; intros; now execute|]. intros others Size Each.
     execute.
-    apply next_spec; [calm| |keep_records Stories|now left]. unfold tracks, send_ok. cbn in *.
+    apply next_spec; [calm| |keep_records LogFacts|now left]. unfold tracks, send_ok. cbn in *.
     splits; try assumption; try reflexivity; try lia.
     eapply each_attempt_changes; [lia|exact Attempts|]. intros i I. rewrite Each by exact I.
     unfold same_attempt. cbn. intuition discriminate.
-  - apply next_spec; [calm|exact Tracks|keep_records Stories|now left].
+  - apply next_spec; [calm|exact Tracks|keep_records LogFacts|now left].
 Qed.
 
 (* The send still agrees with the notes after one attempt has changed in both, without opening or closing. *)
@@ -130,11 +130,11 @@ Proof.
   2: apply next_spec; [calm|exact Handed|exact Records|now left].
   eapply gives_then; [apply (close_spec _ _ i ObservationKind.handed_off 0 _ Handed I); [now simplify|apply hand_over_classifies]|].
   assert (status (log (the_send n)) = None) as Status.
-  { destruct Stories as (-> & Unsafe & _). cbn in Unsafe |- *.
+  { destruct LogFacts as (-> & Unsafe & _). cbn in Unsafe |- *.
     pose proof (how_many_range _ (fun i => is_open (attempts (the_send n) i)) (proj1 Count)) as [_ Some].
     rewrite <- (proj1 Attempts), (proj2 (any_true _ _)) in Some by eauto. unfold allowed in Left. clear - Unsafe Some Left Numbers Branch.
     by_cases; auto; lia. }
-  clear Handed Tracks Stories Records Numbers. set (ended := end_attempt _ _ _ _ _). intros [st closed [items counted tol usual] clock] [_ Next].
+  clear Handed Tracks LogFacts Records Numbers. set (ended := end_attempt _ _ _ _ _). intros [st closed [items counted tol usual] clock] [_ Next].
   pose proof Next as (Clock & _ & Size & Fit & Recorded & Send). cbn [StrictSend.now] in Clock. subst clock.
   cbn [StrictSend.attempts] in Size.
   assert (Queue.broker (A.queue (get closed i)) = target a) as Target
@@ -217,14 +217,14 @@ Proof.
       SendEvent.code e = 1500) as [What Code] by lia. clear Branch1. destruct Returns as [Returns].
     pose proof Next as (_ & _ & _ & _ & (_ & _ & Counted & _) & _). pose proof Calm as [_ Limits]. cbn in Limits, Counted.
     eapply gives_then; [eapply (start_spec (StrictSend.make _ closed recorded time) heard recorded _ (Some a))|].
-    { exact Next. } { cbn. rewrite <- Counted. now destruct recorded. } 1-3: clear Calm Next Stories; simplify; cbn; lia.
+    { exact Next. } { cbn. rewrite <- Counted. now destruct recorded. } 1-3: clear Calm Next LogFacts; simplify; cbn; lia.
     intros [action next] (Attempt & Limit & Queue & After & State). cbn in Queue, Limit. left.
-    assert (phase <> SendPhase.idle) by (clear - Stories I; destruct Stories as (_ & _ & _ & _ & _ & Idle & _); cbn in Idle; lia).
-    lazymatch type of Stories with stories _ ?st _ => apply (attempts_well _ _ st) end; rewrite ?Queue;
+    assert (phase <> SendPhase.idle) by (clear - LogFacts I; destruct LogFacts as (_ & _ & _ & _ & _ & Idle & _); cbn in Idle; lia).
+    lazymatch type of LogFacts with log_facts _ ?st _ => apply (attempts_well _ _ st) end; rewrite ?Queue;
       [exact Calm| |exact Attempt|cbn; rewrite <- Cap; lia|exact After|cbn; lia|destruct Id; now split| |discriminate].
-    + revert Stories. unfold stories. cbn. rewrite What, Code. cbn. rewrite Z.sub_0_r.
+    + revert LogFacts. unfold log_facts. cbn. rewrite What, Code. cbn. rewrite Z.sub_0_r.
       repeat (simple apply each; [try first [exact (fun H => H)|intros; lia]|]). exact (fun H => H).
-    + rewrite State. subst heard. rewrite What, Code. split; [keep_records Stories|cbn; lia]. }
+    + rewrite State. subst heard. rewrite What, Code. split; [keep_records LogFacts|cbn; lia]. }
   all: eapply gives_then; [apply (note_failure_spec _ ended); [exact Next|exact I|]|].
   1, 3: intros Refusal; simplify; rewrite Refusal; apply orb_true_r.
   all: intros [st ? ? ?] (Noted & stale' & ? & ? & final' & error' & ? & unsafe' & State & Unsafe & Error & Stays & Final & Stale).
@@ -232,8 +232,8 @@ Proof.
   all: apply next_spec; [exact Calm|exact Noted| |cbn; destruct again eqn:Again;
     [right; subst again; clear Final Stale Unsafe; lia|now left]].
   all: assert (final' = had_final_error (is_named (the_send heard)) (log (the_send heard))) as ->
-    by (destruct Stories as (_ & _ & _ & Before & _); cbn in Before; rewrite Final, Before; apply orb_comm).
-  all: clear Repeats Branch2 Stays Final Noted; apply aside in Stale, Unsafe; keep_records Stories.
+    by (destruct LogFacts as (_ & _ & _ & Before & _); cbn in Before; rewrite Final, Before; apply orb_comm).
+  all: clear Repeats Branch2 Stays Final Noted; apply aside in Stale, Unsafe; keep_records LogFacts.
   all: destruct Stale as [Stale], Unsafe as [Unsafe].
   all: lazymatch goal with
        | |- status _ = _ -> _ => intros ->; subst unsafe'; clear - Branch1; by_cases; try reflexivity; exfalso; lia

@@ -32,13 +32,13 @@ Example failed_broker_is_avoided : forbids avoidance (attempt_at a) (a_fails ++ 
 Example avoided_broker_returns :
   forbids return_ (attempt_at b) (a_fails ++ flat_map (fun i => stored (Z.of_nat i) 100 5) (seq 2 29) ++ [begins 31 30000]).
 Proof. now vm_compute. Qed.
-Example send_tries_the_other_broker : forbids delivery (ends_with Ending.broker_error) (firstn 2 a_fails). Proof. now vm_compute. Qed.
+Example send_tries_the_other_broker : forbids tries_every_broker (ends_with Ending.broker_error) (firstn 2 a_fails). Proof. now vm_compute. Qed.
 Example slow_brokers_share : forbids equal_shares (attempt_at b) (stored 1 0 800 ++ stored 2 800 900 ++ [begins 3 1700]). Proof.
 now vm_compute. Qed.
-Example one_slow_answer_does_no_harm : forbids no_harm (attempt_at b) (stored 1 0 900 ++ stored 2 900 5 ++ [begins 3 905]). Proof.
+Example one_slow_response_costs_no_share : forbids outlier_keeps_share (attempt_at b) (stored 1 0 900 ++ stored 2 900 5 ++ [begins 3 905]). Proof.
 now vm_compute. Qed.
-Example no_hedge_within_the_attempt_timeout : forbids copies (attempt_at b) [begins 1 0; Event 1 0 999 (value send_timer)]. Proof. now vm_compute. Qed.
-Example confirmation_is_reported : forbids one_honest_result (ends_with Ending.client_error) (stored 1 0 5). Proof. now vm_compute. Qed.
+Example no_hedge_within_the_attempt_timeout : forbids attempts_are_bounded (attempt_at b) [begins 1 0; Event 1 0 999 (value send_timer)]. Proof. now vm_compute. Qed.
+Example confirmation_is_reported : forbids one_accurate_result (ends_with Ending.client_error) (stored 1 0 5). Proof. now vm_compute. Qed.
 Example third_queue_does_not_exist : forbids chosen_queue_exists (attempt_at 2) [begins 1 0]. Proof. now vm_compute. Qed.
 Example send_has_no_reason_to_fail : forbids fails_for_a_reason (ends_with Ending.broker_error) (firstn 2 a_fails).
 Proof. now vm_compute. Qed.
@@ -48,8 +48,8 @@ Example named_queue_is_not_left :
   let request := SendRequest.set_queue (SendRequest.set_explicit_queue SendRequest.default true) (Queue.make a 0) in
   forbids named_queue_is_kept (attempt_at b) [Event 1 0 0 (value (send_begin request))].
 Proof. now vm_compute. Qed.
-Example failed_broker_waits : forbids failed_broker_rests (attempt_at a) (a_fails ++ [begins 2 100]). Proof. now vm_compute. Qed.
-Example no_hedge_on_no_news : forbids no_needless_copy (attempt_at b) [begins 1 0; Event 1 0 1000 (value send_timer)].
+Example failed_broker_waits : forbids failed_broker_is_skipped (attempt_at a) (a_fails ++ [begins 2 100]). Proof. now vm_compute. Qed.
+Example no_hedge_without_data : forbids no_needless_hedge (attempt_at b) [begins 1 0; Event 1 0 1000 (value send_timer)].
 Proof. now vm_compute. Qed.
 Definition waits := (SendAction.set_limit (SendAction.set_kind SendAction.default SendActionKind.wait) 100, Queue.default).
 Example other_status_is_worth_hedging :

@@ -3,9 +3,9 @@ From Sidestep Require Import Basics History Items Turns Choices Rights Attempts 
 
 (* The properties 1 to 9 hold at this moment, apart from `looks_up_first`, which has its own proof. *)
 Definition keeps_properties m :=
-  (isolated_broker_is_never_chosen m = true /\ avoidance m = true /\ failed_broker_rests m = true /\ chosen_queue_exists m = true) /\
+  (isolated_broker_is_never_chosen m = true /\ avoidance m = true /\ failed_broker_is_skipped m = true /\ chosen_queue_exists m = true) /\
   ((forall why, keeps_share m why = true) /\ no_double_share m = true) /\
-  copies m = true /\ one_honest_result m = true /\ keeps_trying m = true /\
+  attempts_are_bounded m = true /\ one_accurate_result m = true /\ keeps_trying m = true /\
   named_queue_is_kept m = true /\ fails_for_a_reason m = true /\ wastes_nothing m = true.
 
 (* If the cursor reaches each queue in time, each broker with a right keeps its share. *)
@@ -19,11 +19,11 @@ Qed.
 
 (* If the rule chooses no queue, the properties about selections hold trivially. *)
 Lemma without_a_choice m cursor : chooses m = false ->
-  copies m = true /\ one_honest_result m = true /\ keeps_trying m = true /\
+  attempts_are_bounded m = true /\ one_accurate_result m = true /\ keeps_trying m = true /\
   named_queue_is_kept m = true /\ fails_for_a_reason m = true /\ wastes_nothing m = true ->
   is_due (topic_list m) (passed_over m) cursor -> keeps_properties m /\ is_due (topic_list m) (passed_over_now m) cursor.
 Proof.
-  intros Chooses Others Due. unfold keeps_properties, isolated_broker_is_never_chosen, avoidance, failed_broker_rests, chosen_queue_exists, keeps_share,
+  intros Chooses Others Due. unfold keeps_properties, isolated_broker_is_never_chosen, avoidance, failed_broker_is_skipped, chosen_queue_exists, keeps_share,
     no_double_share, passed_over_now. rewrite Chooses. now cbn.
 Qed.
 
@@ -137,7 +137,7 @@ Lemma acts_without_a_choice m result cursor isolated : acts_well (brokers_ := br
   is_due (topic_list m) (passed_over m) cursor ->
   replies_well m (Build_reply (fst result) (snd result) cursor isolated).
 Proof.
-  intros (Copies & Honest & Delivery & Chooses & [Named Reason] & GoesOn & Frugal) Due. split; [exact GoesOn|].
+  intros (Copies & Accurate & Delivery & Chooses & [Named Reason] & GoesOn & Frugal) Due. split; [exact GoesOn|].
   apply (without_a_choice (with_reply m _)); [|now splits|exact Due].
   apply not_true_is_false. intros Yes. discriminate (Chooses Yes).
 Qed.
@@ -194,7 +194,7 @@ Proof.
   - assert (Found : Choice.place choice <> 4294967295) by lia.
     eapply gives_then; [eapply Step; [reflexivity|cbn; split;
       [apply (choice_exists _ _ _ _ Sees _ _ Choice Found)|split; [reflexivity|apply (choice_suits _ _ _ _ Sees _ _ Choice Found)]]]|].
-    intros [action next] (Copies & Honest & Delivery & Chosen & [Kept Reason] & GoesOn & Frugal). execute. split; [exact GoesOn|]. set (m' := with_reply m _).
+    intros [action next] (Copies & Accurate & Delivery & Chosen & [Kept Reason] & GoesOn & Frugal). execute. split; [exact GoesOn|]. set (m' := with_reply m _).
     assert (Chooses : chooses m' = (SendAction.kind action =? SendActionKind.attempt))
       by (unfold chooses; cbn in *; now rewrite Named, Resent, !andb_true_r).
     cbn [next_cursor]. destruct (SendAction.kind action =? SendActionKind.attempt) in Chooses |- *;
@@ -270,13 +270,13 @@ Proof.
     cbn [next_action stepped next_cursor does Observer.action fits noted]. rewrite Must, Ignore. cbn [Z.eqb].
     split; [|split; [exact Table|now destruct c]]. apply (without_a_choice (Build_moment _ _ _ _ _ _ _ _ _ _ _));
       [unfold chooses; cbn; now rewrite Ignore| |exact Due].
-    open_waste. unfold copies, one_honest_result, keeps_trying, named_queue_is_kept, fails_for_a_reason, fails, chooses. cbn. rewrite Ignore. cbn. now rewrite orb_true_r. }
+    open_waste. unfold attempts_are_bounded, one_accurate_result, keeps_trying, named_queue_is_kept, fails_for_a_reason, fails, chooses. cbn. rewrite Ignore. cbn. now rewrite orb_true_r. }
   assert (Taken : (forall action, SendAction.kind action <> SendActionKind.ignore -> must_take (watched c) e action = true) ->
                   forall r, replies_well (brokers_ := brokers_) (room := room) m r -> Q r).
   { intros Must r ((Next & Phase) & Properties). subst Q. cbv beta zeta. replace (moment_of w c t time e r) with (with_reply m r).
     - split; [exact Properties|]. split; [apply Next|]. split; [apply Next|exact Phase].
-    - unfold moment_of. rewrite Must; [reflexivity|]. destruct Properties as ((_ & _ & _ & Honest & _) & _). intros Ignore.
-      unfold one_honest_result in Honest. cbn in Honest. now rewrite Ignore in Honest. }
+    - unfold moment_of. rewrite Must; [reflexivity|]. destruct Properties as ((_ & _ & _ & Accurate & _) & _). intros Ignore.
+      unfold one_accurate_result in Accurate. cbn in Accurate. now rewrite Ignore in Accurate. }
   clearbody Q. unfold drive. cbv zeta. statement. split; [safety|]. statement. statement.
   { execute. apply Ignored; [reflexivity|]. unfold caller_ok in Callers. destruct (watched c); cbn.
     { destruct Callers as [_ [[-> _]|[[Numbers _] Waits]]]; [reflexivity|]. unfold numbers in Numbers. cbn in Waits. lia. }
@@ -294,10 +294,10 @@ Proof.
   { unfold takes, is_over, caller_ok in *. subst m start. cbv beta in *. pose proof Takes as Fitting. cbn in Fitting.
     destruct (watched c) as [s|].
     - destruct Callers as [(_ & Made & _) [[_ Done]|[Records [Busy _]]]]; [rewrite Done in *; cbn in Fitting; lia|].
-      pose proof Records as ((_ & _ & Timer & _ & _ & _ & _ & _ & Range & _ & _ & _ & _ & _ & _ & Phase) & Stories).
+      pose proof Records as ((_ & _ & Timer & _ & _ & _ & _ & _ & Range & _ & _ & _ & _ & _ & _ & Phase) & LogFacts).
       replace (_ || _) with false in Fitting by lia.
       assert (Room : has_room (tolerance_ := tol) (room := room) (Build_notes (known w) (counted w) (usual w) s)) by (unfold has_room; cbn; lia).
-      split; [intros; cbn; replace (has_finished (log s)) with false by (symmetry; apply Stories); lia|].
+      split; [intros; cbn; replace (has_finished (log s)) with false by (symmetry; apply LogFacts); lia|].
       apply (step_spec _ _ _ _ Tracks Takes Timer Range Kind). unfold on_send. cbn [brokers selections the_send].
       destruct (delay_keeps time s) as (noted & -> & Subject).
       intros marked Marked. splits; try lia.
@@ -316,8 +316,8 @@ Proof.
   intros [action next] [Acts|(Select & Calm & Named & Ready)].
   - replace (SendAction.kind action =? SendActionKind.select) with false;
       [execute; exact (Taken _ (acts_without_a_choice m _ _ _ Acts Due))|].
-    destruct Acts as (_ & Honest & _). unfold one_honest_result in Honest. cbn in Honest.
-    destruct (Z.eqb_spec (SendAction.kind action) SendActionKind.select) as [Select|]; [now rewrite Select in Honest|reflexivity].
+    destruct Acts as (_ & Accurate & _). unfold one_accurate_result in Accurate. cbn in Accurate.
+    destruct (Z.eqb_spec (SendAction.kind action) SendActionKind.select) as [Select|]; [now rewrite Select in Accurate|reflexivity].
   - cbn [fst snd] in Select, Ready. rewrite Select. cbn [Z.eqb Pos.eqb]. eapply gives_then; [|exact Taken].
     apply (select_and_step_spec m); [assumption..|apply notes_delay|exact Turn|exact Due].
 Qed.
@@ -371,10 +371,10 @@ Proof.
 Qed.
 
 (* From a world with the invariant, each moment of any happenings has the properties 1 to 9. *)
-Lemma play_spec brokers_ tolerance xs : 1 <= tolerance <= 1000000 -> forall w, world_ok brokers_ tolerance w ->
-  gives (play w xs) (Forall is_right).
+Lemma run_from_spec brokers_ tolerance xs : 1 <= tolerance <= 1000000 -> forall w, world_ok brokers_ tolerance w ->
+  gives (run_from w xs) (Forall is_right).
 Proof.
-  intros Tolerance. induction xs as [|x xs IH]; intros w World; cbn [play]; execute; [constructor|].
+  intros Tolerance. induction xs as [|x xs IH]; intros w World; cbn [run_from]; execute; [constructor|].
   eapply gives_then; [exact (happen_spec _ _ _ _ Tolerance World)|]. intros [next first] [Next First]. execute.
   eapply gives_then; [exact (IH _ Next)|]. intros later Later. execute. now apply Forall_app.
 Qed.
@@ -389,7 +389,7 @@ Qed.
 
 (* A history with a valid tolerance has no undefined behaviour, and each of its moments has the properties 1 to 9. *)
 Lemma run_spec h : has_valid_tolerance h -> gives (run h) (Forall is_right).
-Proof. intros Tolerance. exact (play_spec _ _ _ Tolerance _ (new_world_ok h)). Qed.
+Proof. intros Tolerance. exact (run_from_spec _ _ _ Tolerance _ (new_world_ok h)). Qed.
 
 (* Whatever follows from the properties 1 to 9 holds at each moment of each history. *)
 Lemma is_kept (property : moment -> bool) : (forall m, is_right m -> property m = true) -> always property.

@@ -92,13 +92,13 @@ Definition happen w x : checked (world * list moment) :=
   end.
 
 (* The moments of these happenings, in their order. *)
-Fixpoint play w xs : checked (list moment) :=
+Fixpoint run_from w xs : checked (list moment) :=
   match xs with
   | [] => ret []
-  | x :: rest => do (w, first) <- happen w x; do later <- play w rest; ret (first ++ later)
+  | x :: rest => do (w, first) <- happen w x; do later <- run_from w rest; ret (first ++ later)
   end.
 
-Definition run h := play (new_world h) (happenings h).
+Definition run h := run_from (new_world h) (happenings h).
 Definition has_valid_tolerance h := 1 <= tolerance_setting h <= 1000000.
 Definition holds_in (property : moment -> bool) h := forallb property (value (run h)).
 (* The property holds at each moment of each history whose tolerance is valid. *)

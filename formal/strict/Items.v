@@ -77,9 +77,9 @@ Lemma record_attempt_ok count i b time :
   item_ok count i b -> is_time time -> gives (record_attempt i (Now.make time count)) (fun i => item_ok count i (note_start time count b)).
 Proof. intros. open_item. enter. execute; unfold item_ok, in_range; cbn; splits; auto; clear Failing; arithmetic. Qed.
 
-(* `result` is the rule's name for the news that the outsider has noted. *)
-Definition means news (a : attempt) now result :=
-  match news with
+(* `result` is the rule's name for the feedback that the outsider has noted. *)
+Definition means feedback (a : attempt) now result :=
+  match feedback with
   | Result (Stored least most) => result = R.stored /\ most = waited (since a) now /\ least = if stalled a then 0 else most
   | Result (Unsafe least most) => result = R.unsafe /\ most = waited (since a) now /\ least = if stalled a then 0 else most
   | Result Rejected => result = R.rejected
@@ -92,15 +92,15 @@ Definition means news (a : attempt) now result :=
   end.
 
 (* record_result() keeps the fault item in agreement with the notes, if it gets the result and the wait that the outsider saw. *)
-Lemma record_result_ok count i b news a now result wait :
-  item_ok count i b -> is_time now -> means news a now result -> wait = (if stalled a then 0 else passed_since (since a) now) ->
-  gives (record_result i result wait now) (fun i => item_ok count i (note_news news a now b)).
+Lemma record_result_ok count i b feedback a now result wait :
+  item_ok count i b -> is_time now -> means feedback a now result -> wait = (if stalled a then 0 else passed_since (since a) now) ->
+  gives (record_result i result wait now) (fun i => item_ok count i (note_feedback feedback a now b)).
 Proof.
   intros ? Now Means Wait. cbn in Wait.
   assert (stalled a = true /\ wait = 0 \/ stalled a = false /\ wait = Z.max (now - since a) 0) as Held by (clear - Wait; arithmetic).
   clear Wait.
   open_item. pose proof (silent_for_range silent_since now).
-  destruct news as [[]| | |]; cbn in Means; try tauto; unpack; try destruct Means as [?|[?|?]]; subst; cbn [note_news].
+  destruct feedback as [[]| | |]; cbn in Means; try tauto; unpack; try destruct Means as [?|[?|?]]; subst; cbn [note_feedback].
   all: try change (silence_of _ now) with (silent_for silent_since now).
   all: enter; execute; cbn; by_cases; try (exfalso; clear Failing; lia).
   all: unfold item_ok, in_range; cbn; splits; try assumption; try reflexivity; try arithmetic.
@@ -121,20 +121,20 @@ Notation current i now := (Z.max (FaultItem.cost i) (silence_in i now)).
 Notation expected i now := (Z.max (FaultItem.latest i) (silence_in i now)).
 Notation is_threshold t := (t = time_end \/ 1 <= t <= 5000000).
 
-Notation is_standard i := (negb (failing_or_busy (FaultItem.last i)) && (FaultItem.declines i <=? 0)).
+Notation is_baseline i := (negb (failing_or_busy (FaultItem.last i)) && (FaultItem.declines i <=? 0)).
 
 (* t is the threshold that this broker alone would set. `time_end` means that it sets none. *)
-Definition is_beside i now tolerance t :=
-  (is_standard i = false /\ t = time_end) \/
-  (is_standard i = true /\ 2 * expected i now + tolerance <= t <= 5000000 /\
+Definition is_threshold_from i now tolerance t :=
+  (is_baseline i = false /\ t = time_end) \/
+  (is_baseline i = true /\ 2 * expected i now + tolerance <= t <= 5000000 /\
    (busy_lately i now = false -> t = 2 * expected i now + tolerance)).
-#[global] Arguments is_beside i now tolerance t /.
+#[global] Arguments is_threshold_from i now tolerance t /.
 
 (* threshold_from() gives twice the expected cost plus the tolerance, or at least that if the broker was busy.
    A broker that is no standard (ST-7) sets no threshold. *)
 Lemma threshold_from_spec count i now tolerance :
   in_range count i -> is_time now -> 1 <= tolerance <= 1000000 ->
-  gives (threshold_from i now tolerance) (is_beside i now tolerance).
+  gives (threshold_from i now tolerance) (is_threshold_from i now tolerance).
 Proof.
   unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since i) now).
   enter. execute; simplify; arithmetic.
@@ -143,7 +143,7 @@ Qed.
 (* is_steady() accepts only a broker that is a standard, and was not busy within 10 s. *)
 Lemma is_steady_spec count i now tolerance :
   in_range count i -> is_time now -> 1 <= tolerance <= 1000000 ->
-  gives (is_steady i now tolerance) (fun steady => steady = true -> is_standard i = true /\ busy_lately i now = false).
+  gives (is_steady i now tolerance) (fun steady => steady = true -> is_baseline i = true /\ busy_lately i now = false).
 Proof.
   unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since i) now).
   enter. execute. simplify. lia.

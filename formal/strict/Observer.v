@@ -91,10 +91,10 @@ Definition is_refusal what code :=
   (what =? ObservationKind.no_address) ||
   ((what =? ObservationKind.broker_error) && ((code =? 16) || (code =? 17) || (code =? 204) || (code =? 205))).
 
-Inductive news := Result (r : result) | Declined | Unanswered | Nothing.
+Inductive feedback := Result (r : result) | Declined | Unanswered | Nothing.
 
 (* What the end of an attempt says about the broker. A second code 1 for the same message says nothing. *)
-Definition news_of (a : attempt) what code now :=
+Definition feedback_of (a : attempt) what code now :=
   let wait := waited (since a) now in
   let least := if stalled a then 0 else wait in
   if what =? ObservationKind.response then Result (if code =? 0 then Stored least wait else Unsafe least wait)
@@ -104,9 +104,9 @@ Definition news_of (a : attempt) what code now :=
   else if no_connection what || broken_connection what then Result Failed
   else if (what =? ObservationKind.silent) && negb (stalled a) then Unanswered else Nothing.
 
-(* The notes about a broker after the news of one attempt. *)
-Definition note_news news (a : attempt) now b :=
-  match news with
+(* The notes about a broker after the feedback of one attempt. *)
+Definition note_feedback feedback (a : attempt) now b :=
+  match feedback with
   | Result r => note_result r now b
   | Declined => if declines b <? 7 then note_no_result (declines b + 1) b
                 else note_result Failed now (note_no_result 8 b)
@@ -115,10 +115,10 @@ Definition note_news news (a : attempt) now b :=
   | Nothing => note_no_result (declines b) b
   end.
 
-(* A oneway attempt expects no answer, so it counts only if it ends with news. *)
-Definition note_end (oneway : bool) news a now selections b :=
-  if oneway then match news with Nothing => b | _ => note_news news a now (note_start (since a) selections b) end
-  else note_news news a now b.
+(* A oneway attempt expects no answer, so it counts only if it ends with feedback. *)
+Definition note_end (oneway : bool) feedback a now selections b :=
+  if oneway then match feedback with Nothing => b | _ => note_feedback feedback a now (note_start (since a) selections b) end
+  else note_feedback feedback a now b.
 
 (* After a oneway hand-over, nobody knows whether a broker still fails. *)
 Definition note_hand_over b :=
@@ -147,7 +147,7 @@ Definition end_attempt i what code now (n : notes) :=
   let s := the_send n in
   let a := attempts s i in
   {| brokers := update (brokers n) (target a)
-                       (note_end (is_oneway s) (news_of a what code now) a now (selections n) (brokers n (target a)));
+                       (note_end (is_oneway s) (feedback_of a what code now) a now (selections n) (brokers n (target a)));
      selections := selections n;
      usual_wait := if what =? ObservationKind.response then (if stalled a then 0 else waited (since a) now)
                    else usual_wait n;
@@ -205,7 +205,7 @@ Definition some_broker (list : Turn.t) (test : Z -> bool) := any (Turn.seats lis
 
 (* The three reasons for which a broker has a right to its share: properties 3, 5 and 6.
    `AsFastAfter` is `AsFast`, but only since the latest first attempt at another queue. *)
-Inductive reason := Recovered | AsFast | Unharmed | AsFastAfter (queue : Z).
+Inductive reason := Recovered | AsFast | AfterOutlier | AsFastAfter (queue : Z).
 
 (* The moment between an event of a send and its action. *)
 Record moment := {

@@ -38,7 +38,7 @@ Definition working_delay b :=
 Definition if_working b (test : Z -> bool) := match working_delay (broker b) with Some delay => test delay | None => true end.
 
 Definition has_failed b := match last b, before b with Failed, _ | Rejected, (Rejected | Failed) => true | _, _ => false end.
-(* How late the broker keeps answering. An error, and a second status other than OK, count as 500 ms. *)
+(* How late the broker keeps responding. An error, and a second status other than OK, count as 500 ms. *)
 Definition lateness b :=
   Z.max (silence_of b (now m))
         (if has_failed b then 500 else
@@ -53,7 +53,7 @@ Definition has_gap b time number :=
   ((tried_at b =? never) || (passed_since (tried_at b) (now m) >=? time)) && (selections (noted m) - tried_after b >=? number).
 
 (* Whether the chosen broker has had a long enough gap since its last attempt, beside a broker that works with this delay. *)
-Definition has_gap_beside delay b :=
+Definition has_gap_against delay b :=
   let acceptable := 2 * delay + tolerance m in
   let growing_gap := Z.min (3 * lateness b) longest_gap in
   (has_failed b ==> has_gap b short_gap 0) &&
@@ -64,12 +64,12 @@ Definition has_gap_beside delay b :=
 (* A first attempt leaves a failed or much slower broker its gap, measured against each broker that is known to work. *)
 Definition avoidance :=
   chooses && is_first ==>
-    every_broker (fun other => if_working other (fun delay => has_gap_beside delay (broker chosen))).
+    every_broker (fun other => if_working other (fun delay => has_gap_against delay (broker chosen))).
 
 Definition may_work b := (has_stored b || has_no_result b) && negb (has_declined b).
 Definition stores_nothing b := has_failed b || match last b with Busy => true | _ => false end.
 (* A failed or busy broker gets no first attempt within 500 ms of its latest attempt, while another broker may work. *)
-Definition failed_broker_rests :=
+Definition failed_broker_is_skipped :=
   chooses && is_first ==>
     every_broker (fun other => may_work (broker other) && stores_nothing (broker chosen) ==> has_gap (broker chosen) short_gap 0).
 
@@ -96,7 +96,7 @@ Definition has_right why b :=
   match why with
   | Recovered => has_gap b longest_gap (Z.quot longest_gap 1000) || (negb (has_declined b) && was_within (tolerance m) b (last b))
   | AsFast | AsFastAfter _ => negb (has_declined b) && was_within about_as_fast b (last b)
-  | Unharmed => (has_declined b && was_within about_as_fast b (last b)) ||
+  | AfterOutlier => (has_declined b && was_within about_as_fast b (last b)) ||
                 match last b with Rejected | Stored _ _ => was_within about_as_fast b (before b) | _ => false end
   end.
 
@@ -115,7 +115,7 @@ Definition keeps_share why := chooses ==> all (queues (topic_list m)) (fun q => 
 
 Definition return_ := keeps_share Recovered.
 Definition equal_shares := keeps_share AsFast.
-Definition no_harm := keeps_share Unharmed.
+Definition outlier_keeps_share := keeps_share AfterOutlier.
 
 (* No queue gets a second first attempt while a queue that is about as fast as the fastest has had none. *)
 Definition no_double_share :=
@@ -169,7 +169,7 @@ Definition has_waited :=
 
 (* An attempt is a resend to the same broker, or it is within the allowed number and after the hedging delay.
    No attempt follows the status OK or a final error. *)
-Definition copies :=
+Definition attempts_are_bounded :=
   does m SendActionKind.attempt ==>
     match resent m with
     | None => (reached (log s) <? allowed (request s)) && has_waited
@@ -194,7 +194,7 @@ Definition is_needed_at b :=
     all (count (log s)) (fun j => is_open (attempts s j) ==> (wait i <=? wait j))).
 
 (* A send hedges only to a broker at which that may help. *)
-Definition no_needless_copy := chooses && some_attempt s is_open ==> is_needed_at chosen.
+Definition no_needless_hedge := chooses && some_attempt s is_open ==> is_needed_at chosen.
 
 (* ---- 8 ---- *)
 
@@ -202,7 +202,7 @@ Definition ends_as ending := SendEnd.ending (SendAction.end_ (action m)) =? endi
 
 (* A send ignores an event that it does not wait for. Its finish reports a confirmation if and only if one came.
    Until the finish, it asks for no wait beyond its timeout. *)
-Definition one_honest_result :=
+Definition one_accurate_result :=
   let handed_over := is_oneway s && is_hand_over (event m) in
   if negb (fits m) then does m SendActionKind.ignore
   else if does m SendActionKind.finish then
@@ -239,7 +239,7 @@ Definition can_try_another_broker :=
   negb (is_named s) && ((SendRequest.cached (request s) =? Cached.queues) || was_routed (log s)) && negb (had_final_error (is_named s) (log s)) &&
   (reached (log s) <? allowed (request s)) && (time_left s (now m) >=? 10) && has_untried_broker m.
 (* The test holds for the delay of each untried broker that is known to work, and is about as fast as the fastest. *)
-Definition beside_prompt_broker test :=
+Definition for_fast_brokers test :=
   every_broker (fun b => has_tried s b || if_working b (fun delay => (delay <=? about_as_fast) ==> test delay)).
 Definition others_are_new := every_broker (fun b => has_tried s b || is_new (broker b)).
 (* The broker was not busy within 10 s, and has had an attempt within twice the per-attempt timeout. *)
@@ -256,7 +256,7 @@ Definition expects_response margin := some_attempt s (fun a =>
                | _ => false
                end).
 (* How long a send may wait beside a prompt broker with this delay. *)
-Definition wait_limit_beside delay :=
+Definition wait_limit_given delay :=
   let hedges_early := others_are_fresh && negb (expects_response (2 * delay + tolerance m)) in
   Z.max (if hedges_early then Z.min cap (3 * measure) else 3 * measure) (4 * delay + 3 * tolerance m).
 (* A send may wait once it has tried all brokers, during a route query, or during the hedging delay of an open attempt.
@@ -285,13 +285,13 @@ Definition keeps_trying :=
   (can_try_another_broker ==>
      negb fails &&
      (chooses ==> negb (has_tried s chosen) && (limit <=? own_limit) &&
-                  (is_first || beside_prompt_broker (fun _ => match last (broker chosen) with Stored _ _ => true | _ => false end))) &&
+                  (is_first || for_fast_brokers (fun _ => match last (broker chosen) with Stored _ _ => true | _ => false end))) &&
      (does m SendActionKind.route_query ==> doubts_route (log s) && (2 * limit <=? time_left s (now m))) &&
      (does m SendActionKind.wait ==>
-        has_reason_to_wait (2 ^ 61) && beside_prompt_broker (fun delay => has_reason_to_wait (wait_limit_beside delay)) &&
+        has_reason_to_wait (2 ^ 61) && for_fast_brokers (fun delay => has_reason_to_wait (wait_limit_given delay)) &&
         (others_are_new ==> has_reason_to_wait (3 * measure)))).
 
-Definition delivery := looks_up_first && keeps_trying.
+Definition tries_every_broker := looks_up_first && keeps_trying.
 
 Definition others_store := every_broker (fun b => has_tried s b || has_stored (broker b)).
 (* The time that a broker which stores takes at most. A status other than OK adds 500 ms. *)
@@ -300,10 +300,10 @@ Definition store_time b :=
 Definition slowest_other :=
   loop 0 (Turn.seats (topic_list m)) (fun seat slowest =>
     let b := broker_in (topic_list m) seat in if has_tried s b then slowest else Z.max slowest (store_time (broker b))) 0.
-Definition wait_limit_beside_all := Z.max (3 * measure) (2 * slowest_other + tolerance m).
+Definition wait_limit_given_all := Z.max (3 * measure) (2 * slowest_other + tolerance m).
 (* If each untried broker has stored its latest message, with any status, the wait before a hedged request is limited. *)
 Definition any_stored_message_counts :=
-  fits m && does m SendActionKind.wait && can_try_another_broker && others_store ==> has_reason_to_wait wait_limit_beside_all.
+  fits m && does m SendActionKind.wait && can_try_another_broker && others_store ==> has_reason_to_wait wait_limit_given_all.
 
 Definition has_nowhere_else := is_named s || negb (has_untried_broker m).
 Definition finds_no_route :=
@@ -377,11 +377,11 @@ Definition stores_promptly good :=
 
 (* Until the send tries the good broker, the producer has seen nothing that speaks against a hedged request. *)
 Definition has_seen_no_overload good :=
-  let is_quick := match working_delay (broker good) with
+  let responds_fast := match working_delay (broker good) with
                   | Some delay => delay <=? Z.min 25 about_as_fast
                   | None => false
                   end in
-  is_first || has_tried s good || ((usual_wait (noted m) <=? 100) && (is_quick || others_are_new)).
+  is_first || has_tried s good || ((usual_wait (noted m) <=? 100) && (responds_fast || others_are_new)).
 
 (* All conditions of property 10, at one moment. *)
 Definition is_promising first_list good :=
@@ -393,7 +393,7 @@ Definition ends_only_as_stored := does m SendActionKind.finish ==> ends_as Endin
 End AtAMoment.
 
 (* If all `moments` of one send are promising for the same broker, the send can only end as stored. *)
-Definition stored_beside_a_prompt_broker moments :=
+Definition stored_if_one_broker_is_fast moments :=
   match moments with
   | [] => true
   | first :: _ => every_broker first (fun good =>

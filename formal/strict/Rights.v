@@ -14,8 +14,8 @@ Lemma every_broker_true m test :
   (forall seat, 0 <= seat < Turn.seats (topic_list m) -> test (broker_in (topic_list m) seat) = true) -> every_broker m test = true.
 Proof. apply all_true. Qed.
 
-(* `beside_prompt_broker` holds if the test holds for the delay of each prompt broker. *)
-Lemma beside_prompt_true m test : (forall delay, is_prompt m delay -> test delay = true) -> beside_prompt_broker m test = true.
+(* `for_fast_brokers` holds if the test holds for the delay of each prompt broker. *)
+Lemma for_fast_brokers_true m test : (forall delay, is_prompt m delay -> test delay = true) -> for_fast_brokers m test = true.
 Proof.
   intros All. apply every_broker_true. intros seat S. unfold if_working.
   destruct (has_tried _ _) eqn:?, (working_delay _ _) as [delay|] eqn:?; auto.
@@ -92,20 +92,20 @@ Proof.
   destruct (threshold_spec _ _ Ok) as (_ & _ & [None|(s & S & Equal)]).
   - exists 0. split; [lia|]. apply (cheap_is_not_isolated _ _ Ok). now left.
   - exists s. split; [exact S|]. apply (cheap_is_not_isolated _ _ Ok). unfold threshold. rewrite Equal.
-    pose proof (proj2 (beside_spec _ _ Ok s)) as Beside. know (broker_in turn s). unfold beside, broker_in in *.
-    cbn in Beside, Tolerance |- *. clear - Beside Range Tolerance. lia.
+    pose proof (proj2 (seat_threshold_spec _ _ Ok s)) as Compared. know (broker_in turn s). unfold seat_threshold, broker_in in *.
+    cbn in Compared, Tolerance |- *. clear - Compared Range Tolerance. lia.
 Qed.
 
 (* A broker that is known to work limits the threshold to twice its delay plus the tolerance. *)
-Lemma working_is_a_standard seat delay : is_seat seat -> working_delay m (known (broker_in turn seat)) = Some delay ->
+Lemma working_is_a_baseline seat delay : is_seat seat -> working_delay m (known (broker_in turn seat)) = Some delay ->
   let i := get items (broker_in turn seat) in T <= 2 * delay + tolerance m /\ T <> time_end /\ FaultItem.last i = R.stored /\
     expected i (now m) <= delay.
 Proof.
   intros S. destruct (threshold_spec _ _ Ok) as (_ & Below & _). specialize (Below seat S).
-  pose proof (proj2 (beside_spec _ _ Ok seat)) as Beside.
+  pose proof (proj2 (seat_threshold_spec _ _ Ok seat)) as Compared.
   know (broker_in turn seat). unfold working_delay. rewrite Silent. destruct (last _); try discriminate.
   destruct (_ || _) eqn:Works in |- *; [discriminate|].
-  intros [= <-]. unfold threshold, beside, broker_in in *. cbn in Below, Beside, Last, Works |- *. clear Both Failing. lia.
+  intros [= <-]. unfold threshold, seat_threshold, broker_in in *. cbn in Below, Compared, Last, Works |- *. clear Both Failing. lia.
 Qed.
 
 (* The bound for about as fast lies between the tolerance and the threshold. *)
@@ -121,8 +121,8 @@ Proof.
   unfold is_slower in Lowest.
   pose proof (has_ranges _ _ Ok) as (_ & _ & _ & _ & Tolerance). cbn in Tolerance. unfold about_as_fast, threshold.
   destruct (threshold_spec _ _ Ok) as (_ & _ & [->|(s & S & ->)]); [lia|]. specialize (Lowest s S).
-  pose proof (proj2 (beside_spec _ _ Ok s)) as Beside.
-  unfold beside, broker_in in *. cbn in Lowest, Beside |- *. lia.
+  pose proof (proj2 (seat_threshold_spec _ _ Ok s)) as Compared.
+  unfold seat_threshold, broker_in in *. cbn in Lowest, Compared |- *. lia.
 Qed.
 
 (* A broker with a right to its share is not isolated. *)
@@ -146,10 +146,10 @@ Qed.
 
 (* A broker that is not isolated has had the gap that `avoidance` demands. *)
 Lemma has_gaps b seat : is_seat seat -> isolated_in view b = false ->
-  if_working m (broker_in turn seat) (fun delay => has_gap_beside m delay (known b)) = true.
+  if_working m (broker_in turn seat) (fun delay => has_gap_against m delay (known b)) = true.
 Proof.
   intros S. unfold if_working. destruct (working_delay _ _) as [delay|] eqn:Works; [|auto].
-  destruct (working_is_a_standard seat delay S Works) as (Low & Exists & _).
+  destruct (working_is_a_baseline seat delay S Works) as (Low & Exists & _).
   destruct (isolated_spec _ _ Ok b) as (_ & d & (D & _ & Half & Two & Grows) & Isolated). unfold isolated_in. fold T. rewrite Isolated.
   clear Isolated Works.
   know b. specialize (Half Exists). specialize (Two Exists). cbn in Half, Two.
@@ -167,7 +167,7 @@ Proof.
           Z.min (3 * lateness m (known b)) longest_gap <= d) as Third.
   { pose proof (threshold_range _ _ Ok) as Least. pose proof (has_ranges _ _ Ok) as (_ & _ & _ & _ & Tolerance).
     specialize (Grows Exists). cbn in Grows, Least, Tolerance. clear - Grows NoRefusal Late Low Least Tolerance Exists. lia. }
-  unfold has_gap_beside, has_gap. rewrite Tried, After. cbn. clear - One Other Third D.
+  unfold has_gap_against, has_gap. rewrite Tried, After. cbn. clear - One Other Third D.
   rewrite !andb_true_iff. splits; [clear Third Other|clear Third One|clear One Other];
     Z.quot_rem_to_equations; lia.
 Qed.
@@ -240,10 +240,10 @@ Proof.
     know (broker_of turn place). rewrite New in Store. unfold store_time, has_stored in *. rewrite Silent in Slowest.
     clear - Store Slowest Last. destruct (last _); cbn in Last; lia.
   - intros delay (seat & S & Untried & Works & Fast) Retry.
-    destruct (working_is_a_standard seat delay S Works) as (Low & _ & Stored & Expected).
+    destruct (working_is_a_baseline seat delay S Works) as (Low & _ & Stored & Expected).
     pose proof about_as_fast_is_below. pose proof (has_items _ _ Ok (broker_in turn seat)) as (Cost & _). cbn in Cost.
     destruct (proj2 (beats seat S Untried)) as [_ Good]; [apply (cheap_is_not_isolated _ _ Ok); cbn; lia|].
-    destruct (Good Retry) as [? Quick]; [split; cbn; lia|]. cbn in Quick. split; [assumption|lia].
+    destruct (Good Retry) as [? IsFast]; [split; cbn; lia|]. cbn in IsFast. split; [assumption|lia].
 Qed.
 
 Hypothesis Uses : chooses m = true /\ queue m = Queue.make chosen place /\ isolated m = isolated_in view.
@@ -258,10 +258,10 @@ Qed.
 
 (* The choice has the properties 1 and 2, and the chosen queue exists. *)
 Lemma choice_is_right :
-  isolated_broker_is_never_chosen m = true /\ avoidance m = true /\ failed_broker_rests m = true /\ chosen_queue_exists m = true.
+  isolated_broker_is_never_chosen m = true /\ avoidance m = true /\ failed_broker_is_skipped m = true /\ chosen_queue_exists m = true.
 Proof.
   destruct Uses as (Chooses & Queue & Isolated). pose proof first_is_not_isolated as First.
-  unfold isolated_broker_is_never_chosen, avoidance, failed_broker_rests, chosen_queue_exists. rewrite Chooses, Queue, Isolated.
+  unfold isolated_broker_is_never_chosen, avoidance, failed_broker_is_skipped, chosen_queue_exists. rewrite Chooses, Queue, Isolated.
   cbn [Queue.broker Queue.id andb negb orb]. splits.
   - destruct (isolated_in view chosen) eqn:Bad; [|reflexivity]. destruct (is_first m); [now specialize (First eq_refl)|].
     apply every_broker_true. intros seat S.

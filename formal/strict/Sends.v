@@ -17,7 +17,7 @@ Definition numbers (st : S.t) (s : send) :=
     SendPhase.idle <= S.phase st < SendPhase.done.
 
 (* The phase, the flags and the store status of a running send match what its log says has happened. *)
-Definition stories brokers_ (st : S.t) (s : send) :=
+Definition log_facts brokers_ (st : S.t) (s : send) :=
   status (log s) = (if S.unsafe_status st =? 0 then None else Some (S.unsafe_status st)) /\
   (S.unsafe_status st <> 0 -> SendRequest.retry_not_ok (request s) = true /\ S.open st < reached (log s)) /\
   (SendPhase.looking_up <= S.phase st <= SendPhase.looking_up_template ->
@@ -34,17 +34,17 @@ Definition is_under_way st (s : send) := S.phase st <> SendPhase.idle /\ (count 
 #[global] Arguments is_under_way st s /.
 
 (* The state of a running send agrees with its log. *)
-Definition records brokers_ st s := numbers st s /\ stories brokers_ st s.
+Definition records brokers_ st s := numbers st s /\ log_facts brokers_ st s.
 
 Ltac open_records Records :=
-  pose proof Records as [(Began & Cap & Timer & Left & Numbers) Stories]; cbn in Began, Cap, Timer, Left, Numbers;
+  pose proof Records as [(Began & Cap & Timer & Left & Numbers) LogFacts]; cbn in Began, Cap, Timer, Left, Numbers;
   match type of Began with ?started = _ => subst started end.
 
-(* Proves the records for a changed state. Each story gets only its own old version, so that lia stays quick. *)
+(* Proves the records for a changed state. Each fact about the log gets only its own old version, so that lia stays quick. *)
 Lemma each (A A' B B' : Prop) : (A -> A') -> (B -> B') -> A /\ B -> A' /\ B'. Proof. tauto. Qed.
-Ltac keep_records Stories :=
+Ltac keep_records LogFacts :=
   split; [unfold numbers; simplify; try arithmetic|
-          revert Stories; unfold stories; simplify; repeat (simple apply each; [try first [exact (fun H => H)|exact (fun _ => eq_refl)|intros; arithmetic]|]);
+          revert LogFacts; unfold log_facts; simplify; repeat (simple apply each; [try first [exact (fun H => H)|exact (fun _ => eq_refl)|intros; arithmetic]|]);
             try exact (fun H => H)].
 
 (* ---- What an action must be ---- *)
@@ -54,8 +54,8 @@ Definition with_action m action queue :=
 
 (* `wait_limit` is one of the limits that property 4 sets for the wait before a hedged request. *)
 Definition is_wait_limit m wait_limit :=
-  wait_limit = time_end \/ (exists delay, is_prompt m delay /\ wait_limit = wait_limit_beside m delay) \/
-  others_are_new m = true /\ wait_limit = 3 * measure m \/ others_store m = true /\ wait_limit = wait_limit_beside_all m.
+  wait_limit = time_end \/ (exists delay, is_prompt m delay /\ wait_limit = wait_limit_given m delay) \/
+  others_are_new m = true /\ wait_limit = 3 * measure m \/ others_store m = true /\ wait_limit = wait_limit_given_all m.
 Notation longest_wait m wait_limit := (Z.max wait_limit (2 * usual_wait (noted m) + tolerance m)).
 (* The send has a reason to wait for `limit` ms, under each limit of property 4 that applies. *)
 Definition may_wait m limit := forall wait_limit, is_wait_limit m wait_limit -> let s := send_at m in
@@ -114,8 +114,8 @@ Proof. unfold in_range. intros. enter. execute. simplify. lia. Qed.
 #[global] Arguments is_response_due : simpl never. #[global] Arguments expects_response : simpl never.
 
 (* The three properties that forbid needless waits and needless hedged requests. *)
-Definition wastes_nothing m := any_stored_message_counts m && no_needless_copy m && hopeless_send_ends m.
-Ltac open_waste := unfold wastes_nothing, any_stored_message_counts, no_needless_copy, hopeless_send_ends, chooses; cbv zeta.
+Definition wastes_nothing m := any_stored_message_counts m && no_needless_hedge m && hopeless_send_ends m.
+Ltac open_waste := unfold wastes_nothing, any_stored_message_counts, no_needless_hedge, hopeless_send_ends, chooses; cbv zeta.
 #[global] Arguments wastes_nothing : simpl never.
 
 (* The send can still succeed: it has made no attempt yet, has an open one, or may start another. *)
@@ -130,11 +130,11 @@ Proof. intros Kind. open_waste. cbn. rewrite Kind. cbn. now rewrite andb_false_r
 Lemma waiting_is_no_waste m action queue : let m' := with_action m action queue in
   has_hope m -> SendAction.kind action <> SendActionKind.attempt ->
   (SendAction.kind action = SendActionKind.wait -> can_try_another_broker m = true -> others_store m = true ->
-   has_reason_to_wait m' (wait_limit_beside_all m) = true) ->
+   has_reason_to_wait m' (wait_limit_given_all m) = true) ->
   wastes_nothing m' = true.
 Proof.
   intros m' Hope Kind Reason. open_waste. change (can_try_another_broker m') with (can_try_another_broker m).
-  change (others_store m') with (others_store m). change (wait_limit_beside_all m') with (wait_limit_beside_all m).
+  change (others_store m') with (others_store m). change (wait_limit_given_all m') with (wait_limit_given_all m).
   unfold has_hope in Hope. cbn in Hope |- *. rewrite !andb_true_iff. splits; [clear Hope|clear Hope Reason|clear Reason]; lia.
 Qed.
 
@@ -164,7 +164,7 @@ Definition goes_on m this (n : notes) :=
    `selected` is the queue that a selection has just chosen. *)
 Definition acts_well selected m (result : SendAction.t * StrictSend.t) :=
   let m' := with_action m (fst result) (last_queue (snd result)) in
-  copies m' = true /\ one_honest_result m' = true /\ keeps_trying m' = true /\ (chooses m' = true -> selected = Some (queue m')) /\
+  attempts_are_bounded m' = true /\ one_accurate_result m' = true /\ keeps_trying m' = true /\ (chooses m' = true -> selected = Some (queue m')) /\
     (named_queue_is_kept m' = true /\ fails_for_a_reason m' = true) /\ goes_on m (snd result) (note_action m') /\
     wastes_nothing m' = true.
 
@@ -174,12 +174,12 @@ Definition is_calm m :=
   count (log (send_at m)) < room /\ count (log (send_at m)) + 1 < i32_end /\ selections (noted m) + 1 < i64_end /\
     1 <= tolerance m <= 1000000.
 
-Ltac judge := unfold acts_well, copies, keeps_trying, named_queue_is_kept, fails_for_a_reason, chooses, fails, ends_as, note_action; cbv zeta; cbn [fst snd];
+Ltac judge := unfold acts_well, attempts_are_bounded, keeps_trying, named_queue_is_kept, fails_for_a_reason, chooses, fails, ends_as, note_action; cbv zeta; cbn [fst snd];
   repeat change (can_try_another_broker (with_action ?m _ _)) with (can_try_another_broker m);
   repeat change (has_untried_broker (with_action ?m _ _)) with (has_untried_broker m);
-  repeat change (beside_prompt_broker (with_action ?m _ _)) with (beside_prompt_broker m);
+  repeat change (for_fast_brokers (with_action ?m _ _)) with (for_fast_brokers m);
   repeat change (others_are_new (with_action ?m _ _)) with (others_are_new m);
-  repeat change (wait_limit_beside (with_action ?m _ _)) with (wait_limit_beside m);
+  repeat change (wait_limit_given (with_action ?m _ _)) with (wait_limit_given m);
   repeat change (has_waited (with_action ?m _ _)) with (has_waited m);
   repeat change (has_reason_to_fail (with_action ?m _ _)) with (has_reason_to_fail m);
   repeat change (measure (with_action ?m _ _)) with (measure m);
@@ -208,11 +208,11 @@ Lemma finishes_well selected m action next :
     is_stuck m) ->
   acts_well selected m (action, next).
 Proof.
-  cbn. intros Fits Kind Phase Tracks Honest Excuse. judge. unfold one_honest_result, ends_as. cbn. rewrite Fits, Kind. cbn.
+  cbn. intros Fits Kind Phase Tracks Accurate Excuse. judge. unfold one_accurate_result, ends_as. cbn. rewrite Fits, Kind. cbn.
   splits; try easy.
-  - destruct (status _); [lia|]. destruct Honest as [? ->]. rewrite eqb_reflx. lia.
-  - clear Honest. lia.
-  - clear Honest. lia.
+  - destruct (status _); [lia|]. destruct Accurate as [? ->]. rewrite eqb_reflx. lia.
+  - clear Accurate. lia.
+  - clear Accurate. lia.
   - split; [exact Tracks|now left].
   - now apply finish_is_no_waste.
 Qed.
@@ -239,29 +239,29 @@ Proof.
   intros [(Fit & _ & Oneway) _] Tracks Records Over Stuck. open_send Tracks. open_records Records. cbn in Over.
   assert (some_attempt (send_at m) is_open = true -> time_left_at m <= 0) by (unfold some_attempt; cbn; clear - Over SomeOpen; lia).
   enter. execute; repeat (lazymatch goal with |- gives (StrictSend_note_error _ _ _ _) _ => enter; execute end).
-  all: apply fail_with_spec; auto; [try keep_records Stories|..]; cbn; lia.
+  all: apply fail_with_spec; auto; [try keep_records LogFacts|..]; cbn; lia.
 Qed.
 #[global] Arguments StrictSend_fail : simpl never.
 
-(* A wait, a route query or an attempt keeps `one_honest_result` if its limit is within the time left. *)
-Lemma is_honest m st action queue :
-  is_calm m -> stories brokers_ st (send_at m) \/
-    (exists e, stories brokers_ st (note e (send_at m)) /\ status (e :: log (send_at m)) = status (log (send_at m))) ->
+(* A wait, a route query or an attempt keeps `one_accurate_result` if its limit is within the time left. *)
+Lemma is_accurate m st action queue :
+  is_calm m -> log_facts brokers_ st (send_at m) \/
+    (exists e, log_facts brokers_ st (note e (send_at m)) /\ status (e :: log (send_at m)) = status (log (send_at m))) ->
   In (SendAction.kind action) [SendActionKind.wait; SendActionKind.route_query; SendActionKind.attempt] ->
     0 < SendAction.limit action <= time_left_at m ->
-  one_honest_result (with_action m action queue) = true /\ status (log (send_at m)) <> Some 0.
+  one_accurate_result (with_action m action queue) = true /\ status (log (send_at m)) <> Some 0.
 Proof.
-  intros [(Fit & Abort & Oneway) _] Stories Kind Limit.
+  intros [(Fit & Abort & Oneway) _] LogFacts Kind Limit.
   assert (status (log (send_at m)) = (if S.unsafe_status st =? 0 then None else Some (S.unsafe_status st)) /\
           (S.unsafe_status st <> 0 -> SendRequest.retry_not_ok (request (send_at m)) = true)) as [Status Retry]
-    by (destruct Stories as [(? & Retry & _)|(e & (? & Retry & _) & <-)]; (split; [assumption|apply Retry])).
-  clear Stories. unfold one_honest_result. cbn in *. rewrite Fit, Abort, Oneway, Status.
+    by (destruct LogFacts as [(? & Retry & _)|(e & (? & Retry & _) & <-)]; (split; [assumption|apply Retry])).
+  clear LogFacts. unfold one_accurate_result. cbn in *. rewrite Fit, Abort, Oneway, Status.
   destruct Kind as [<-|[<-|[<-|[]]]]; cbn; by_cases; split; try lia; try discriminate; intros [=]; lia.
 Qed.
 
 Lemma records_after_wait m st : records st (send_at m) -> records st (after_wait m).
-Proof. intros [Numbers Stories]. unfold after_wait. destruct (has_untried_broker m); [now split|]. split; [exact Numbers|]. revert Stories.
-unfold stories. cbn. tauto. Qed.
+Proof. intros [Numbers LogFacts]. unfold after_wait. destruct (has_untried_broker m); [now split|]. split; [exact Numbers|]. revert LogFacts.
+unfold log_facts. cbn. tauto. Qed.
 
 Notation may_go_on st s := (count (log s) = 0 \/ 0 < S.open st \/ 0 < S.attempts_left st /\ S.is_final st = false).
 (* If the state says that the send may go on, so do the outsider's notes. *)
@@ -285,10 +285,10 @@ Proof.
   assert (Hope : has_hope m) by (apply (state_has_hope m this 0); [exact Tracks|apply Limit|destruct (has_untried_broker m); auto]).
   open_send Tracks. clear Attempts SomeOpen Table. cbn in Limit.
   destruct (has_untried_broker m) eqn:Untried; open_records Records; enter; execute; enter; execute; simplify; judge; rewrite Untried;
-    cbn -[one_honest_result].
+    cbn -[one_accurate_result].
   all: splits; try reflexivity; try discriminate.
-  all: try solve [split; [exact Tracks|right; split; [keep_records Stories|cbn; lia]]].
-  all: try solve [eapply proj1, (is_honest m); [exact Calm|eauto|cbn; auto|cbn; lia]].
+  all: try solve [split; [exact Tracks|right; split; [keep_records LogFacts|cbn; lia]]].
+  all: try solve [eapply proj1, (is_accurate m); [exact Calm|eauto|cbn; auto|cbn; lia]].
   all: try (apply waiting_is_no_waste; [exact Hope|discriminate|intros _ Can Store; specialize (Reason Can)]).
   1, 3: destruct (can_try_another_broker m); [|reflexivity]; specialize (Reason eq_refl).
   all: lazymatch goal with |- context [has_reason_to_wait ?moment] =>
@@ -297,7 +297,7 @@ Proof.
   1-4: destruct (Reason wait_limit WaitLimit) as [?|[Looks|(i & I & Opened & Short)]]; [auto|left; right; cbn in Looks; lia|].
   1-4: right; apply any_true; exists i; cbn in *; split; lia.
   3, 4: apply Has; now do 3 right.
-  all: rewrite Has, beside_prompt_true by (intros; try apply Has; unfold is_wait_limit; eauto).
+  all: rewrite Has, for_fast_brokers_true by (intros; try apply Has; unfold is_wait_limit; eauto).
   all: destruct (others_are_new m) eqn:New; [apply Has; right; right; left; now split|reflexivity].
 Qed.
 #[global] Arguments StrictSend_wait : simpl never.
@@ -313,10 +313,10 @@ Proof.
   intros Calm Tracks Records Limit Reason.
   assert (Hope : has_hope m) by (eapply (state_has_hope m this); [exact Tracks|apply Limit|eauto]).
   open_send Tracks. clear Attempts SomeOpen Table. open_records Records. cbn in Limit, Reason.
-  enter; execute; enter; execute; simplify; judge; cbn -[one_honest_result]. splits; try easy.
-  - eapply proj1, (is_honest m); [exact Calm|eauto|cbn; auto|cbn; lia].
+  enter; execute; enter; execute; simplify; judge; cbn -[one_accurate_result]. splits; try easy.
+  - eapply proj1, (is_accurate m); [exact Calm|eauto|cbn; auto|cbn; lia].
   - clear - Reason. lia.
-  - split; [exact Tracks|right; split; [keep_records Stories|cbn; lia]].
+  - split; [exact Tracks|right; split; [keep_records LogFacts|cbn; lia]].
   - now apply waiting_is_no_waste.
 Qed.
 #[global] Arguments StrictSend_ask_for_route : simpl never.
@@ -325,7 +325,7 @@ Qed.
 Lemma attempts_well selected m st action next :
   let s := send_at m in let broker := Queue.broker (last_queue next) in
   let after := start_attempt (last_queue next) (resent m) (now m) (noted m) in
-  is_calm m -> stories brokers_ st s -> SendAction.kind action = SendActionKind.attempt ->
+  is_calm m -> log_facts brokers_ st s -> SendAction.kind action = SendActionKind.attempt ->
   0 < SendAction.limit action <= time_left_at m /\ SendAction.limit action <= own_limit m ->
   follows m next after ->
   S.is_final st = false ->
@@ -345,13 +345,13 @@ Lemma attempts_well selected m st action next :
   (resent m = None -> is_named s = false -> some_attempt s is_open = true -> is_needed_at m broker = true) ->
   acts_well selected m (action, next).
 Proof.
-  cbv zeta. intros Calm Stories Kind Limit Tracks Final Right Records Needed.
-  destruct (is_honest m st action (last_queue next) Calm) as [Honest Unconfirmed]; [auto|cbn; auto|lia|].
-  destruct Stories as (_ & _ & _ & Finals & _). rewrite Finals in Final. clear Finals.
+  cbv zeta. intros Calm LogFacts Kind Limit Tracks Final Right Records Needed.
+  destruct (is_accurate m st action (last_queue next) Calm) as [Accurate Unconfirmed]; [auto|cbn; auto|lia|].
+  destruct LogFacts as (_ & _ & _ & Finals & _). rewrite Finals in Final. clear Finals.
   assert (Frugal : wastes_nothing (with_action m action (last_queue next)) = true).
   { apply attempt_is_no_waste; [exact Kind|]. intros Fresh. rewrite Fresh in Right. split; [do 2 right; split; [apply Right|exact Final]|auto]. }
   clear Needed. apply aside in Frugal.
-  unfold acts_well. split; [|split; [exact Honest|]]; clear Honest; judge; rewrite Kind;
+  unfold acts_well. split; [|split; [exact Accurate|]]; clear Accurate; judge; rewrite Kind;
     cbn in Final, Right, Unconfirmed.
   - replace (match status _ with Some 0 => false | _ => true end) with true
       by (destruct (status _) as [[]|]; auto; now destruct Unconfirmed).
@@ -365,7 +365,7 @@ Proof.
     destruct (can_try_another_broker m) eqn:Can; [|reflexivity]. apply andb_prop, proj2 in Can.
     rewrite (Untried Can). replace (SendAction.limit action <=? _) with true by (cbn in Limit; clear - Limit; lia).
     cbn. destruct (Z.eqb_spec (count (log (the_send (noted m)))) 0); [reflexivity|]. cbn.
-    now rewrite beside_prompt_true by (now apply Stored).
+    now rewrite for_fast_brokers_true by (now apply Stored).
 Qed.
 
 (* The send may start an attempt now, and has at least 10 ms left: step 5 in spec/strict/send.md. *)
@@ -380,10 +380,10 @@ Lemma refresh_spec selected m this : is_calm m -> can_start m this -> S.stale (s
 Proof.
   intros Calm (Tracks & Records & _ & _ & Ready) Stale. open_send Tracks. clear Attempts SomeOpen Table. open_records Records.
   cbn in Ready, Stale.
-  pose proof Stories as (_ & _ & _ & _ & Doubts & _). apply Doubts in Stale as [Stale Some]. cbn in Some.
+  pose proof LogFacts as (_ & _ & _ & _ & Doubts & _). apply Doubts in Stale as [Stale Some]. cbn in Some.
   assert (forall t, 10 <= t -> 0 < Z.quot t 2 /\ 2 * Z.quot t 2 <= t) as Half by (clear; intros; Z.quot_rem_to_equations; lia).
   specialize (Half _ (proj2 (proj2 Ready))). enter. execute.
-  apply ask_for_route_spec; [exact Calm|exact Tracks|keep_records Stories|simplify; lia|split; [exact Stale|simplify; lia]].
+  apply ask_for_route_spec; [exact Calm|exact Tracks|keep_records LogFacts|simplify; lia|split; [exact Stale|simplify; lia]].
 Qed.
 #[global] Arguments StrictSend_refresh : simpl never.
 
@@ -398,7 +398,7 @@ Proof.
   assert (can_try_another_broker m = false) as Stuck by (clear - Can AllTried; cbn in Can; lia). clear Can.
   assert (forall t, 10 <= t -> 0 < Z.quot t 2 /\ 2 * Z.quot t 2 <= t) as Half by (clear; intros; Z.quot_rem_to_equations; lia).
   specialize (Half _ (proj2 (proj2 Ready))). enter. execute.
-  apply wait_spec; [exact Calm|exact Tracks|unfold after_wait; destruct (has_untried_broker m); keep_records Stories|simplify;
+  apply wait_spec; [exact Calm|exact Tracks|unfold after_wait; destruct (has_untried_broker m); keep_records LogFacts|simplify;
     lia|congruence].
 Qed.
 #[global] Arguments StrictSend_back_off : simpl never.
@@ -516,23 +516,23 @@ Proof.
   apply aside in AllTried. enter. simple apply gives_need; [cbn [state S.open]; intros; apply Safe; lia|]. clear Safe. statement.
   { apply select_again_later_spec; [assumption..|cbn; lia|].
     intros (Can & Untried & _)%(can_try_means m _ Records) wait_limit WaitLimit.
-    cbn in Can. rewrite Can in Suits. destruct Suits as (_ & _ & _ & Zero & New & Fresh & Store & Quick).
+    cbn in Can. rewrite Can in Suits. destruct Suits as (_ & _ & _ & Zero & New & Fresh & Store & IsFast).
     specialize (Zero Untried). destruct Worth as (_ & i & I & Opened & Since & Worth & _); [lia|].
-    exists i. do 2 (split; [assumption|]). clear - Worth Branch WaitLimit New Fresh Store Quick Zero I Since Time.
+    exists i. do 2 (split; [assumption|]). clear - Worth Branch WaitLimit New Fresh Store IsFast Zero I Since Time.
     apply andb_prop, proj2, negb_true_iff in Branch. specialize (Worth Branch). clear Branch.
     destruct Worth as [Worth|[Early Due]]; cycle 1.
     { clear New Fresh Store. destruct WaitLimit as [->|[(delay & Prompt & ->)|[[_ ->]|[_ ->]]]].
-      2: unfold wait_limit_beside; rewrite Due, andb_false_r by (apply (Quick delay Prompt); clear - I; lia).
-      all: unfold wait_limit_beside_all; clear - Early Since Time; cbn in *; lia. }
+      2: unfold wait_limit_given; rewrite Due, andb_false_r by (apply (IsFast delay Prompt); clear - I; lia).
+      all: unfold wait_limit_given_all; clear - Early Since Time; cbn in *; lia. }
     destruct WaitLimit as [->|[(delay & Prompt & ->)|[[Others ->]|[Others ->]]]]; cbn in *; [clear Store; lia|clear Store|clear Store|].
-    - destruct (Quick delay Prompt) as [Stored Fast]; [clear - I; lia|]. destruct Worth as [Usual|Slow]; [clear - Usual; lia|].
-      apply Z.nlt_ge. unfold wait_limit_beside. cbn. rewrite !Z.max_lub_lt_iff. intros [[Long Longer] _].
+    - destruct (IsFast delay Prompt) as [Stored Fast]; [clear - I; lia|]. destruct Worth as [Usual|Slow]; [clear - Usual; lia|].
+      apply Z.nlt_ge. unfold wait_limit_given. cbn. rewrite !Z.max_lub_lt_iff. intros [[Long Longer] _].
       apply Slow. left. split; [exact Stored|]. split; [clear - Fast Longer; lia|].
       destruct (others_are_fresh m && _) eqn:Early in Long; [|left; clear - Long; lia].
       destruct (Fresh Zero (proj1 (andb_prop _ _ Early))) as (Tried & Calm & Recent).
       apply Z.min_lt_iff in Long as [Long|Long]; [right; do 2 (split; [assumption|])|left]; clear - Long Recent; lia.
-    - specialize (New Zero Others). clear Quick Fresh. lia.
-    - specialize (Store Zero Others). unfold wait_limit_beside_all. cbn. clear Quick Fresh New. lia. }
+    - specialize (New Zero Others). clear IsFast Fresh. lia.
+    - specialize (Store Zero Others). unfold wait_limit_given_all. cbn. clear IsFast Fresh New. lia. }
   assert (Needed : kept_aside (some_attempt (send_at m) is_open = true -> is_needed_at m (Queue.broker queue) = true)).
   { constructor. intros Opened. destruct SomeOpen as [SomeOpen]. unfold some_attempt in Opened. cbn in Opened. rewrite <- SomeOpen in Opened.
     destruct Worth as (_ & _ & _ & _ & _ & _ & Worth); [clear - Opened; lia|]. apply Worth. clear - Branch Opened. lia. }
@@ -548,13 +548,13 @@ Proof.
   all: try solve [destruct table; cbn in *; f_equal; lia | destruct Suits as (_ & _ & Tried & _); cbn in Tried; clear - Tried; lia].
   all: intros [action next] (Kind & Limit & Queue & Next & State); cbn in Queue, Limit.
   all: eapply attempts_well; rewrite ?Resent, ?Queue;
-    [exact Calm|exact Stories|exact Kind|cbn; rewrite <- Cap; lia|exact Next|apply Ready| |rewrite State; split; [keep_records Stories|cbn; lia]
+    [exact Calm|exact LogFacts|exact Kind|cbn; rewrite <- Cap; lia|exact Next|apply Ready| |rewrite State; split; [keep_records LogFacts|cbn; lia]
     |intros _ _; apply Needed].
   all: cbn; rewrite Named; (split; [splits; [lia|exact First|try discriminate; apply Suits]|]).
   all: try discriminate; intros _.
-  destruct Suits as (Selected & _ & Tried & Untried & _ & _ & _ & Quick). split; [exact Selected|].
+  destruct Suits as (Selected & _ & Tried & Untried & _ & _ & _ & IsFast). split; [exact Selected|].
   split; [cbn in Tried; clear - Tried Untried; lia|].
-  intros Retry delay Prompt. destruct (Quick delay Prompt) as [Stored _]; [cbn; lia|]. destruct Items as (_ & _ & _ & _ & Last & _).
+  intros Retry delay Prompt. destruct (IsFast delay Prompt) as [Stored _]; [cbn; lia|]. destruct Items as (_ & _ & _ & _ & Last & _).
   clear - Stored Last. destruct (last _); cbn in Last; lia.
 Qed.
 #[global] Arguments StrictSend_selected : simpl never.
@@ -588,20 +588,20 @@ Proof.
   destruct (newest_is m this Tracks) as (NewestSafe & i & Newest).
   open_send Tracks. clear Attempts Table. open_records Records. cbn in Can, Resent, NewestSafe, Newest.
   assert (Excuse : final = true \/ attempts_left <= 0 \/ time_left_at m < 10 -> has_reason_to_fail m = true).
-  { destruct Stories as (_ & _ & _ & Final & _). unfold has_reason_to_fail. cbn in Final |- *. clear - Final Left. lia. }
+  { destruct LogFacts as (_ & _ & _ & Final & _). unfold has_reason_to_fail. cbn in Final |- *. clear - Final Left. lia. }
   cbn in Excuse. apply aside in Can, Resent, SomeOpen, Excuse. set (x := value (StrictSend_newest_open _)) in *.
   assert (open <= 0 \/ is_time (A.since x) /\ 0 <= A.limit x <= cap) as Ranges by (clear - Newest; lia). apply aside in Newest.
   enter. fold x. clearbody x. execute; try (apply NewestSafe; lia); clear NewestSafe.
   all: try lazymatch goal with
        | |- gives (StrictSend_fail _) _ => apply gives_left, fail_spec;
-         [exact Calm|exact Tracks|split; [exact (proj1 Records)|exact Stories]| |]
+         [exact Calm|exact Tracks|split; [exact (proj1 Records)|exact LogFacts]| |]
        | |- gives (StrictSend_wait _ _) _ =>
          apply gives_left, wait_spec;
-           [exact Calm|exact Tracks|apply records_after_wait; first [exact Records|keep_records Stories]| |intros Could]
-       | |- gives (StrictSend_selected _ _ _) _ => apply gives_left, selected_spec; [exact Calm| |apply Stories|]
+           [exact Calm|exact Tracks|apply records_after_wait; first [exact Records|keep_records LogFacts]| |intros Could]
+       | |- gives (StrictSend_selected _ _ _) _ => apply gives_left, selected_spec; [exact Calm| |apply LogFacts|]
        | |- steps_well _ _ => right; split; [reflexivity|split; [exact Calm|split]]
        end.
-  all: try lazymatch goal with |- can_start _ _ => split; [exact Tracks|split; [keep_records Stories|split; [|split]]] end.
+  all: try lazymatch goal with |- can_start _ _ => split; [exact Tracks|split; [keep_records LogFacts|split; [|split]]] end.
   all: try lazymatch goal with
        | |- resent _ = None => destruct Resent as [[?|?]]; [assumption|exfalso; lia]
        | |- has_waited _ = true =>
@@ -616,7 +616,7 @@ Proof.
        | |- may_wait _ _ => destruct Can as [Can]; specialize (Can Could); try (exfalso; arithmetic)
        end.
   all: try solve [simplify; arithmetic].
-  all: pose proof Stories as (_ & _ & Looking & _ & _ & Idle & Refreshing & BackingOff & _); cbn in Looking, Idle, Refreshing, BackingOff;
+  all: pose proof LogFacts as (_ & _ & Looking & _ & _ & Idle & Refreshing & BackingOff & _); cbn in Looking, Idle, Refreshing, BackingOff;
     try solve [simplify; arithmetic].
   all: intros wait_limit _; simplify; rewrite <- Cap; destruct Newest as [Newest].
   all: first [apply or_assoc; left; lia | right; right; exists i; clear Looking Idle Refreshing BackingOff; arithmetic].

@@ -24,7 +24,7 @@ Proof. by_induction. Qed.
 
 (* Property 4. While a send that names no queue has a route, time, attempts, an untried broker and only transient errors, it does not give up.
    It then chooses only untried brokers, and waits only for a reason that Properties.v lists. *)
-Theorem delivery : always Properties.delivery.
+Theorem tries_every_broker : always Properties.tries_every_broker.
 Proof. by_induction. Qed.
 
 (* Property 5. A broker keeps its share while it is about as fast as the fastest, and declines no message. *)
@@ -32,17 +32,17 @@ Theorem equal_shares : always Properties.equal_shares.
 Proof. by_induction. Qed.
 
 (* Property 6. One rejected message, one slow answer or a few declined messages do not cost a fast broker its share. *)
-Theorem no_harm : always Properties.no_harm.
+Theorem outlier_keeps_share : always Properties.outlier_keeps_share.
 Proof. by_induction. Qed.
 
 (* Property 7. At most 1 + retries attempts may reach a broker, not counting resends after the code 1500.
    A hedged request waits for the hedging delay. No attempt follows the status OK or an error that is not transient. *)
-Theorem copies : always Properties.copies.
+Theorem attempts_are_bounded : always Properties.attempts_are_bounded.
 Proof. by_induction. Qed.
 
 (* Property 8. A send ends at most once, and never asks to wait beyond its timeout.
    It ends as stored if and only if a broker has confirmed the message. *)
-Theorem one_honest_result : always Properties.one_honest_result.
+Theorem one_accurate_result : always Properties.one_accurate_result.
 Proof. by_induction. Qed.
 
 (* Property 9. A queue that the rule chooses is in the topic's list. *)
@@ -63,16 +63,16 @@ Theorem named_queue_is_kept : always Properties.named_queue_is_kept.
 Proof. by_induction. Qed.
 
 (* Property 2. A failed or busy broker gets no first attempt within 500 ms of its latest attempt, while another broker may work. *)
-Theorem failed_broker_rests : always Properties.failed_broker_rests.
+Theorem failed_broker_is_skipped : always Properties.failed_broker_is_skipped.
 Proof. by_induction. Qed.
 
-(* Property 4. Under the conditions of `delivery` and some more, a send waits only for a limited time before it hedges,
+(* Property 4. Under the conditions of `tries_every_broker` and some more, a send waits only for a limited time before it hedges,
    if each untried broker has stored its latest message, with any status. *)
 Theorem any_stored_message_counts : always Properties.any_stored_message_counts.
 Proof. as_no_waste. Qed.
 
 (* Property 7. A send hedges only after an unusually long wait, and never to a broker that is known to be about as slow. *)
-Theorem no_needless_copy : always Properties.no_needless_copy.
+Theorem no_needless_hedge : always Properties.no_needless_hedge.
 Proof. as_no_waste. Qed.
 
 (* Property 8. A send without an open attempt ends at once if no attempt is left, or an error was not transient.
@@ -82,7 +82,7 @@ Proof. as_no_waste. Qed.
 
 (* Property 10. If one of up to three brokers confirms within 25 ms, a send can only end as stored.
    This holds under the strong conditions of `is_promising`: for example, no timer is late. *)
-Theorem stored_beside_a_prompt_broker : for_every_send Properties.stored_beside_a_prompt_broker.
+Theorem stored_if_one_broker_is_fast : for_every_send Properties.stored_if_one_broker_is_fast.
 Proof. exact WholeSend.is_stored. Qed.
 
 (* With a valid tolerance, no history causes an overflow, a division by 0 or a bad index.

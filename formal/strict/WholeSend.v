@@ -120,7 +120,7 @@ Notation s := (the_send (noted m)).
 Notation after := (the_send (note_action m)).
 Notation limit := (SendAction.limit (action m)).
 Hypothesis Fits : fits m = true.
-Hypothesis Honest : one_honest_result m = true.
+Hypothesis Accurate : one_accurate_result m = true.
 Hypothesis Trying : keeps_trying m = true.
 Hypothesis Exists : chosen_queue_exists m = true.
 Hypothesis Promising : is_promising m first_list good = true.
@@ -142,10 +142,10 @@ Proof. open_promise. clear - Settings. unfold attempt_timeout_of in Settings. cb
 (* A send that does not fail ends only as stored. *)
 Lemma is_stored_unless_it_fails : fails m = false -> ends_only_as_stored m = true.
 Proof.
-  open_promise. unfold one_honest_result in Honest. rewrite Fits in Honest.
-  unfold is_undisturbed in Calm. unfold fails, ends_only_as_stored, ends_as in *. clear - Honest Settings Calm.
+  open_promise. unfold one_accurate_result in Accurate. rewrite Fits in Accurate.
+  unfold is_undisturbed in Calm. unfold fails, ends_only_as_stored, ends_as in *. clear - Accurate Settings Calm.
   cbn in *. destruct (_ =? SendActionKind.finish); [|reflexivity].
-  destruct (status _); [lia|]. apply andb_prop in Honest as [_ ?%eqb_prop]. lia.
+  destruct (status _); [lia|]. apply andb_prop in Accurate as [_ ?%eqb_prop]. lia.
 Qed.
 
 (* The attempt at the good broker is confirmed before the time is over. *)
@@ -153,8 +153,8 @@ Lemma found_is_stored : has_found s -> ends_only_as_stored m = true.
 Proof.
   intros (i & I & Good & Early). open_promise. specialize (Starts i I). unfold stores_promptly in Prompt.
   cbn [send_at] in Prompt. destruct (status (log s)) as [code|] eqn:Status.
-  - unfold one_honest_result in Honest. rewrite Fits in Honest. cbn in Honest. rewrite Status in Honest.
-    unfold ends_only_as_stored. cbn. clear - Honest. destruct (_ =? SendActionKind.finish); lia.
+  - unfold one_accurate_result in Accurate. rewrite Fits in Accurate. cbn in Accurate. rewrite Status in Accurate.
+    unfold ends_only_as_stored. cbn. clear - Accurate. destruct (_ =? SendActionKind.finish); lia.
   - apply is_stored_unless_it_fails. apply (proj1 (all_true _ _)) with (2 := I) in Prompt. cbn in Prompt, Starts.
     apply andb_prop, proj1 in Trying. unfold some_attempt in Trying. cbn in Trying.
     rewrite (proj2 (any_true _ _)) in Trying by (exists i; split; [exact I|lia]).
@@ -196,7 +196,7 @@ Lemma wait_leaves_reserve : does m SendActionKind.wait = true -> 0 <= now m -> 0
 Proof.
   intros Waits Time Limit. open_promise. pose proof Trying as Delivery. unfold keeps_trying in Delivery.
   rewrite (proj1 can_try_good), Waits in Delivery. cbn [negb orb] in Delivery. rewrite !andb_true_iff in Delivery.
-  destruct Delivery as (_ & _ & (Any & Beside) & New).
+  destruct Delivery as (_ & _ & (Any & Compared) & New).
   destruct Keeps as (AllTried & Asked & Ended & Start & First & Second & _ & Route).
   pose proof (log_ranges (log s)) as Ranges. pose proof (proj1 Others) as Two.
   assert (Some : 0 < count (log s)).
@@ -206,12 +206,12 @@ Proof.
   replace (is_first m) with false in Seen by (cbn; lia). apply andb_prop in Seen as [Usual Seen].
   assert (exists wait_limit, wait_limit <= Z.max (3 * measure m) 175 /\ has_reason_to_wait m wait_limit = true)
     as (wait_limit & WaitLimit & Reason).
-  { apply orb_prop in Seen as [Quick|AllNew]; [|rewrite AllNew in New; exists (3 * measure m); split; [lia|exact New]].
-    apply any_true in Stays as (seat & Seat & Good%Z.eqb_eq). apply (proj1 (all_true _ _)) with (2 := Seat) in Beside.
-    rewrite <- Good in Beside. cbn [send_at] in Beside. rewrite good_is_untried in Beside by exact Others.
-    unfold if_working in Beside. destruct (working_delay _ _) as [delay|]; [|discriminate].
-    exists (wait_limit_beside m delay). split; [unfold wait_limit_beside; clear - Quick Settings; arithmetic|].
-    clear - Quick Beside. lia. }
+  { apply orb_prop in Seen as [IsFast|AllNew]; [|rewrite AllNew in New; exists (3 * measure m); split; [lia|exact New]].
+    apply any_true in Stays as (seat & Seat & Good%Z.eqb_eq). apply (proj1 (all_true _ _)) with (2 := Seat) in Compared.
+    rewrite <- Good in Compared. cbn [send_at] in Compared. rewrite good_is_untried in Compared by exact Others.
+    unfold if_working in Compared. destruct (working_delay _ _) as [delay|]; [|discriminate].
+    exists (wait_limit_given m delay). split; [unfold wait_limit_given; clear - IsFast Settings; arithmetic|].
+    clear - IsFast Compared. lia. }
   unfold has_reason_to_wait in Reason. cbn in Reason. rewrite !orb_true_iff, any_true in Reason.
   destruct Reason as [|(i & I & Reason)]; [lia|]. specialize (Starts i I). apply andb_prop, proj2 in Reason.
   assert (tolerance m <= 25 /\ began s <= now m) as Small by lia.
@@ -259,7 +259,7 @@ Proof.
   intros Began. open_promise. pose proof Trying as Delivery. unfold keeps_trying in Delivery.
   rewrite (proj1 can_try_good) in Delivery. cbn [negb orb] in Delivery. rewrite !andb_true_iff in Delivery.
   destruct Delivery as (_ & ((Fails%negb_true_iff & _) & Query) & _). split; [exact Fails|]. intros GoesOn.
-  pose proof Honest as Acts. unfold one_honest_result in Acts. rewrite Fits, GoesOn in Acts. cbn [negb] in Acts.
+  pose proof Accurate as Acts. unfold one_accurate_result in Acts. rewrite Fits, GoesOn in Acts. cbn [negb] in Acts.
   rewrite !andb_true_iff in Acts. destruct Acts as (((((Kind & Limit) & _) & _) & _) & _).
   pose proof (log_ranges (log s)) as Ranges. pose proof (proj1 Others) as Two.
   destruct (does m SendActionKind.attempt) eqn:Attempts.
@@ -321,7 +321,7 @@ Lemma moment_is_well brokers_ w c t time e r : let m := moment_of w c t time e r
   fits m = true -> is_promising m first_list good = true ->
   ends_only_as_stored m = true /\ is_watched_well (Some (the_send (note_action m))).
 Proof.
-  intros m Time [Turn _] [((_ & _ & _ & Exists) & _ & _ & Honest & Trying & _) _] Well Fits Promise.
+  intros m Time [Turn _] [((_ & _ & _ & Exists) & _ & _ & Accurate & Trying & _) _] Well Fits Promise.
   destruct (event_keeps_course w c t time e r Time Well Fits Promise) as [Began Course]. fold m in Began, Course.
   assert (Seated : forall q, 0 <= q < queues (topic_list m) ->
                    0 <= TurnEntry.seat (get (Turn.entries (topic_list m)) q) < Turn.seats (topic_list m))
@@ -332,9 +332,9 @@ Proof.
            0 < count (log after) /\ is_on_course after (timer_due (log after)))) as [Stored GoesOn].
   { destruct Course as [Found|[Others Keeps]].
     - split; [now apply found_is_stored|]. intros GoesOn.
-      pose proof (found_stays_found m Fits Honest Trying Exists Promise Seated Found GoesOn) as Still.
+      pose proof (found_stays_found m Fits Accurate Trying Exists Promise Seated Found GoesOn) as Still.
       split; [destruct Still as (? & ? & _); lia|now left].
-    - destruct (action_keeps_course m Fits Honest Trying Exists Promise Seated Others Keeps Began).
+    - destruct (action_keeps_course m Fits Accurate Trying Exists Promise Seated Others Keeps Began).
       split; [now apply is_stored_unless_it_fails|assumption]. }
   split; [exact Stored|]. cbn [is_watched_well]. destruct (does m SendActionKind.finish) eqn:Ends.
   - left. unfold note_action. now rewrite Ends.
@@ -366,9 +366,9 @@ Qed.
 End OneSend.
 
 (* Property 10 holds for each send of each history. *)
-Lemma is_stored : for_every_send stored_beside_a_prompt_broker.
+Lemma is_stored : for_every_send stored_if_one_broker_is_fast.
 Proof.
-  intros h id Tolerance. unfold stored_beside_a_prompt_broker.
+  intros h id Tolerance. unfold stored_if_one_broker_is_fast.
   destruct (moments_of _ _ _) as [|first later] eqn:Moments; [reflexivity|]. rewrite <- Moments.
   apply all_true. intros seat _. destruct (forallb (fun m => _) _) eqn:Promise; [|reflexivity].
   exact (moments_are_well _ _ _ _ id _ Tolerance _ (new_world_ok h) I Promise).

@@ -1,4 +1,4 @@
-"""Injects faults in a copy of src/sidestep/core, and checks that the proofs can't accept them.
+"""Injects bugs in a copy of src/sidestep/core, and checks that the proofs can't accept them.
 
 usage: refute.py FOLDER WRONG_RULES
 
@@ -126,7 +126,7 @@ def claim_of(rule, program):
     """The theorem, and the arguments for which it is false."""
     lines = subprocess.check_output([program, "--history", rule["name"]], text=True)
     history, last_send = history_of(lines)
-    if rule["property"] == "stored_beside_a_prompt_broker":
+    if rule["property"] == "stored_if_one_broker_is_fast":
         return f"for_every_send {rule['property']}", f"{history} {last_send}"
     return f"always {rule['property']}", history
 

@@ -214,17 +214,17 @@ bool is_much_faster(const Producer& producer, const Send& send, const std::strin
   const auto was_attempted_within = [&](std::int64_t span) {
     return item.attempted_at && producer.now - *item.attempted_at < span;
   };
-  const bool was_quick =
+  const bool was_fast =
       item.last && wait > 2 * expected_cost(producer, broker) + producer.settings.tolerance;
   const bool is_late =
       wait >= 3 * attempt_timeout_of(send.begin) || wait >= 3 * left(producer, send);
   const bool is_spared = was_busy(producer, broker) && !hangs(producer, send, open);
   const bool due =
       is_due(item_of(producer, broker_of(send, open)), wait, expected_cost(producer, broker));
-  if (!is_late) return was_quick && was_attempted_within(2 * wait) && !is_spared && !due;
+  if (!is_late) return was_fast && was_attempted_within(2 * wait) && !is_spared && !due;
   const bool is_known = item.last == Result::stored || item.last == Result::unsafe ||
                         item.silent_since || was_attempted_within(wait);
-  return was_quick || !is_known;
+  return was_fast || !is_known;
 }
 
 /// The route query [ST-31] or the back-off [ST-32] that comes instead of an attempt at a broker, if

@@ -68,7 +68,7 @@ using Answers = std::vector<std::string>;
 
 /// Runs a script on some port. nullopt: the answers must not be judged, for example because the
 /// machine was too slow.
-using Player = std::function<std::optional<Answers>(const Script&)>;
+using Runner = std::function<std::optional<Answers>(const Script&)>;
 
 /// "a/0"
 std::string name_of(const model::Queue& queue);

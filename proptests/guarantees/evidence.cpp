@@ -20,8 +20,8 @@ std::size_t turn_at_start(std::span<const Call> calls) {
     const auto again = calls.subspan(turn, std::min(turn, calls.size() - turn));
     if (std::ranges::equal(calls.first(again.size()), again)) return turn;
     const auto* update = std::get_if<Update>(&calls[turn]);
-    const bool is_quick_answer = update != nullptr && *update == Update{update->broker, kQuick};
-    if (!is_quick_answer && !std::holds_alternative<Select>(calls[turn])) break;
+    const bool is_fast_response = update != nullptr && *update == Update{update->broker, kFast};
+    if (!is_fast_response && !std::holds_alternative<Select>(calls[turn])) break;
   }
   return 1;
 }
@@ -57,7 +57,7 @@ std::string last_answers(std::span<const std::string> answers) {
 
 std::optional<Evidence> Search::in(const Script& script, std::size_t tries) const {
   for (std::size_t done = 0; done < tries; ++done) {
-    const std::optional<Answers> answers = play(script);
+    const std::optional<Answers> answers = runner(script);
     if (!answers) continue;
     for (const Breach& breach : judge(rule, script, *answers))
       if (breach.guarantee == guarantee && (!accepts || accepts(script, breach)))

@@ -13,7 +13,7 @@ struct Evidence {
 
 /// Looks for a breach of one guarantee by one port.
 struct Search {
-  Player play;
+  Runner runner;
   IsolationRule rule;
   Guarantee guarantee;
   /// If set, only these breaches count.

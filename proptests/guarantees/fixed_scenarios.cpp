@@ -13,8 +13,8 @@ const Route kTwoBrokers{"T", {{kA, 1}, {kB, 1}}};
 const Route kThreeBrokers{"T", {{kA, 2}, {kB, 1}, {kC, 2}}};
 const Rounds kFirstAttempts{{"T"}};
 
-Update fails(const std::string& broker) { return {broker, kQuick, true}; }
-Update is_down(const std::string& broker) { return {broker, kQuick, true, false}; }
+Update fails(const std::string& broker) { return {broker, kFast, true}; }
+Update is_down(const std::string& broker) { return {broker, kFast, true, false}; }
 Rounds retries_after(const std::string& broker) { return {{"T"}, broker}; }
 
 /// Looks at the start of the isolation, 1 ms before its end, and at its end.
@@ -61,7 +61,7 @@ std::vector<NamedScenario> situations(const IsolationRule& rule) {
       {"a retry after a healthy broker while another is isolated",
        {true, {kThreeBrokers, fails(kB), retries_after(kA)}}},
       {"a quick answer during an isolation",
-       {true, {kTwoBrokers, fails(kA), Update{kA, kQuick}, kFirstAttempts}}},
+       {true, {kTwoBrokers, fails(kA), Update{kA, kFast}, kFirstAttempts}}},
       {"a slow answer during an isolation",
        {true, {kTwoBrokers, fails(kA), Update{kA, 550}, half, kFirstAttempts}}},
       {"a second failure during an isolation",

@@ -18,7 +18,7 @@ void check_random_scenario(model::Behaviour rule) {
   const Scenario scenario =
       scenario_of({bytes.data(), bytes.size()}, isolation_rule_of(rule), true);
   // The judge shrinks the scenario itself, so RapidCheck need not shrink the bytes.
-  if (const auto broken = broken_guarantee(rule, public_player(rule, seed), scenario))
+  if (const auto broken = broken_guarantee(rule, public_runner(rule, seed), scenario))
     RC_FAIL(*broken);
 }
 
@@ -27,10 +27,10 @@ RC_GTEST_PROP(Guarantees, classic_keeps_its_part, ()) { check_random_scenario(mo
 
 TEST(Guarantees, HoldInTheFixedScenarios) {
   for (const model::Behaviour rule : {model::classic, model::modern}) {
-    const Player play = public_player(rule, 1);
+    const Runner runner = public_runner(rule, 1);
     for (const auto& [name, scenario] : fixed_scenarios(isolation_rule_of(rule), true))
       for (int start = 0; start < 20; ++start)
-        ASSERT_EQ(broken_guarantee(rule, play, scenario).value_or(""), "") << name;
+        ASSERT_EQ(broken_guarantee(rule, runner, scenario).value_or(""), "") << name;
   }
 }
 
@@ -44,10 +44,10 @@ std::string broken_by(const char* name) {
     scenarios.push_back({"", random_scenario(random, rule, true)});
 
   std::set<Guarantee> broken;
-  const Player play = java_player(release, rule);
+  const Runner runner = java_runner(release, rule);
   for (const NamedScenario& named : scenarios) {
     const Script script = script_of(named.scenario).value();
-    for (const Breach& breach : judge(rule, script, *play(script))) broken.insert(breach.guarantee);
+    for (const Breach& breach : judge(rule, script, *runner(script))) broken.insert(breach.guarantee);
   }
   std::string names;
   for (const Guarantee guarantee : broken) names += std::string(text_of(guarantee).name) + " ";
@@ -69,7 +69,7 @@ RC_GTEST_PROP(Guarantees, a_release_has_no_own_finding, ()) {
       random.of({model::v4_0_0, model::v4_8_0, model::v4_9_8, model::v5_1_1, model::v5_1_4});
   const IsolationRule rule = isolation_rule_of(release);
   const Script script = script_of(random_scenario(random, rule, true)).value();
-  for (const Breach& breach : judge(rule, script, *java_player(release, rule)(script))) {
+  for (const Breach& breach : judge(rule, script, *java_runner(release, rule)(script))) {
     RC_LOG() << "behaviour " << int{release} << ": " << breach.why << "\n";
     RC_ASSERT(is_inherited(release, rule, script, breach));
   }

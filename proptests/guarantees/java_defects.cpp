@@ -50,7 +50,7 @@ Situation situation_of(model::Behaviour behaviour, const IsolationRule& rule, co
 Defects defects_of(model::Behaviour behaviour) {
   constexpr int kStartsOfTheCounters = 8;
   const IsolationRule rule = isolation_rule_of(behaviour);
-  const Player java = java_player(behaviour, rule);
+  const Runner java = java_runner(behaviour, rule);
   Defects defects;
   for (const NamedScenario& named : fixed_scenarios(rule, true)) {
     const Script script = script_of(named.scenario).value();

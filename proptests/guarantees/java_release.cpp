@@ -113,7 +113,7 @@ IsolationRule isolation_rule_of(model::Behaviour behaviour) {
   return rule;
 }
 
-Player java_player(model::Behaviour behaviour, const IsolationRule& rule) {
+Runner java_runner(model::Behaviour behaviour, const IsolationRule& rule) {
   const auto random = std::make_shared<support::SeededRandom>(1, 0);
   return [behaviour, rule, random](const Script& script) {
     JavaStrategy strategy(behaviour, rule, script.send_latency_fault_enable, *random);

@@ -24,6 +24,6 @@ IsolationRule isolation_rule_of(model::Behaviour behaviour);
 
 /// Runs scripts on the model, with the tables of `rule`. Each run starts the counters at other
 /// numbers, far from their overflow. Two players give the same series of answers.
-Player java_player(model::Behaviour behaviour, const IsolationRule& rule);
+Runner java_runner(model::Behaviour behaviour, const IsolationRule& rule);
 
 }  // namespace sidestep::guarantees

@@ -83,7 +83,7 @@ class PublicStrategy {
 };
 
 template <class Rule>
-std::optional<Answers> play_on(const Script& script, support::Random& random) {
+std::optional<Answers> run_on(const Script& script, support::Random& random) {
   PublicStrategy<Rule> strategy(script.send_latency_fault_enable, random);
   try {
     for (const Call& call : script.calls) std::visit(strategy, call);
@@ -112,10 +112,10 @@ std::size_t selections_that_classic_keeps(const Script& script, Guarantee guaran
 }
 
 /// Gives only the answers for which the rule keeps the guarantee.
-Player where_kept(model::Behaviour rule, Guarantee guarantee, const Player& play) {
-  if (rule == model::modern || guarantee <= Guarantee::exists) return play;
-  return [play, guarantee](const Script& script) {
-    std::optional<Answers> answers = play(script);
+Runner where_kept(model::Behaviour rule, Guarantee guarantee, const Runner& runner) {
+  if (rule == model::modern || guarantee <= Guarantee::exists) return runner;
+  return [runner, guarantee](const Script& script) {
+    std::optional<Answers> answers = runner(script);
     if (answers)
       answers->resize(std::min(answers->size(), selections_that_classic_keeps(script, guarantee)));
     return answers;
@@ -124,28 +124,28 @@ Player where_kept(model::Behaviour rule, Guarantee guarantee, const Player& play
 
 }  // namespace
 
-Player public_player(model::Behaviour rule, std::uint32_t seed) {
+Runner public_runner(model::Behaviour rule, std::uint32_t seed) {
   const auto random = std::make_shared<support::SeededRandom>(seed, 0);
   return [rule, random](const Script& script) {
-    return rule == model::modern ? play_on<Modern>(script, *random)
-                                 : play_on<Classic>(script, *random);
+    return rule == model::modern ? run_on<Modern>(script, *random)
+                                 : run_on<Classic>(script, *random);
   };
 }
 
-std::optional<std::string> broken_guarantee(model::Behaviour rule, const Player& play,
+std::optional<std::string> broken_guarantee(model::Behaviour rule, const Runner& runner,
                                             const Scenario& scenario) {
   const IsolationRule isolation = isolation_rule_of(rule);
   const Script script = script_of(scenario).value();
-  const std::optional<Answers> answers = play(script);
+  const std::optional<Answers> answers = runner(script);
   if (!answers) return std::nullopt;
-  const Player same_answers = [&](const Script&) { return answers; };
+  const Runner same_answers = [&](const Script&) { return answers; };
   for (const Breach& breach : judge(isolation, script, *answers)) {
     const Guarantee guarantee = breach.guarantee;
     const auto kept =
         Search{where_kept(rule, guarantee, same_answers), isolation, guarantee}.in(script, 1);
     if (!kept) continue;
     const Evidence shrunk =
-        Search{where_kept(rule, guarantee, play), isolation, guarantee}.shrink(scenario, *kept);
+        Search{where_kept(rule, guarantee, runner), isolation, guarantee}.shrink(scenario, *kept);
     const GuaranteeText& text = text_of(guarantee);
     return std::string(rule == model::modern ? "modern" : "classic") + " breaks " +
            std::string(text.name) + " (" + std::string(text.sentence) + "):\n  " +

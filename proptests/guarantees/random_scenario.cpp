@@ -88,14 +88,14 @@ class Generator {
   Millis any_level() {
     std::vector<Millis> latencies;
     for (const auto& level : rule_.levels) latencies.push_back(level.first);
-    return latencies.empty() ? kQuick : random_.of(latencies);
+    return latencies.empty() ? kFast : random_.of(latencies);
   }
 
   Update any_update(const std::string& broker) {
     const bool failed = random_.percent(50);
     const Millis latency = random_.percent(55)
                                ? any_level() + random_.of({0, 0, 1, 400})
-                               : random_.of<Millis>({0, kQuick, kQuick, 60, 100, 100000});
+                               : random_.of<Millis>({0, kFast, kFast, 60, 100, 100000});
     return {broker, latency, failed, !random_.percent(failed ? 60 : 10)};
   }
 
@@ -124,9 +124,9 @@ class Generator {
   void add_rounds() {
     Rounds rounds{topics_, any_last_broker(), random_.percent(15) ? any_broker() : ""};
     if (random_.percent(60)) rounds.topics = {random_.of(topics_)};
-    if (!rounds.answering.empty()) {
-      updated_.insert(rounds.answering);
-      cluster_.apply(Update{rounds.answering, kQuick});
+    if (!rounds.responding.empty()) {
+      updated_.insert(rounds.responding);
+      cluster_.apply(Update{rounds.responding, kFast});
     }
     scenario_.steps.emplace_back(rounds);
   }

@@ -15,7 +15,7 @@ bool add_rounds(std::vector<Call>& calls, const Rounds& rounds, const Routes& ro
     most_queues = std::max(most_queues, queues_of(routes.at(topic)).size());
   }
   for (std::size_t turn = 0; turn < kRounds * most_queues; ++turn) {
-    if (turn > 0 && !rounds.answering.empty()) calls.emplace_back(Update{rounds.answering, kQuick});
+    if (turn > 0 && !rounds.responding.empty()) calls.emplace_back(Update{rounds.responding, kFast});
     for (const std::string& topic : rounds.topics) calls.emplace_back(Select{topic, rounds.last});
   }
   return true;
@@ -58,15 +58,15 @@ std::vector<Step> simpler_routes(const Scenario& scenario, const Route& route) {
 
 std::vector<Step> simpler_steps(const Scenario& scenario, const Step& step) {
   if (const auto* rounds = std::get_if<Rounds>(&step)) {
-    return {Rounds{{rounds->topics.front()}, rounds->last, rounds->answering},
-            Rounds{{rounds->topics.back()}, rounds->last, rounds->answering},
-            Rounds{rounds->topics, "", rounds->answering}, Rounds{rounds->topics, rounds->last}};
+    return {Rounds{{rounds->topics.front()}, rounds->last, rounds->responding},
+            Rounds{{rounds->topics.back()}, rounds->last, rounds->responding},
+            Rounds{rounds->topics, "", rounds->responding}, Rounds{rounds->topics, rounds->last}};
   }
   const Call& call = std::get<Call>(step);
   if (const auto* route = std::get_if<Route>(&call)) return simpler_routes(scenario, *route);
   if (const auto* select = std::get_if<Select>(&call)) return {Select{select->topic}};
   if (const auto* update = std::get_if<Update>(&call)) {
-    return {Update{update->broker, kQuick, update->failed, update->reachable},
+    return {Update{update->broker, kFast, update->failed, update->reachable},
             Update{update->broker, update->latency, update->failed, true}};
   }
   return {};
@@ -86,7 +86,7 @@ std::optional<Script> script_of(const Scenario& scenario) {
   for (const Step& step : scenario.steps) {
     if (const auto* rounds = std::get_if<Rounds>(&step)) {
       if (!add_rounds(script.calls, *rounds, routes)) return std::nullopt;
-      if (!rounds->answering.empty()) updated.insert(rounds->answering);
+      if (!rounds->responding.empty()) updated.insert(rounds->responding);
       continue;
     }
     const Call& call = script.calls.emplace_back(std::get<Call>(step));

@@ -12,7 +12,7 @@ namespace sidestep::guarantees {
 struct Rounds {
   std::vector<std::string> topics;  ///< they take turns
   std::string last{};               ///< as in Select
-  std::string answering{};          ///< if set, this broker answers quickly after each turn
+  std::string responding{};          ///< if set, this broker answers quickly after each turn
   bool operator==(const Rounds&) const = default;
 };
 
@@ -25,7 +25,7 @@ struct Scenario {
 };
 
 /// The latency of a healthy broker, in ms.
-inline constexpr Millis kQuick = 5;
+inline constexpr Millis kFast = 5;
 
 /// broker-a, broker-a2, broker-b and so on: sorted, and every other name is a prefix of the next.
 std::string broker_name(int number);

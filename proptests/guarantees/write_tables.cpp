@@ -94,7 +94,7 @@ class TableCase {
     }
   }
 
-  std::string text(const std::string& name, const Player& java) const {
+  std::string text(const std::string& name, const Runner& java) const {
     return std::string("case ") + (script_.send_latency_fault_enable ? "on " : "off ") +
            (is_passed_by(java) ? "java-passes " : "java-fails ") + name + "\n" + lines_;
   }
@@ -108,7 +108,7 @@ class TableCase {
     lines_ += expected.lines();
   }
 
-  bool is_passed_by(const Player& java) const {
+  bool is_passed_by(const Runner& java) const {
     for (int start = 0; start < kStartsOfJava; ++start) {
       const Answers answers = java(script_).value();
       auto answer = answers.begin();
@@ -126,7 +126,7 @@ class TableCase {
 /// A table has no large topic, and no update between the selections of a line.
 bool suits_a_table(const Scenario& scenario) {
   return std::ranges::all_of(scenario.steps, [](const Step& step) {
-    if (const auto* rounds = std::get_if<Rounds>(&step)) return rounds->answering.empty();
+    if (const auto* rounds = std::get_if<Rounds>(&step)) return rounds->responding.empty();
     const auto* route = std::get_if<Route>(&std::get<Call>(step));
     return route == nullptr || queues_of(route->brokers).size() <= kMostQueues;
   });
@@ -142,7 +142,7 @@ std::string table_for(model::Behaviour release) {
       scenarios.push_back({"random scenario " + std::to_string(number++), scenario});
   }
   std::string table;
-  const Player java = java_player(release, rule);
+  const Runner java = java_runner(release, rule);
   for (const auto& [name, scenario] : scenarios)
     table += TableCase(scenario, rule).text(name, java);
   return table;

@@ -16,48 +16,48 @@ void note_start(BrokerNotes& broker, Millis time, std::int64_t selections) {
 }
 
 /// What the end of an attempt says about the broker.
-struct BrokerNews {
+struct BrokerFeedback {
   enum Kind : std::uint8_t { result, declined, unanswered, nothing } kind = nothing;
   BrokerResult value{};
 };
 
-BrokerNews news_of(const AttemptNotes& attempt, AttemptEnd end, Millis wait) {
+BrokerFeedback feedback_of(const AttemptNotes& attempt, AttemptEnd end, Millis wait) {
   const auto result = [](BrokerResult::Kind kind) {
-    return BrokerNews{BrokerNews::result, {kind}};
+    return BrokerFeedback{BrokerFeedback::result, {kind}};
   };
   switch (end.what) {
     case ObservationKind::response:
-      return {BrokerNews::result,
+      return {BrokerFeedback::result,
               {end.code == 0 ? BrokerResult::stored : BrokerResult::unsafe,
                attempt.stalled ? 0 : wait, wait}};
     case ObservationKind::broker_error:
       // the same message again says nothing
-      if (end.code == 1) return attempt.returns ? BrokerNews{} : result(BrokerResult::rejected);
+      if (end.code == 1) return attempt.returns ? BrokerFeedback{} : result(BrokerResult::rejected);
       if (end.code == 2) return result(BrokerResult::busy);
-      return end.code == 14 ? result(BrokerResult::failed) : BrokerNews{BrokerNews::declined};
+      return end.code == 14 ? result(BrokerResult::failed) : BrokerFeedback{BrokerFeedback::declined};
     case ObservationKind::send_failed:
     case ObservationKind::undecodable:
     case ObservationKind::closed_fresh: return result(BrokerResult::failed);
     case ObservationKind::silent:
-      return {attempt.stalled ? BrokerNews::nothing : BrokerNews::unanswered};
-    default: return no_connection(end.what) ? result(BrokerResult::failed) : BrokerNews{};
+      return {attempt.stalled ? BrokerFeedback::nothing : BrokerFeedback::unanswered};
+    default: return no_connection(end.what) ? result(BrokerResult::failed) : BrokerFeedback{};
   }
 }
 
-void note_news(BrokerNotes& broker, BrokerNews news, Millis wait, Millis now) {
-  if (news.kind == BrokerNews::unanswered) {
+void note_feedback(BrokerNotes& broker, BrokerFeedback feedback, Millis wait, Millis now) {
+  if (feedback.kind == BrokerFeedback::unanswered) {
     if (broker.silence(now) < wait) return;  // it has answered others: only one answer is lost
-    news = {BrokerNews::result, {BrokerResult::given_up, broker.silence(now)}};
+    feedback = {BrokerFeedback::result, {BrokerResult::given_up, broker.silence(now)}};
   }
   broker.asked_at = core::kNever;
-  if (news.kind == BrokerNews::declined) {
+  if (feedback.kind == BrokerFeedback::declined) {
     broker.declines = std::min(broker.declines + 1, 8);
-    if (broker.declines == 8) news = {BrokerNews::result, {BrokerResult::failed}};
+    if (broker.declines == 8) feedback = {BrokerFeedback::result, {BrokerResult::failed}};
   }
-  if (news.kind != BrokerNews::result) return;
-  broker.before = std::exchange(broker.last, news.value);
+  if (feedback.kind != BrokerFeedback::result) return;
+  broker.before = std::exchange(broker.last, feedback.value);
   if (broker.last.is_confirmation()) broker.declines = 0;
-  if (news.value.kind == BrokerResult::busy) broker.busy_at = now;
+  if (feedback.value.kind == BrokerResult::busy) broker.busy_at = now;
 }
 
 Millis wait_of_attempt(const AttemptNotes& attempt, Millis now) {
@@ -231,12 +231,12 @@ void Observer::note_observation(SendMoment& moment, const Report& event) {
 void Observer::end_attempt(const SendNotes& send, AttemptNotes& attempt, AttemptEnd end) {
   attempt.is_open = false;
   const Millis wait = wait_of_attempt(attempt, now_);
-  const BrokerNews news = news_of(attempt, end, wait);
-  if (send.request.oneway) {  // it expects no answer, so it counts only if it ends with news
-    if (news.kind == BrokerNews::nothing) return;
+  const BrokerFeedback feedback = feedback_of(attempt, end, wait);
+  if (send.request.oneway) {  // it expects no answer, so it counts only if it ends with feedback
+    if (feedback.kind == BrokerFeedback::nothing) return;
     note_start(*attempt.target, attempt.since, selections_);
   }
-  note_news(*attempt.target, news, wait, now_);
+  note_feedback(*attempt.target, feedback, wait, now_);
 }
 
 void Observer::give_up_attempts(SendNotes& send) {

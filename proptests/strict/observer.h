@@ -81,7 +81,7 @@ struct AttemptEnd {
 };
 
 /// The three reasons for which a broker has a right to its share: properties 3, 5 and 6.
-enum class Right : std::uint8_t { recovered, as_fast, unharmed };
+enum class Right : std::uint8_t { recovered, as_fast, after_outlier };
 
 /// A broker in the list of a topic. A *round* is the number of first attempts that the topic has
 /// had.

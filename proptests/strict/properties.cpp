@@ -45,7 +45,7 @@ bool has_failed(const BrokerNotes& b) {
          (b.last.kind == BrokerResult::rejected && failed_before);
 }
 
-/// How late the broker keeps answering. An error, and a second status other than OK, count as 500
+/// How late the broker keeps responding. An error, and a second status other than OK, count as 500
 /// ms.
 Millis lateness(const SendMoment& m, const BrokerNotes& b) {
   const auto twice = [&](BrokerResult::Kind kind) {
@@ -104,7 +104,7 @@ bool has_right(const SendMoment& m, Right right, const BrokerNotes& b, Millis as
       return has_gap(m, b, kLongestGap, kLongestGap / 1000) ||
              (!b.has_declined() && was_within(m.tolerance, b.last));
     case Right::as_fast: return !b.has_declined() && was_within(as_fast, b.last);
-    case Right::unharmed:
+    case Right::after_outlier:
     default:
       return (b.has_declined() && was_within(as_fast, b.last)) ||
              ((b.last.kind == BrokerResult::rejected || b.last.kind == BrokerResult::stored) &&
@@ -119,7 +119,7 @@ void count_passed_over(const SendMoment& m) {
   if (m.is_first()) ++topic.round;
   const Millis as_fast = about_as_fast(m);
   for (ListedBroker& listed : topic.brokers) {
-    for (const Right right : {Right::recovered, Right::as_fast, Right::unharmed}) {
+    for (const Right right : {Right::recovered, Right::as_fast, Right::after_outlier}) {
       if (m.send.has_tried(*listed.notes) || !has_right(m, right, *listed.notes, as_fast))
         listed.owed_since[static_cast<std::size_t>(right)] = topic.round;
     }
@@ -364,8 +364,8 @@ bool stores_promptly(const SendMoment& m, const BrokerNotes& good) {
 bool has_seen_no_overload(const SendMoment& m, const BrokerNotes& good) {
   if (m.is_first() || m.send.has_tried(good)) return true;
   const std::optional<Millis> delay = working_delay(m, good);
-  const bool is_quick = delay && *delay <= std::min<Millis>(25, about_as_fast(m));
-  return m.usual_wait <= 100 && (is_quick || others_are_new(m));
+  const bool responds_fast = delay && *delay <= std::min<Millis>(25, about_as_fast(m));
+  return m.usual_wait <= 100 && (responds_fast || others_are_new(m));
 }
 
 /// Drops the brokers for which this moment misses a condition of property 10.
@@ -378,7 +378,7 @@ void keep_promising(const SendMoment& m) {
   });
 }
 
-Finding is_honest(const SendMoment& m, const Finished& end) {
+Finding is_accurate(const SendMoment& m, const Finished& end) {
   const std::optional<std::int32_t> status = store_status(m.send);
   if (status && (end.ending != Ending::stored || end.code != *status))
     return broken_by("a broker has stored the message with the status " + std::to_string(*status) +
@@ -471,12 +471,12 @@ Finding return_(const SendMoment& m) {
 Finding equal_shares(const SendMoment& m) {
   return keeps_share(m, Right::as_fast, "is about as fast as the fastest");
 }
-Finding no_harm(const SendMoment& m) {
-  return keeps_share(m, Right::unharmed, "has had only one bad message or one slow answer");
+Finding outlier_keeps_share(const SendMoment& m) {
+  return keeps_share(m, Right::after_outlier, "has had only one bad message or one slow answer");
 }
 
 // [ST-14] [ST-23] [ST-34]
-Finding delivery(const SendMoment& m) {
+Finding tries_every_broker(const SendMoment& m) {
   if (!m.fits) return {};
   const SendNotes& s = m.send;
   const auto* end = m.does<Finished>();
@@ -519,7 +519,7 @@ Finding delivery(const SendMoment& m) {
 }
 
 // [ST-19] [ST-23] [ST-33]
-Finding copies(const SendMoment& m) {
+Finding attempts_are_bounded(const SendMoment& m) {
   if (m.chosen == nullptr || m.is_first()) return {};
   const SendNotes& s = m.send;
   if (m.resent && m.chosen != m.resent->target)
@@ -536,12 +536,12 @@ Finding copies(const SendMoment& m) {
 }
 
 // [ST-16] [ST-18] [ST-27]
-Finding one_honest_result(const SendMoment& m) {
+Finding one_accurate_result(const SendMoment& m) {
   const bool is_ignored = m.does<NoAction>() != nullptr;
   if (!m.fits)
     return is_ignored ? Finding{}
                       : broken_by("the send acts on an event that it does not wait for");
-  if (const auto* end = m.does<Finished>()) return is_honest(m, *end);
+  if (const auto* end = m.does<Finished>()) return is_accurate(m, *end);
   if (is_ignored) return broken_by("the send ignores its event");
   const Millis left = m.send.time_left(m.now);
   if (*m.limit <= 0 || *m.limit > left)
@@ -597,7 +597,7 @@ Finding named_queue_is_kept(const SendMoment& m) {
                    ", not to the named one");
 }
 
-Finding stored_beside_a_prompt_broker(const SendMoment& m) {
+Finding stored_if_one_broker_is_fast(const SendMoment& m) {
   const auto* end = m.does<Finished>();
   if (!m.fits || end == nullptr || m.send.promising.empty()) return {};
   if (end->ending == Ending::stored) return holds_if_at_stake(m.send.attempts.size() > 1);
@@ -606,7 +606,7 @@ Finding stored_beside_a_prompt_broker(const SendMoment& m) {
 }
 
 // [ST-7] [ST-9]
-Finding failed_broker_rests(const SendMoment& m) {
+Finding failed_broker_is_skipped(const SendMoment& m) {
   if (!m.chooses() || !m.is_first()) return {};
   const auto may_work = [](const BrokerNotes& b) {
     return (b.last.kind == BrokerResult::untried || b.last.is_confirmation()) && !b.has_declined();
@@ -640,7 +640,7 @@ Finding any_stored_message_counts(const SendMoment& m) {
 }
 
 // [ST-23] [ST-36]
-Finding no_needless_copy(const SendMoment& m) {
+Finding no_needless_hedge(const SendMoment& m) {
   if (!m.chooses() || !m.send.has_open_attempt()) return {};
   const Millis wait = shortest_wait(m);
   const BrokerNotes& b = *m.chosen;
@@ -657,7 +657,7 @@ Finding no_needless_copy(const SendMoment& m) {
   });
   if (b.was_busy(m.now) && !may_hang) return broken_by(hedge + "that broker was busy");
   if (b.last.kind == BrokerResult::untried || m.now - b.tried_at >= 2 * wait)
-    return broken_by(hedge + "the producer has no fresh news of that broker");
+    return broken_by(hedge + "the producer has no fresh feedback of that broker");
   return {Finding::holds};
 }
 

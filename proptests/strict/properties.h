@@ -45,17 +45,17 @@ Finding return_(
     const SendMoment& m);  // NOLINT(readability-identifier-naming): `return` is a keyword
 /// 4. A send does not give up, go back or keep waiting while it can try another broker. A retry
 /// prefers a broker whose last answer was good.
-Finding delivery(const SendMoment& m);
+Finding tries_every_broker(const SendMoment& m);
 /// 5. A broker that is about as fast as the fastest gets its turn, however slow that is.
 Finding equal_shares(const SendMoment& m);
 /// 6. A broker keeps its turn after one slow answer, after one rejection, and after errors that are
 /// about a message or a topic.
-Finding no_harm(const SendMoment& m);
+Finding outlier_keeps_share(const SendMoment& m);
 /// 7. At most 1 + retries attempts may reach a broker. None follows a confirmation or a final
 /// error, and each has its own time before another one starts.
-Finding copies(const SendMoment& m);
+Finding attempts_are_bounded(const SendMoment& m);
 /// 8. A send ends once and in time. It reports "stored" if and only if a confirmation has arrived.
-Finding one_honest_result(const SendMoment& m);
+Finding one_accurate_result(const SendMoment& m);
 /// 9. The chosen queue is in the topic's list.
 Finding chosen_queue_exists(const SendMoment& m);
 /// 4. A send fails only if it lacks time, an attempt, a route or a broker, or after a final error.
@@ -65,14 +65,14 @@ Finding no_double_share(const SendMoment& m);
 /// 9. Each attempt of a send to a named queue goes to this queue.
 Finding named_queue_is_kept(const SendMoment& m);
 /// 10. With usual settings and up to three brokers, a send is stored if one broker stores promptly.
-Finding stored_beside_a_prompt_broker(const SendMoment& m);
+Finding stored_if_one_broker_is_fast(const SendMoment& m);
 /// 2. A broker that has failed or is busy has a gap of 0.5 s between first attempts, beside any
 /// broker that is new or stores.
-Finding failed_broker_rests(const SendMoment& m);
+Finding failed_broker_is_skipped(const SendMoment& m);
 /// 4. A send does not wait on if each untried broker stores much sooner, with whatever status.
 Finding any_stored_message_counts(const SendMoment& m);
 /// 7. A send hedges only to a broker that may be much faster, and not while all attempts take long.
-Finding no_needless_copy(const SendMoment& m);
+Finding no_needless_hedge(const SendMoment& m);
 /// 8. A send ends at once when no attempt is open and none may start.
 Finding hopeless_send_ends(const SendMoment& m);
 
@@ -99,19 +99,19 @@ inline constexpr std::array<Property, 18> kProperties{
     {{1, "isolated_broker_is_never_chosen", properties::isolated_broker_is_never_chosen},
      {2, "avoidance", properties::avoidance},
      {3, "return_", properties::return_},
-     {4, "delivery", properties::delivery},
+     {4, "tries_every_broker", properties::tries_every_broker},
      {5, "equal_shares", properties::equal_shares},
-     {6, "no_harm", properties::no_harm},
-     {7, "copies", properties::copies},
-     {8, "one_honest_result", properties::one_honest_result},
+     {6, "outlier_keeps_share", properties::outlier_keeps_share},
+     {7, "attempts_are_bounded", properties::attempts_are_bounded},
+     {8, "one_accurate_result", properties::one_accurate_result},
      {9, "chosen_queue_exists", properties::chosen_queue_exists},
      {4, "fails_for_a_reason", properties::fails_for_a_reason},
      {5, "no_double_share", properties::no_double_share},
      {9, "named_queue_is_kept", properties::named_queue_is_kept},
-     {10, "stored_beside_a_prompt_broker", properties::stored_beside_a_prompt_broker},
-     {2, "failed_broker_rests", properties::failed_broker_rests},
+     {10, "stored_if_one_broker_is_fast", properties::stored_if_one_broker_is_fast},
+     {2, "failed_broker_is_skipped", properties::failed_broker_is_skipped},
      {4, "any_stored_message_counts", properties::any_stored_message_counts},
-     {7, "no_needless_copy", properties::no_needless_copy},
+     {7, "no_needless_hedge", properties::no_needless_hedge},
      {7, "retry_pauses", properties::retry_pauses},
      {8, "hopeless_send_ends", properties::hopeless_send_ends}}};
 

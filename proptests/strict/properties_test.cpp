@@ -53,23 +53,23 @@ void expect_no_counterexample() {
 
 TEST(Property, isolated_broker_is_never_chosen) { expect_no_counterexample(); }
 TEST(Property, avoidance) { expect_no_counterexample(); }
-TEST(Property, failed_broker_rests) { expect_no_counterexample(); }
+TEST(Property, failed_broker_is_skipped) { expect_no_counterexample(); }
 TEST(Property, return_) { expect_no_counterexample(); }
-TEST(Property, delivery) { expect_no_counterexample(); }
+TEST(Property, tries_every_broker) { expect_no_counterexample(); }
 TEST(Property, fails_for_a_reason) { expect_no_counterexample(); }
 TEST(Property, any_stored_message_counts) { expect_no_counterexample(); }
 TEST(Property, equal_shares) { expect_no_counterexample(); }
 TEST(Property, no_double_share) { expect_no_counterexample(); }
-TEST(Property, no_harm) { expect_no_counterexample(); }
-TEST(Property, copies) { expect_no_counterexample(); }
-TEST(Property, no_needless_copy) { expect_no_counterexample(); }
+TEST(Property, outlier_keeps_share) { expect_no_counterexample(); }
+TEST(Property, attempts_are_bounded) { expect_no_counterexample(); }
+TEST(Property, no_needless_hedge) { expect_no_counterexample(); }
 TEST(Property, retry_pauses) { expect_no_counterexample(); }
-TEST(Property, one_honest_result) { expect_no_counterexample(); }
+TEST(Property, one_accurate_result) { expect_no_counterexample(); }
 TEST(Property, hopeless_send_ends) { expect_no_counterexample(); }
 TEST(Property, chosen_queue_exists) { expect_no_counterexample(); }
 TEST(Property, named_queue_is_kept) { expect_no_counterexample(); }
 TEST(Property, names_and_dates_do_not_matter) { expect_no_counterexample(); }
-TEST(Property, stored_beside_a_prompt_broker) { expect_no_counterexample(); }
+TEST(Property, stored_if_one_broker_is_fast) { expect_no_counterexample(); }
 
 // [ST-31] [ST-32] Random scenarios seldom change the route during a back-off. This send backs off
 // before it returns to a. Then only b is left, and the route may be stale.

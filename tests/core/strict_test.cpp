@@ -88,7 +88,7 @@ INSTANTIATE_TEST_SUITE_P(Strict, EachTransport,
                                          Transport::event_loop));
 
 // [ST-5]
-TEST_P(EachTransport, OneLostAnswerCostsNoShare) {
+TEST_P(EachTransport, OneLostResponseCostsNoShare) {
   Sender sender(GetParam());
   Send lost(sender.strategy, "T", {.retries = 0, .blocking = GetParam() != Transport::event_loop});
   lost.start(sender.now);
@@ -144,7 +144,7 @@ TEST(NoFastBroker, NoHedgedRequestStartsWhileTheResponseIsDue) {
 }
 
 /// The next 30 s, after one answer of the broker a has needed this long.
-Counts after_one_slow_answer(Duration took) {
+Counts after_one_slow_response(Duration took) {
   Sender sender(Transport::event_loop);
   bool has_come = false;
   const auto slow_once = [&](auto& broker) {
@@ -155,9 +155,9 @@ Counts after_one_slow_answer(Duration took) {
 }
 
 // docs/simulator.md lists this under "Where `strict` loses".
-TEST(Strict, OneSlowAnswerCostsAShareOnlyIfTheSendEndsFirst) {
-  EXPECT_EQ(after_one_slow_answer(900ms).at_a, 1500);
-  EXPECT_EQ(after_one_slow_answer(1100ms).at_a, 50);
+TEST(Strict, OneSlowResponseCostsAShareOnlyIfTheSendEndsFirst) {
+  EXPECT_EQ(after_one_slow_response(900ms).at_a, 1500);
+  EXPECT_EQ(after_one_slow_response(1100ms).at_a, 50);
 }
 
 TEST_P(EachTransport, AvoidsAHungBroker) {
@@ -168,7 +168,7 @@ TEST_P(EachTransport, AvoidsAHungBroker) {
   EXPECT_EQ(counts.failed, GetParam() == Transport::event_loop ? 0 : 2);
 }
 
-TEST_P(EachTransport, AvoidsABrokerThatAnswersAfterTheTimeout) {
+TEST_P(EachTransport, AvoidsABrokerThatRespondsAfterTheTimeout) {
   const auto a_is_late = [](auto& broker) { return broker == "a" ? Reply{4s} : Reply{}; };
   EXPECT_LE(Sender(GetParam()).traffic(30s, a_is_late).at_a, 3);
 }

@@ -41,7 +41,7 @@ std::vector<Cluster> clusters() {
 }
 
 /// A cluster stays as it is, or alternates with a healthy one, or its faults move on by one broker.
-std::vector<Cluster> alternatives_to(const Cluster& cluster) {
+std::vector<Cluster> predecessors_of(const Cluster& cluster) {
   Cluster moved = cluster;
   std::ranges::rotate(moved, moved.begin() + 1);
   std::vector<Cluster> all{Cluster(cluster.size()), moved};
@@ -54,7 +54,7 @@ std::vector<Configuration> grid() {
   using enum Workload;
   std::vector<Configuration> all;
   for (const Cluster& second : clusters())
-    for (const Cluster& first : alternatives_to(second))
+    for (const Cluster& first : predecessors_of(second))
       for (const Workload workload : {one_thread, eight_threads, sync_stream, async_stream, rare})
         for (const milliseconds timeout : {1s, 3s, 10s})
           all.push_back({first, second, workload, timeout});

@@ -23,7 +23,7 @@ constexpr std::size_t kMostLevels = 32;
 struct NoTables {};
 
 /// Whether the broker a gets no message after these calls, while b is healthy.
-bool avoids_a(const Player& play, std::vector<Call> calls) {
+bool avoids_a(const Runner& play, std::vector<Call> calls) {
   calls.insert(calls.begin(), Route{"T", {{"a", 1}, {"b", 1}}});
   calls.insert(calls.end(), kSelectionsOfALook, Select{"T"});
   const std::optional<Answers> answers = play({true, calls});
@@ -36,7 +36,7 @@ bool avoids_a(const Player& play, std::vector<Call> calls) {
 
 class Measurement {
  public:
-  Measurement(const Player& play, const IsolationRule& expected, bool has_clock)
+  Measurement(const Runner& play, const IsolationRule& expected, bool has_clock)
       : play_(play), expected_(expected), has_clock_(has_clock) {}
 
   IsolationRule run() {
@@ -93,7 +93,7 @@ class Measurement {
     find_levels(middle, isolation, high, isolation_at_high);
   }
 
-  const Player& play_;
+  const Runner& play_;
   const IsolationRule& expected_;
   bool has_clock_;
   IsolationRule measured_{.levels = {}, .is_modern = expected_.is_modern};
@@ -132,7 +132,7 @@ std::string tables_as_text(const IsolationRule& rule) {
   return text + "failure:" + std::to_string(rule.after_failure);
 }
 
-IsolationRule measure_tables(const Player& play, const IsolationRule& expected, bool has_clock) {
+IsolationRule measure_tables(const Runner& play, const IsolationRule& expected, bool has_clock) {
   try {
     return Measurement(play, expected, has_clock).run();
   } catch (const NoTables&) {
@@ -140,7 +140,7 @@ IsolationRule measure_tables(const Player& play, const IsolationRule& expected, 
   }
 }
 
-bool isolates_for_ever(const Player& play) {
+bool isolates_for_ever(const Runner& play) {
   try {
     return !avoids_a(play, {}) && avoids_a(play, {Update{"a", 0, true}, Wait{kLongestWait}});
   } catch (const NoTables&) {
@@ -148,7 +148,7 @@ bool isolates_for_ever(const Player& play) {
   }
 }
 
-bool never_isolates(const Player& play) {
+bool never_isolates(const Runner& play) {
   try {
     // If a gets no message while b has failed, the port isolates the wrong broker.
     return !avoids_a(play, {Update{"a", kLongestLatency}}) &&

@@ -216,7 +216,7 @@ class Trial {
   void note_failure(const Scenario& scenario, const Evidence& first, bool has_hung,
                     const std::string& source) {
     const std::size_t most_failures = adapter_.failures() + kMostFailuresToShrink;
-    const Player for_a_while = [&](const Script& script) {
+    const Runner for_a_while = [&](const Script& script) {
       return adapter_.failures() < most_failures ? play(script) : std::nullopt;
     };
     is_impatient_ = has_hung;
@@ -242,7 +242,7 @@ class Trial {
 
   const VerdictOptions& options_;
   LineAdapter adapter_;
-  const Player player_ = [this](const Script& script) { return play(script); };
+  const Runner player_ = [this](const Script& script) { return play(script); };
   Verdict verdict_;
   std::size_t most_failures_ = kMostFailuresToShrink + kMostFailuresAfterAFinding;
   bool is_impatient_ = false;

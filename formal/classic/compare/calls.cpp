@@ -68,7 +68,7 @@ int main(int count, char** arguments) {
   std::ios::sync_with_stdio(false);
   std::mt19937_64 random(std::stoull(arguments[2]));
   for (std::uint64_t left = std::stoull(arguments[1]); left > 0; --left)
-    proptests::play_classic(proptests::random_bytes(random), [&](const auto& state, auto call) {
+    proptests::run_classic(proptests::random_bytes(random), [&](const auto& state, auto call) {
       core::recording::print_calls(state, call, random);
     });
 }

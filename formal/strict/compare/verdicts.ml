@@ -24,21 +24,21 @@ let properties = [
   ("isolated_broker_is_never_chosen", at_latest isolated_broker_is_never_chosen);
   ("avoidance", at_latest avoidance);
   ("return_", at_latest return_);
-  ("delivery", at_latest delivery);
+  ("tries_every_broker", at_latest tries_every_broker);
   ("equal_shares", at_latest equal_shares);
-  ("no_harm", at_latest no_harm);
-  ("copies", at_latest copies);
-  ("one_honest_result", at_latest one_honest_result);
+  ("outlier_keeps_share", at_latest outlier_keeps_share);
+  ("attempts_are_bounded", at_latest attempts_are_bounded);
+  ("one_accurate_result", at_latest one_accurate_result);
   ("chosen_queue_exists", at_latest chosen_queue_exists);
   ("fails_for_a_reason", at_latest fails_for_a_reason);
   ("no_double_share", at_latest no_double_share);
   ("named_queue_is_kept", at_latest named_queue_is_kept);
-  ("failed_broker_rests", at_latest failed_broker_rests);
+  ("failed_broker_is_skipped", at_latest failed_broker_is_skipped);
   ("any_stored_message_counts", at_latest any_stored_message_counts);
-  ("no_needless_copy", at_latest no_needless_copy);
+  ("no_needless_hedge", at_latest no_needless_hedge);
   ("hopeless_send_ends", at_latest hopeless_send_ends);
-  ("stored_beside_a_prompt_broker",
-   fun moments -> stored_beside_a_prompt_broker (List.rev (List.filter (fun m -> m.fits) moments))) ]
+  ("stored_if_one_broker_is_fast",
+   fun moments -> stored_if_one_broker_is_fast (List.rev (List.filter (fun m -> m.fits) moments))) ]
 
 let world = ref (start Z0)
 let latest = Hashtbl.create 8  (* by the first word of a line: the other words *)

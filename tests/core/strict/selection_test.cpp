@@ -185,7 +185,7 @@ TEST_F(StrictSelection, TheRemainingQueuesGetEqualTurns) {
 }
 
 // [ST-15]
-TEST_F(StrictSelection, ARetryDoesNotSkipTheTurnOfAnAlternative) {
+TEST_F(StrictSelection, ARetryDoesNotSkipAnUntriedAvailableBroker) {
   took("c", 5);
   EXPECT_EQ(select(), "a0");
   EXPECT_EQ(select("a"), "c0");

@@ -128,7 +128,7 @@ constexpr FaultItem record_result(FaultItem item, AttemptResult result, Millis w
     result = AttemptResult::refused;
   }
   if (is_confirmation(result)) item.declines = 0;
-  // The code 1 may be about the message, too. So it counts only after other bad news.
+  // The code 1 may be about the message, too. So it counts only after other bad feedback.
   const bool had_error = item.last == AttemptResult::rejected || is_failing(item);
   if (result == AttemptResult::rejected && had_error) result = AttemptResult::failed;
   item.last = result;
@@ -164,7 +164,7 @@ constexpr Millis much_more_than(Millis cost, Millis tolerance) { return 2 * cost
 
 /// [ST-7] The highest cost that is acceptable beside this broker.
 constexpr Millis threshold_from(const FaultItem& item, Millis now, Millis tolerance) {
-  // Quick errors must not isolate the brokers that work.
+  // IsFast errors must not isolate the brokers that work.
   if (is_failing_or_busy(item) || item.declines > 0) return kNoThreshold;
   const Millis least = was_busy(item, now) ? kPenalty : 0;
   return much_more_than(max(expected_cost(item, now), least), tolerance);

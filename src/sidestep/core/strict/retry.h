@@ -82,11 +82,11 @@ constexpr bool is_much_faster(const FaultItem& item, bool other_hangs, Millis wa
       !is_confirmation(item.last) && item.silent_since == kNever && !was_asked_meanwhile;
   // An unknown broker may be just as slow. So the send tries it late, but still in time.
   if (is_unknown && is_late) return true;
-  // Old news may date from before an overload, and hedging would make the overload worse.
-  const bool is_news_fresh = was_attempted && now - item.attempted_at < 2 * wait;
+  // Old feedback may date from before an overload, and hedging would make the overload worse.
+  const bool is_data_fresh = was_attempted && now - item.attempted_at < 2 * wait;
   // A broker that was busy needs its room for messages that no other broker is storing.
   const bool may_take_hedge = other_hangs || !was_busy(item, now);
-  const bool may_be_early = is_news_fresh && may_take_hedge;
+  const bool may_be_early = is_data_fresh && may_take_hedge;
   if (!may_be_early && !is_late) return false;
   return item.last != AttemptResult::none &&
          wait > much_more_than(expected_cost(item, now), tolerance);
