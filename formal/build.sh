@@ -86,6 +86,6 @@ else
   cp "$formal/$rule/compare/functions.ml" "$formal/common/compare.ml" .
   ocamlfind ocamlopt -w -a rule.mli rule.ml functions.ml compare.ml -o compare
   seed=${SIDESTEP_SEED:-$RANDOM}
-  say "running the translated $rule beside the compiled one: $5 random sequences with SIDESTEP_SEED=$seed"
+  say "running the translated $rule against the compiled one: $5 random sequences with SIDESTEP_SEED=$seed"
   "$calls" "$5" "$seed" | ./compare
 fi

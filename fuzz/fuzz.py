@@ -72,7 +72,7 @@ def explain(programs, name, found, log):
     stack = {"UBSAN_OPTIONS": "print_stacktrace=1"}
     told, errors = map(as_text, run(programs / f"sidestep_{name}_replay", kept, **stack))
     scenario, _, broken = told.partition("found: ")
-    # Some finds do not come again: a timeout, a lack of memory, a race.
+    # Some findings are not reproducible: a timeout, a lack of memory, a race.
     what = broken.strip() or crash_in(errors or as_text(log.read_bytes()))
     scenario = (
         f"The scenario. The failure comes with its last event:\n{scenario}\n" if scenario else ""
@@ -88,7 +88,7 @@ To keep it as a test:  cp {kept} fuzz/corpus/{name}/WHAT-IT-BROKE
 
 
 def fuzz(programs, name, seconds, merges):
-    """Returns the report of a find, or None."""
+    """Returns the report of a finding, or None."""
     corpus, folder = Path("fuzz/corpus", name), REPORT / name
     new, log = folder / "new-inputs", folder / "fuzzer.log"
     new.mkdir(parents=True, exist_ok=True)

@@ -40,7 +40,7 @@ struct Ending {
 Ending ending_of(const std::string& input) {
   std::array<int, 2> ends{};
   const pid_t child = pipe(ends.data()) == 0 ? fork() : -1;
-  if (child < 0) throw std::system_error(errno, std::generic_category(), "can't start a child");
+  if (child < 0) throw std::system_error(errno, std::generic_category(), "cannot start a child");
   if (child == 0) print_scenario(input, ends[1]);
   close(ends[1]);
   Ending ending;

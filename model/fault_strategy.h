@@ -21,7 +21,8 @@ using Thread = int;
 /// what happens at a counter's overflow only for `classic` and `modern`.
 enum Behaviour : std::uint8_t {
   v4_0_0,  ///< a retry looks for the last broker
-  v4_8_0,  ///< a retry ignores the last broker; with the switch off, each probe steps the counter
+  v4_8_0,  ///< a retry ignores the last broker; with sendLatencyFaultEnable off, each probe steps
+           ///< the counter
   v4_9_8,  ///< as 4.8.0, but the fallback does not overwrite the list
   v5_1_1,  ///< as 4.8.0, but a retry avoids the last broker
   v5_1_4,  ///< as 5.2.0, but an unreachable broker is never available

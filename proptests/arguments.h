@@ -84,7 +84,7 @@ std::vector<BadCall> bad_calls_of_sends(auto new_send, auto* send, std::int32_t 
        {"report of attempt 0", "attempt", [=] { send->report(0, response, 0, now); }},
        {"report", "attempt", [=] { send->report(attempts + 1, response, 0, now); }},
        {"report", "what", [=] { send->report(attempts, ObservationKind{255}, 0, now); }},
-       {"report of an answer", "code", [=] { send->report(attempts, response, 1, now); }},
+       {"report of a response", "code", [=] { send->report(attempts, response, 1, now); }},
        {"report of an error", "code", [=] { send->report(attempts, broker_error, 0, now); }},
        {"report of silence", "code", [=] { send->report(attempts, silent, 1, now); }}});
   return calls;

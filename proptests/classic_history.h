@@ -1,5 +1,5 @@
 // Histories of the classic algorithm, chosen by bytes. The property tests, the fuzzer and the
-// comparison with the translation to Coq all play them.
+// comparison with the translation to Coq all run them.
 #pragma once
 
 #include <array>

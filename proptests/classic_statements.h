@@ -120,8 +120,7 @@ inline constexpr Statement kAll[] = {
      ClassicBug::latency_is_lower},
     {"selections_only_remove_items", selections_only_remove_items,
      ClassicBug::write_queues_are_fewer},
-    {"picks_from_the_better_half", picks_from_the_better_half,
-     ClassicBug::pick_sees_no_isolation},
+    {"picks_from_the_better_half", picks_from_the_better_half, ClassicBug::pick_sees_no_isolation},
     {"chosen_queue_exists", chosen_queue_exists, ClassicBug::write_queues_are_more},
     {"available_brokers_take_turns", available_brokers_take_turns, ClassicBug::counter_is_lost},
 };

@@ -2,7 +2,7 @@
 
 using namespace sidestep::core;
 
-// Broker 0 answers after 600 ms, at the time 0. Which broker gets a message at the time `now`?
+// Broker 0 responds after 600 ms, at the time 0. Which broker gets a message at the time `now`?
 constexpr BrokerId broker_at(Millis now) {
   classic::FaultItem items[2];  // by broker
   const std::uint32_t lots[] = {0, 1};

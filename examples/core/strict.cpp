@@ -11,7 +11,7 @@ struct Result {
   int code = 0;
 };
 
-// Your transport goes here. It returns by the deadline, with `silent` if no answer has come.
+// Your transport goes here. It returns by the deadline, with `silent` if no response has come.
 // This one finds broker-a down.
 Result send_to(const sidestep::MessageQueue& queue, sidestep::Time /*deadline*/) {
   if (queue.broker_name == "broker-a") return {ObservationKind::connect_refused};

@@ -134,7 +134,7 @@ Proof. intros f now Ok items. call pick_spec; [easy|]. now intros [b f'] [[] ?].
 
 Ltac probe t x i := let Safe := fresh in destruct (probe_spec t x i) as (? & Safe & ? & ?); [done..|]; cbn in Safe.
 
-(* Far from the overflow, a retry with the switch off avoids the last broker if the list has another one.
+(* Far from the overflow, a retry with sendLatencyFaultEnable off avoids the last broker if the list has another one.
    The invariant of the loop: all queues that were probed belong to the last broker. *)
 Lemma other_spec n t last : topic_ok n t -> gives (TopicPublishInfo_select_one_message_queue_1 t last) (fun '(pos, t') =>
   (topic_ok n t' /\ keeps_route t t') /\ 0 <= pos < T.size t' /\
@@ -204,7 +204,7 @@ Proof. intros s now Ok On ? ?. call select_spec; [easy|]. rewrite On. intros [] 
 Lemma retry_is_good : retries_avoid_the_last_broker.
 Proof. intros s last now Ok Off ? ? ?. call select_spec; [easy|]. rewrite Off. intros [] []. auto. Qed.
 
-(* With the switch off, or if nobody is isolated, each first attempt steps the counter once and takes the queue at its position. *)
+(* With sendLatencyFaultEnable off, or if nobody is isolated, each first attempt steps the counter once and takes the queue at its position. *)
 Lemma attempts_follow_the_counter time s k : let c := counter (S.tp_info s) in ok s -> 0 <= c -> 0 <= k < int_max - c ->
   (is_on s = true -> forall i, 0 <= i <= k -> nobody_is_isolated s (time i)) -> fst (first_attempt time s k) = (c + k + 1) mod size s.
 Proof.
@@ -238,7 +238,7 @@ Qed.
 
 (* ---- Updates ---- *)
 
-(* Statement 3: with the switch on, an update isolates a broker as the tables say. With the switch off, it changes nothing. *)
+(* Statement 3: with sendLatencyFaultEnable on, an update isolates a broker as the tables say. With sendLatencyFaultEnable off, it changes nothing. *)
 Lemma update_is_good : updates_isolate_as_the_tables_say.
 Proof.
   intros s b latency isolation now Ok B Now. pose proof Ok as ((? & ? & _) & _ & Levels).

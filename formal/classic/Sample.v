@@ -1,13 +1,13 @@
 (* A state that meets the conditions of the statements. Examples.v and refute.py start from it. *)
 From Sidestep Require Export Statements.
 
-(* Broker 0 answered after 550 ms, and is isolated until 30000. Broker 1 is quick, and has the last of three queues. *)
+(* Broker 0 responded after 550 ms, and is isolated until 30000. Broker 1 is fast, and has the last of three queues. *)
 Definition sample switch counter := S.make
   (L.make (array_of (FaultItem.make true 550 30000) [FaultItem.make true 5 0]) (array_of 0 [1]) 2 (ThreadLocalIndex.make 0))
   (T.make (array_of (Queue.make 0 0) [Queue.make 0 1; Queue.make 1 0]) 3 (array_of 2 [1]) (ThreadLocalIndex.make counter))
   switch (array_of 50 [100; 550]) (array_of 0 [0; 30000]) 3.
 
-(* The sample is a valid state, with the switch on or off. *)
+(* The sample is a valid state, with sendLatencyFaultEnable on or off. *)
 Lemma sample_is_ok switch : ok (sample switch 2).
 Proof.
   repeat split; try easy;

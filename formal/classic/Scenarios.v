@@ -1,5 +1,5 @@
 (* The guarantees that classic.h breaks, each with a scenario. Coq runs the translated code, and checks the queues that it chooses.
-   The switch is on, the tables are Java's, and no counter is close to its overflow. *)
+   sendLatencyFaultEnable is on, the tables are Java's, and no counter is close to its overflow. *)
 From Sidestep Require Import Statements.
 
 Notation a := 0. Notation b := 1. Notation c := 2.
@@ -15,7 +15,7 @@ Definition topic_of (route : list Z) :=
   let queues_of broker := map (fun id => Queue.make broker (Z.of_nat id)) (seq 0 (Z.to_nat (nth (Z.to_nat broker) route 0))) in
   let queues := flat_map queues_of [a; b; c] in
   T.make (array_of (hd Queue.default queues) (tl queues)) (Z.of_nat (length queues)) (array_of (hd 0 route) (tl route)) ThreadLocalIndex.default.
-(* A strategy for three brokers, with the switch on, Java's tables and no fault items. *)
+(* A strategy for three brokers, with sendLatencyFaultEnable on, Java's tables and no fault items. *)
 Definition new_strategy := S.make
   (L.make (array_of FaultItem.default [FaultItem.default; FaultItem.default]) (array_of 0 [1; 2]) 3 ThreadLocalIndex.default)
   (topic_of []) true (array_of 50 [100; 550; 1000; 2000; 3000; 15000]) (array_of 0 [0; 30000; 60000; 120000; 180000; 600000]) 7.

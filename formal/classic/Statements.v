@@ -17,14 +17,14 @@ Definition ok s := table_ok (table s) /\ topic_ok (L.brokers (table s)) (S.tp_in
 
 Definition far_from_overflow t := 0 <= counter t <= int_max - T.size t.
 
-(* ---- 1. With the switch on, a first attempt goes to an available broker if the list has a queue of one. ---- *)
+(* ---- 1. With sendLatencyFaultEnable on, a first attempt goes to an available broker if the list has a queue of one. ---- *)
 
 Definition first_attempts_avoid_isolated_brokers := forall s now,
   ok s -> is_on s = true -> far_from_overflow (S.tp_info s) ->
   some_queue (S.tp_info s) (fun b => available (table s) b now = true) ->
   gives (select s none now) (fun '(pos, s') => available (table s) (broker_at (S.tp_info s') pos) now = true).
 
-(* ---- 2. With the switch off, n first attempts in a row take n different positions of a list of n, so each once. ---- *)
+(* ---- 2. With sendLatencyFaultEnable off, n first attempts in a row take n different positions of a list of n, so each once. ---- *)
 
 Definition first_attempt (time : Z -> Z) s k :=
   value (select (loop 0 k (fun i s => snd (value (select s none (time i)))) s) none (time k)).
@@ -38,7 +38,7 @@ Definition retries_avoid_the_last_broker := forall s last now,
   some_queue (S.tp_info s) (fun b => b <> last) ->
   gives (select s last now) (fun '(pos, s') => broker_at (S.tp_info s') pos <> last).
 
-(* ---- 3. With the switch on, an update isolates a broker for exactly the time that the two tables give. ---- *)
+(* ---- 3. With sendLatencyFaultEnable on, an update isolates a broker for exactly the time that the two tables give. ---- *)
 
 Definition updates_isolate_as_the_tables_say := forall s b latency isolation now,
   ok s -> 0 <= b < L.brokers (table s) -> is_time now ->
@@ -87,7 +87,7 @@ Definition keeps_route t t' := T.write_queue_nums t' = T.write_queue_nums t /\ (
 Definition chosen_queue_exists := forall s last now,
   ok s -> gives (select s last now) (fun '(pos, s') => 0 <= pos < size s' /\ keeps_route (S.tp_info s) (S.tp_info s')).
 
-(* ---- 7. With the switch on, first attempts take the positions of the list in turn while nobody in the list is isolated. ---- *)
+(* ---- 7. With sendLatencyFaultEnable on, first attempts take the positions of the list in turn while nobody in the list is isolated. ---- *)
 
 Definition nobody_is_isolated s now := forall pos, 0 <= pos < size s -> available (table s) (broker_at (S.tp_info s) pos) now = true.
 Definition available_brokers_take_turns := forall time s k, let c := counter (S.tp_info s) in

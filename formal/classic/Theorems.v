@@ -1,20 +1,20 @@
 (* What is proved about the C++ source of the classic algorithm. Statements.v has the wording. *)
 From Sidestep Require Import Statements.
-From Sidestep Require Proofs SendProofs.  (* not imported, so the proofs can't change the meaning of a word *)
+From Sidestep Require Proofs SendProofs.  (* not imported, so the proofs cannot change the meaning of a word *)
 
-(* With the switch on and the counter far from its overflow, a first attempt goes to an available broker if the list has one. *)
+(* With sendLatencyFaultEnable on and the counter far from its overflow, a first attempt goes to an available broker if the list has one. *)
 Theorem first_attempts_avoid_isolated_brokers : Statements.first_attempts_avoid_isolated_brokers.
 Proof. exact Proofs.first_attempt_is_good. Qed.
 
-(* With the switch off and the counter far from its overflow, n first attempts in a row take each of n positions once. *)
+(* With sendLatencyFaultEnable off and the counter far from its overflow, n first attempts in a row take each of n positions once. *)
 Theorem first_attempts_take_turns : Statements.first_attempts_take_turns.
 Proof. exact Proofs.turns_are_good. Qed.
 
-(* With the switch off and the counter far from its overflow, a retry avoids the last broker if the list has another one. *)
+(* With sendLatencyFaultEnable off and the counter far from its overflow, a retry avoids the last broker if the list has another one. *)
 Theorem retries_avoid_the_last_broker : Statements.retries_avoid_the_last_broker.
 Proof. exact Proofs.retry_is_good. Qed.
 
-(* With the switch on, an update isolates a broker for exactly the time that the two tables give. *)
+(* With sendLatencyFaultEnable on, an update isolates a broker for exactly the time that the two tables give. *)
 Theorem updates_isolate_as_the_tables_say : Statements.updates_isolate_as_the_tables_say.
 Proof. exact Proofs.update_is_good. Qed.
 
@@ -34,7 +34,7 @@ Proof. exact Proofs.all_is_defined. Qed.
 Theorem chosen_queue_exists : Statements.chosen_queue_exists.
 Proof. exact Proofs.queue_exists. Qed.
 
-(* With the switch on and no broker of the list isolated, first attempts take the positions in turn until the counter overflows. *)
+(* With sendLatencyFaultEnable on and no broker of the list isolated, first attempts take the positions in turn until the counter overflows. *)
 Theorem available_brokers_take_turns : Statements.available_brokers_take_turns.
 Proof. exact Proofs.turns_with_the_switch_on. Qed.
 

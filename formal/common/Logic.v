@@ -137,7 +137,7 @@ Ltac head_of term := lazymatch term with ?f _ => head_of f | _ => term end.
 Ltac enter := lazymatch goal with |- gives ?code ?Q => let f := head_of code in let body := eval unfold f in code in
   change (gives body Q) end.
 
-(* Executes one statement. It drops a branch whose condition is absurd, and leaves the conditions of safety that it can't prove. *)
+(* Executes one statement. It drops a branch whose condition is absurd, and leaves the conditions of safety that it cannot prove. *)
 Ltac branch := let E := fresh "Branch" in intros E; simplify_in E; try solve [exfalso; clear - E; lia].
 Ltac statement :=
   lazymatch goal with

@@ -1,4 +1,5 @@
-(* The invariant of src/sidestep/core/modern.h: an isolated broker is never chosen while an alternative exists.
+(* The invariant of src/sidestep/core/modern.h: an isolated broker is never chosen while an eligible broker exists,
+   one that is neither isolated nor the last broker. Every alternative is eligible, so this implies `avoids` and `moves-on`.
    Theorems.v has it as a theorem. The functions MQFaultStrategy_… are the translated C++.
    `gives call P`: the call ends without undefined behaviour, and its result has the property P.
    `earns start latency duration`: the two tables give this duration; `levels_ok`: their numbers are in range.

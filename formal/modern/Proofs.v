@@ -117,7 +117,7 @@ Proof.
   specialize (Before j). specialize (Accepts j). lia.
 Qed.
 
-(* The first pass accepts exactly the alternatives, and it sees the whole list. *)
+(* The first pass accepts exactly the eligible brokers, and it sees the whole list. *)
 Lemma invariant_holds : isolated_broker_is_never_chosen.
 Proof.
   intros start history topic last reset random now New [(Topic & ? & Now) Valid]%Forall_cons_iff Far ? (other & P & Free & ?).
@@ -128,7 +128,7 @@ Proof.
   split; [apply Filters|]; arithmetic.
 Qed.
 
-(* An alternative of the guarantees is also one of the invariant. *)
+(* Every alternative is eligible. *)
 Lemma alternative_is_chosen : whenever alternative (fun start history last now b => ~ isolated start history b now /\ b <> last).
 Proof. intros start history topic last reset random now ? ? ? (pos & ? & ? & _ & ?). apply invariant_holds; auto. now exists pos. Qed.
 (* The chosen broker is not isolated, by the invariant. *)

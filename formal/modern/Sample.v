@@ -3,7 +3,7 @@ From Sidestep Require Export WholeSend.
 
 (* The broker 0 has two queues, and the broker 1 has the third. *)
 Definition topic counter := T.make (array_of (Queue.make 0 0) [Queue.make 0 1; Queue.make 1 0]) 3 (ThreadLocalIndex.make counter).
-(* The switch is on, and the tables are Java's. *)
+(* sendLatencyFaultEnable is on, and the tables are Java's. *)
 Definition sample := S.make (L.make {| size_of := 2; get _ := FaultItem.default |} 2) (topic 0) true
   (array_of 50 [100; 550; 1800; 3000; 5000; 15000]) (array_of 0 [0; 2000; 5000; 6000; 10000; 30000]) 7.
 Notation fails b reachable := (Update b 5 true reachable 0).

@@ -98,7 +98,7 @@ Notation is_reachable f b := (value (LatencyFaultTolerance_is_reachable f b)).
 Definition passes filter f last now b :=
   (if filter =? QueueFilter.available then available f b now else is_reachable f b) && negb (b =? last).
 
-(* With the switch on, a pass finds a queue, or it returns kNoQueue after n probes. *)
+(* With sendLatencyFaultEnable on, a pass finds a queue, or it returns kNoQueue after n probes. *)
 Lemma pass_spec s t m filter last now : is_topic s t -> let test := passes filter (table s) last now in
   gives (TopicPublishInfo_select_one_message_queue_4 (advanced t m) filter last (table s) now) (fun result =>
     finds t test m result \/ result = (-1, advanced t (m + T.size t)) /\ misses t test m (m + T.size t + 1)).
@@ -108,7 +108,7 @@ Proof.
   execute. call plain_spec; [easy|]. intros ? <-. execute; auto.
 Qed.
 
-(* With the switch off, a pass finds a queue of another broker, or one more probe follows. *)
+(* With sendLatencyFaultEnable off, a pass finds a queue of another broker, or one more probe follows. *)
 Lemma other_spec s t last : is_topic s t -> let test b := negb (b =? last) in
   gives (TopicPublishInfo_select_one_message_queue_1 (advanced t 0) last) (fun result =>
     finds t test 0 result \/ result = (probe t (T.size t + 1), advanced t (T.size t + 1)) /\ misses t test 0 (T.size t + 1)).

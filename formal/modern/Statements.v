@@ -1,7 +1,7 @@
 (* The seven guarantees for src/sidestep/core/modern.h. Read Invariant.v first: it defines histories and "isolated". *)
 From Sidestep Require Export Invariant.
 
-(* The newest update of the broker says that it is not reachable. With the switch off, updates do not count. *)
+(* The newest update of the broker says that it is not reachable. With sendLatencyFaultEnable off, updates do not count. *)
 Fixpoint unreachable start history broker := match history with
   | [] => false
   | Update b _ _ reachable _ :: older => if b =? broker then is_on start && negb reachable else unreachable start older broker
@@ -26,7 +26,7 @@ Definition whenever (offered chosen : S.t -> list call -> Z -> Z -> Z -> Prop) :
   some_queue topic (offered start history last now) ->
   gives (select (after start history) topic last reset random now) (fun '(pos, _) => chosen start history last now (broker_at topic pos)).
 
-(* In the guarantees an alternative must be reachable, too. So the next two follow from the invariant. *)
+(* An alternative is an eligible broker (Invariant.v) that is also reachable, so the next two follow from the invariant. *)
 Definition alternative start history last now b := ~ isolated start history b now /\ unreachable start history b = false /\ b <> last.
 
 (* [GU-3] No isolated broker is chosen while an alternative exists. *)

@@ -1,6 +1,6 @@
 (* What is proved about the C++ source of the modern algorithm. Invariant.v and Statements.v have the wording. *)
 From Sidestep Require Import WholeSend.
-From Sidestep Require Proofs SendProofs Shares.  (* not imported, so the proofs can't change the meaning of a word *)
+From Sidestep Require Proofs SendProofs Shares.  (* not imported, so the proofs cannot change the meaning of a word *)
 
 (* Far from the counter's overflow, the chosen broker is neither isolated nor the last one, if the list has such a broker. *)
 Theorem isolated_broker_is_never_chosen : Invariant.isolated_broker_is_never_chosen.
@@ -54,7 +54,7 @@ Proof. exact SendProofs.send_is_defined. Qed.
 Theorem send_records_its_failures : WholeSend.send_records_its_failures.
 Proof. exact SendProofs.failures_are_recorded. Qed.
 
-(* While a broker is not isolated, a send fails at no broker twice, whatever other threads do. Premises: the switch is on, the timeout
+(* While a broker is not isolated, a send fails at no broker twice, whatever other threads do. Premises: sendLatencyFaultEnable is on, the timeout
    is shorter than an error's isolation, the failures are transport errors or error codes, and the counter is far from its overflow. *)
 Theorem send_fails_at_no_broker_twice : WholeSend.send_fails_at_no_broker_twice.
 Proof. exact SendProofs.no_broker_fails_twice. Qed.

@@ -41,7 +41,7 @@ Inductive failing (start : S.t) (route : list Z) (good first timeout : Z) : list
     failing start route good first timeout (update_of (snd result) what later :: during ++ before ++ h)
       (report_after start (during ++ before ++ h) (snd result) what code later) (last_broker (snd result) :: tried).
 
-(* With the switch on and a timeout shorter than an error's isolation, such a send has failed at no broker twice.
+(* With sendLatencyFaultEnable on and a timeout shorter than an error's isolation, such a send has failed at no broker twice.
    So if the route has k brokers, attempt k at the latest goes to `good`. *)
 Definition send_fails_at_no_broker_twice := forall start route good first timeout isolation h s tried,
   is_new start -> is_on start = true -> earns start 10000 isolation -> 0 <= timeout < isolation -> In good route ->

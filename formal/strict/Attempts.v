@@ -1,4 +1,4 @@
-(* The attempts of a send, and the fault table, agree with the outsider's notes. *)
+(* The attempts of a send, and the fault table, agree with the observer's notes. *)
 From Sidestep Require Import Basics Items.
 
 Module S := SendState.
@@ -24,13 +24,13 @@ Qed.
 Section WithSizes.
 Variables (brokers_ tolerance_ room : Z).
 
-(* The fault table has the right size, and agrees with the outsider's notes about the brokers, the selections and the usual wait. *)
+(* The fault table has the right size, and agrees with the observer's notes about the brokers, the selections and the usual wait. *)
 Definition table_ok (t : FaultTable.t) (known : Z -> broker) counted usual :=
   size_of (FaultTable.items t) = brokers_ /\ FaultTable.tolerance t = tolerance_ /\ FaultTable.selections t = counted /\
     (0 <= counted < i64_end /\ FaultTable.usual_wait t = usual /\ 0 <= usual <= 1000000) /\
   forall b, item_ok counted (get (FaultTable.items t) b) (known b).
 
-(* The rule's attempt x agrees with the outsider's attempt a. r is the request, and `cap` the per-attempt timeout. *)
+(* The rule's attempt x agrees with the observer's attempt a. r is the request, and `cap` the per-attempt timeout. *)
 Definition same_attempt r cap i (x : A.t) (a : attempt) :=
   Queue.broker (A.queue x) = target a /\ A.since x = since a /\ A.open x = is_open a /\ A.stalled x = stalled a /\
     A.returns x = returns a /\
@@ -48,7 +48,7 @@ Definition send_ok (st : S.t) made (s : send) :=
   S.request st = request s /\ S.attempts st = count (log s) /\ 0 <= count (log s) < i32_end /\
     same_attempts (S.request st) (S.attempt_timeout st) (S.open st) (count (log s)) made (attempts s).
 
-(* The send and the fault table agree with the outsider's notes, at this time. *)
+(* The send and the fault table agree with the observer's notes, at this time. *)
 Definition tracks time (this : StrictSend.t) (n : notes) :=
   StrictSend.now this = time /\ is_time time /\ size_of (StrictSend.attempts this) = room /\ count (log (the_send n)) <= room /\
   table_ok (StrictSend.table this) (brokers n) (selections n) (usual_wait n) /\
@@ -114,7 +114,7 @@ Proof.
   - intros ? (others & -> & Size & Each). apply Done; auto. intros. rewrite Each. cbn. by_cases; auto; lia.
 Qed.
 
-(* `result` matches the outsider's feedback for this observation, once a repeated rejection and a stalled attempt count as neutral. *)
+(* `result` matches the observer's feedback for this observation, once a repeated rejection and a stalled attempt count as neutral. *)
 Definition classifies what code result :=
   (result =? R.stored) || (result =? R.unsafe) = (what =? ObservationKind.response) /\
   forall a now r,
@@ -160,7 +160,7 @@ Section Functions.
 Context {brokers_ tolerance_ room time : Z}.
 Notation follows := (tracks brokers_ tolerance_ room time).
 
-(* close() ends an open attempt, and records its result as the outsider does. *)
+(* close() ends an open attempt, and records its result as the observer does. *)
 Lemma close_spec this n i what code result :
   follows this n -> 0 <= i < count (log (the_send n)) -> is_open (attempts (the_send n) i) = true -> classifies what code result ->
   gives (StrictSend_close this i result) (fun next =>
@@ -192,7 +192,7 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_close : simpl never.
 
-(* finish() ends the send with the given ending and code, and gives up the open attempts as the outsider does. *)
+(* finish() ends the send with the given ending and code, and gives up the open attempts as the observer does. *)
 Lemma finish_spec this n ending code : follows this n ->
   gives (StrictSend_finish this ending code) (fun '(action, next) =>
     SendAction.kind action = SendActionKind.finish /\ SendEnd.ending (SendAction.end_ action) = ending /\
@@ -237,7 +237,7 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_mark_stalled : simpl never.
 
-(* open_attempt() finds the same attempt as the outsider, but counts from 1. *)
+(* open_attempt() finds the same attempt as the observer, but counts from 1. *)
 Lemma open_attempt_spec this n number : follows this n ->
   gives (StrictSend_open_attempt this number) (fun found => found = find_open (the_send n) number + 1).
 Proof.
@@ -272,7 +272,7 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_newest_open : simpl never.
 
-(* start() opens an attempt as the outsider notes it, and waits at most for its hedging delay.
+(* start() opens an attempt as the observer notes it, and waits at most for its hedging delay.
    `counting` is the fault table with this selection counted. *)
 Lemma start_spec this n counting x resent :
   let st := StrictSend.state this in let s := the_send n in let broker := Queue.broker (A.queue x) in let after :=

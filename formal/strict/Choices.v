@@ -34,7 +34,7 @@ Proof. pose proof (has_ranges Ok). eapply threshold_from_spec; [apply Ok|lia..].
 
 Definition is_calm_baseline s := is_baseline (item (id_at s)) = true /\ busy_lately (item (id_at s)) time = false.
 
-(* has_steady_broker() holds only if the list has a standard that was not busy within 10 s. *)
+(* has_steady_broker() holds only if the list has a baseline that was not busy within 10 s. *)
 Lemma has_steady_broker_spec :
   gives (has_steady_broker view) (fun found => found = true -> exists s, 0 <= s < Turn.seats turn /\ is_calm_baseline s).
 Proof.
@@ -76,7 +76,7 @@ Proof.
   unfold seat_threshold. lia.
 Qed.
 
-(* A list with a standard has a threshold. *)
+(* A list with a baseline has a threshold. *)
 Lemma threshold_exists seat : 0 <= seat < Turn.seats turn -> is_baseline (item (id_at seat)) = true -> threshold <> time_end.
 Proof.
   intros S Baseline. destruct threshold_spec as (_ & Below & _). fold threshold in Below.
@@ -165,7 +165,7 @@ Proof.
 Qed.
 
 (* Without a candidate, nothing is chosen. Otherwise the chosen broker is no worse than any untried candidate,
-   and the cursor passes over no queue of an alternative. *)
+   and the cursor passes over no queue of an untried available broker. *)
 Definition is_choice choice :=
   let place := Choice.place choice in
   let chosen := broker_of turn place in

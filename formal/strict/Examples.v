@@ -59,7 +59,7 @@ Proof. now vm_compute. Qed.
 Example final_error_ends_the_send : forbids hopeless_send_ends waits [begins 1 0; sees 1 5 ObservationKind.broker_error 13].
 Proof. now vm_compute. Qed.
 
-(* Property 10 covers default settings and quick earlier sends. Then a and b fall silent, and the timers come in time. *)
+(* Property 10 covers default settings and fast earlier sends. Then a and b stop responding, and the timers come in time. *)
 Notation c := 2.
 Definition three_brokers :=
   Turn.make (array_of (TurnEntry.make 0 0 0) [TurnEntry.make 1 0 1; TurnEntry.make 2 0 2]) 3

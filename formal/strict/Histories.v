@@ -211,7 +211,7 @@ End AReply.
 
 (* ---- The world ---- *)
 
-(* A send has not begun, or it agrees with the outsider's notes. *)
+(* A send has not begun, or it agrees with the observer's notes. *)
 Definition caller_ok brokers_ (c : caller) :=
   match watched c with
   | None => state_of c = S.default

@@ -1,4 +1,4 @@
-(* A producer with any number of brokers, topics and sends, and an outsider who watches it. *)
+(* A producer with any number of brokers, topics and sends, and an observer who watches it. *)
 From Sidestep Require Import Machine Source Producer Observer Properties.
 
 Inductive happening :=
@@ -51,7 +51,7 @@ Definition resent_by s e :=
   if is_about_attempt e && (SendEvent.what e =? ObservationKind.broker_error) && (SendEvent.code e =? 1500) && negb (is_resend a) then Some a
     else None.
 
-(* The moment that the outsider sees when the rule gives the reply r to the event e. *)
+(* The moment that the observer sees when the rule gives the reply r to the event e. *)
 Definition moment_of w (c : caller) (t : topic) time e (r : reply) :=
   let s := match watched c with Some s => s | None =>
     Build_send (SendEvent.request e) time (fun _ => no_attempt) [] end in

@@ -1,4 +1,4 @@
-(* A fault item agrees with what the outsider knows of its broker. *)
+(* A fault item agrees with what the observer knows of its broker. *)
 From Sidestep Require Import Basics.
 
 Module R := AttemptResult.
@@ -22,7 +22,7 @@ Definition in_range count (i : FaultItem.t) :=
   -1 <= FaultItem.attempted_at i < time_end /\ -1 <= FaultItem.silent_since i < time_end /\ -1 <= FaultItem.busy_at i < time_end /\
   0 <= FaultItem.declines i <= 8.
 
-(* The members `last` and `latest` of a fault item agree with the latest result that the outsider has noted. *)
+(* The members `last` and `latest` of a fault item agree with the latest result that the observer has noted. *)
 Definition fits_last (r : result) l latest :=
   match r with
   | Untried => l = R.none /\ latest = 0
@@ -35,7 +35,7 @@ Definition fits_last (r : result) l latest :=
   | Unknown => l <> R.stored /\ l <> R.unsafe
   end.
 
-(* The members `last`, `cost` and `latest` agree with the two latest results that the outsider has noted. *)
+(* The members `last`, `cost` and `latest` agree with the two latest results that the observer has noted. *)
 Definition fits_both (r before : result) l cost latest :=
   match r, before with
   | Stored least _, Stored other most => Z.min least other <= cost <= most
@@ -48,7 +48,7 @@ Definition fits_both (r before : result) l cost latest :=
   | _, _ => True
   end.
 
-(* A fault item is in range, and agrees with the outsider's notes about its broker. *)
+(* A fault item is in range, and agrees with the observer's notes about its broker. *)
 Definition item_ok count (i : FaultItem.t) (b : broker) :=
   in_range count i /\
   (tried_at b = FaultItem.attempted_at i /\ tried_after b = FaultItem.selections i /\ asked_at b = FaultItem.silent_since i /\
@@ -77,7 +77,7 @@ Lemma record_attempt_ok count i b time :
   item_ok count i b -> is_time time -> gives (record_attempt i (Now.make time count)) (fun i => item_ok count i (note_start time count b)).
 Proof. intros. open_item. enter. execute; unfold item_ok, in_range; cbn; splits; auto; clear Failing; arithmetic. Qed.
 
-(* `result` is the rule's name for the feedback that the outsider has noted. *)
+(* `result` is the rule's name for the feedback that the observer has noted. *)
 Definition means feedback (a : attempt) now result :=
   match feedback with
   | Result (Stored least most) => result = R.stored /\ most = waited (since a) now /\ least = if stalled a then 0 else most
@@ -91,7 +91,7 @@ Definition means feedback (a : attempt) now result :=
   | Nothing => result = R.neutral
   end.
 
-(* record_result() keeps the fault item in agreement with the notes, if it gets the result and the wait that the outsider saw. *)
+(* record_result() keeps the fault item in agreement with the notes, if it gets the result and the wait that the observer saw. *)
 Lemma record_result_ok count i b feedback a now result wait :
   item_ok count i b -> is_time now -> means feedback a now result -> wait = (if stalled a then 0 else passed_since (since a) now) ->
   gives (record_result i result wait now) (fun i => item_ok count i (note_feedback feedback a now b)).
@@ -131,7 +131,7 @@ Definition is_threshold_from i now tolerance t :=
 #[global] Arguments is_threshold_from i now tolerance t /.
 
 (* threshold_from() gives twice the expected cost plus the tolerance, or at least that if the broker was busy.
-   A broker that is no standard (ST-7) sets no threshold. *)
+   A broker that is not a baseline (ST-7) sets no threshold. *)
 Lemma threshold_from_spec count i now tolerance :
   in_range count i -> is_time now -> 1 <= tolerance <= 1000000 ->
   gives (threshold_from i now tolerance) (is_threshold_from i now tolerance).
@@ -140,7 +140,7 @@ Proof.
   enter. execute; simplify; arithmetic.
 Qed.
 
-(* is_steady() accepts only a broker that is a standard, and was not busy within 10 s. *)
+(* is_steady() accepts only a broker that is a baseline, and was not busy within 10 s. *)
 Lemma is_steady_spec count i now tolerance :
   in_range count i -> is_time now -> 1 <= tolerance <= 1000000 ->
   gives (is_steady i now tolerance) (fun steady => steady = true -> is_baseline i = true /\ busy_lately i now = false).

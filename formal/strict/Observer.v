@@ -1,4 +1,4 @@
-(* What an outsider notes about a producer, from its events and actions alone. Times are in ms.
+(* What an observer notes about a producer, from its events and actions alone. Times are in ms.
    This file takes only the words of events and actions from Source.v. It calls no function of the rule, and reads no fault item. *)
 From Sidestep Require Import Machine Source.
 
@@ -18,7 +18,7 @@ Record attempt := {
   returns : bool;     (* the send had tried this broker before *)
   stalled : bool;     (* an event came more than 100 ms after the timer was due, so the client itself was slow *)
   queue_id : Z;
-  has_refused : bool }.  (* it has ended because the broker can't take this message at all *)
+  has_refused : bool }.  (* it has ended because the broker cannot take this message at all *)
 
 Definition no_attempt := Build_attempt 0 0 0 false false false false 0 false.
 
@@ -52,12 +52,12 @@ Definition has_tried s broker := some_attempt s (fun a => target a =? broker).
 
 Inductive result :=
 | Untried
-| Stored (least most : Z)  (* with the status OK; the answer took between `least` and `most` *)
+| Stored (least most : Z)  (* with the status OK; the response took between `least` and `most` *)
 | Unsafe (least most : Z)  (* stored with another status; the same holds *)
 | Rejected                 (* the code 1 *)
 | Busy                     (* the code 2 *)
 | Failed                   (* the code 14, no connection, a broken one, or 8 declined messages in a row *)
-| GivenUp (silence : Z)    (* the broker had answered nothing for so long *)
+| GivenUp (silence : Z)    (* the broker had not responded for so long *)
 | Unknown.
 
 Record broker := {
@@ -110,12 +110,12 @@ Definition note_feedback feedback (a : attempt) now b :=
   | Result r => note_result r now b
   | Declined => if declines b <? 7 then note_no_result (declines b + 1) b
                 else note_result Failed now (note_no_result 8 b)
-  | Unanswered => if silence_of b now <? waited (since a) now then b  (* it has answered others: only one answer is lost *)
+  | Unanswered => if silence_of b now <? waited (since a) now then b  (* it has responded to others: only one response is lost *)
                   else note_result (GivenUp (silence_of b now)) now b
   | Nothing => note_no_result (declines b) b
   end.
 
-(* A oneway attempt expects no answer, so it counts only if it ends with feedback. *)
+(* A oneway attempt expects no response, so it counts only if it ends with feedback. *)
 Definition note_end (oneway : bool) feedback a now selections b :=
   if oneway then match feedback with Nothing => b | _ => note_feedback feedback a now (note_start (since a) selections b) end
   else note_feedback feedback a now b.

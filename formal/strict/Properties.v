@@ -52,7 +52,7 @@ Definition lateness b :=
 Definition has_gap b time number :=
   ((tried_at b =? never) || (passed_since (tried_at b) (now m) >=? time)) && (selections (noted m) - tried_after b >=? number).
 
-(* Whether the chosen broker has had a long enough gap since its last attempt, beside a broker that works with this delay. *)
+(* Whether the chosen broker has had a long enough gap since its last attempt, given another broker that works with this delay. *)
 Definition has_gap_against delay b :=
   let acceptable := 2 * delay + tolerance m in
   let growing_gap := Z.min (3 * lateness b) longest_gap in
@@ -255,7 +255,7 @@ Definition expects_response margin := some_attempt s (fun a =>
                | Unsafe least most => is_near (least + 500) (most + 500)
                | _ => false
                end).
-(* How long a send may wait beside a prompt broker with this delay. *)
+(* How long a send may wait if a fast broker has this delay. *)
 Definition wait_limit_given delay :=
   let hedges_early := others_are_fresh && negb (expects_response (2 * delay + tolerance m)) in
   Z.max (if hedges_early then Z.min cap (3 * measure) else 3 * measure) (4 * delay + 3 * tolerance m).

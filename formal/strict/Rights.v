@@ -1,4 +1,4 @@
-(* What a choice means to the outsider: the properties 1, 2, 3, 5, 6 and 9, and the part of 4 that is about the selection. *)
+(* What a choice means to the observer: the properties 1, 2, 3, 5, 6 and 9, and the part of 4 that is about the selection. *)
 From Sidestep Require Import Basics Items Turns Choices.
 
 Definition view_at m items marks :=
@@ -42,7 +42,7 @@ Definition suits m (item : FaultItem.t) b tried :=
   forall delay, is_prompt m delay -> 0 < count (log (send_at m)) -> FaultItem.last item = R.stored /\
     expected item (now m) <= 2 * delay + tolerance m.
 
-(* No queue has been passed over so often that the cursor can't reach it in time.
+(* No queue has been passed over so often that the cursor cannot reach it in time.
    And a queue that has waited since the first attempt at another queue comes before that queue. *)
 Definition is_due (turn : Turn.t) (passed : reason -> Z -> Z) cursor :=
   -2147483648 <= cursor < i32_end /\
@@ -61,7 +61,7 @@ Notation known b := (brokers (noted m) b).
 Notation T := (threshold view).
 Notation is_seat s := (0 <= s < Turn.seats turn).
 
-(* The view of the selection is valid, and its fault items and marks agree with the outsider's notes. *)
+(* The view of the selection is valid, and its fault items and marks agree with the observer's notes. *)
 Record sees : Prop := {
   is_view : view_ok brokers_ view;
   sees_items : forall b, item_ok (selections (noted m)) (get items b) (known b);

@@ -40,7 +40,7 @@ Ltac open_records Records :=
   pose proof Records as [(Began & Cap & Timer & Left & Numbers) LogFacts]; cbn in Began, Cap, Timer, Left, Numbers;
   match type of Began with ?started = _ => subst started end.
 
-(* Proves the records for a changed state. Each fact about the log gets only its own old version, so that lia stays quick. *)
+(* Proves the records for a changed state. Each fact about the log gets only its own old version, so that lia stays fast. *)
 Lemma each (A A' B B' : Prop) : (A -> A') -> (B -> B') -> A /\ B -> A' /\ B'. Proof. tauto. Qed.
 Ltac keep_records LogFacts :=
   split; [unfold numbers; simplify; try arithmetic|
@@ -70,8 +70,8 @@ Lemma much_faster_safe count item hangs wait wait_limit time tolerance :
   in_range count item -> is_time time -> is_time wait -> - time_end < wait_limit < time_end -> 1 <= tolerance <= 1000000 ->
     gives (is_much_faster item hangs wait wait_limit time tolerance) (fun _ => True).
 Proof. unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since item) time). enter. now execute. Qed.
-(* Three cases in which a broker is much faster. After a long wait: a quick broker with any store status, or a new broker.
-   Before that: a quick broker with the status OK that was tried recently, and was not busy. *)
+(* Three cases in which a broker is much faster. After a long wait: a fast broker with any store status, or a new broker.
+   Before that: a fast broker with the status OK that was tried recently, and was not busy. *)
 Definition seems_much_faster item wait wait_limit time tolerance :=
   FaultItem.last item = R.stored /\ 2 * expected item time + tolerance < wait /\
     (3 * wait_limit <= wait \/
@@ -192,7 +192,7 @@ Lemma can_try_means m st : records st (send_at m) -> can_try_another_broker m = 
 Proof. intros [(_ & _ & _ & Left & _) (_ & _ & Looking & Final & _)]. unfold can_try_another_broker. rewrite !andb_true_iff. lia.
 Qed.
 
-(* The send can't go on, for a reason that the properties accept. *)
+(* The send cannot go on, for a reason that the properties accept. *)
 Notation is_stuck m := (can_try_another_broker m = false /\ has_reason_to_fail m = true).
 
 (* A finish keeps the properties if it reports what happened, and any failure has an accepted reason. *)
@@ -264,7 +264,7 @@ Proof. intros [Numbers LogFacts]. unfold after_wait. destruct (has_untried_broke
 unfold log_facts. cbn. tauto. Qed.
 
 Notation may_go_on st s := (count (log s) = 0 \/ 0 < S.open st \/ 0 < S.attempts_left st /\ S.is_final st = false).
-(* If the state says that the send may go on, so do the outsider's notes. *)
+(* If the state says that the send may go on, so do the observer's notes. *)
 Lemma state_has_hope m this e : follows m this (noted m) -> may_go_on (state this) (send_at m) ->
   records (state this) (send_at m) \/ records (state this) (note WaitsWithAllTried (send_at m)) \/
   records (state this) (note (LooksUpUntil e) (send_at m)) -> has_hope m.

@@ -2,7 +2,7 @@
    `always` means at every moment of every history (History.v): any number of topics, sends and events, up to 65,536 queues a list.
    A broker has its share if, in a list of n queues, fewer than n first attempts in a row pass over any one of its queues. *)
 From Sidestep Require Import Machine Source Producer Properties History.
-From Sidestep Require Turns Sends Histories WholeSend.  (* not imported, so the proofs can't change the meaning of a word *)
+From Sidestep Require Turns Sends Histories WholeSend.  (* not imported, so the proofs cannot change the meaning of a word *)
 
 Ltac by_induction := apply Histories.is_kept; intros m Kept; try (apply andb_true_iff; split; apply Kept); apply Kept.
 Ltac as_no_waste := apply Histories.is_kept; intros m Kept;
@@ -31,7 +31,7 @@ Proof. by_induction. Qed.
 Theorem equal_shares : always Properties.equal_shares.
 Proof. by_induction. Qed.
 
-(* Property 6. One rejected message, one slow answer or a few declined messages do not cost a fast broker its share. *)
+(* Property 6. One rejected message, one slow response or a few declined messages do not cost a fast broker its share. *)
 Theorem outlier_keeps_share : always Properties.outlier_keeps_share.
 Proof. by_induction. Qed.
 

@@ -190,7 +190,7 @@ Proof.
   clear - Few Ranges Start Time Settings Calm Punctual. cbn in *. arithmetic.
 Qed.
 
-(* A wait beside the good broker leaves the reserve. *)
+(* A wait while the good broker is untried leaves the reserve. *)
 Lemma wait_leaves_reserve : does m SendActionKind.wait = true -> 0 <= now m -> 0 < limit ->
   0 < count (log s) /\ now m + limit + reserve (count (log s)) (queries (log s)) <= deadline s.
 Proof.

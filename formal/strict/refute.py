@@ -1,4 +1,4 @@
-"""Injects bugs in a copy of src/sidestep/core, and checks that the proofs can't accept them.
+"""Injects bugs in a copy of src/sidestep/core, and checks that the proofs cannot accept them.
 
 usage: refute.py FOLDER WRONG_RULES
 

@@ -22,9 +22,9 @@ bool is_final(ObservationKind what, std::int32_t code, bool named);
 std::optional<Ending> ending_if_aborted(ObservationKind what);
 /// Whether the broker asks for a new connection.
 bool is_go_away(ObservationKind what, std::int32_t code);
-/// Whether the broker can't take this message.
+/// Whether the broker cannot take this message.
 bool refuses_message(ObservationKind what, std::int32_t code);
-/// Whether the route may be out of date, because of the broker's answer or because the broker has
+/// Whether the route may be out of date, because of the broker's response or because the broker has
 /// no address.
 bool suggests_stale_route(ObservationKind what, std::int32_t code);
 bool is_connect_failure(ObservationKind what);

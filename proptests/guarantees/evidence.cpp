@@ -31,7 +31,7 @@ std::string words_for(const Call& call, const IsolationRule& rule) {
     return (select->last.empty() ? "send to " : "retry after " + select->last + " in ") +
            select->topic;
   if (const auto* update = std::get_if<Update>(&call)) {
-    return update->broker + (update->failed ? " fails" : " answers") + " after " +
+    return update->broker + (update->failed ? " fails" : " responds") + " after " +
            std::to_string(update->latency) + " ms" +
            (rule.is_modern && !update->reachable ? ", and is marked unreachable" : "");
   }

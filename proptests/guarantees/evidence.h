@@ -19,10 +19,10 @@ struct Search {
   /// If set, only these breaches count.
   std::function<bool(const Script&, const Breach&)> accepts{};
 
-  /// Plays the script up to `tries` times, because a port may start at a random queue.
+  /// Runs the script up to `tries` times, because a port may start at a random queue.
   std::optional<Evidence> in(const Script& script, std::size_t tries) const;
   /// The evidence of the simplest scenario that still breaks the guarantee. `evidence` is that of
-  /// `scenario`. The search plays at most `most_scenarios` variants, so a slow machine finds the
+  /// `scenario`. The search runs at most `most_scenarios` variants, so a slow machine finds the
   /// same.
   Evidence shrink(Scenario scenario, Evidence evidence, std::size_t most_scenarios = 3000) const;
 };

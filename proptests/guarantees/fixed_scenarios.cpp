@@ -1,4 +1,4 @@
-// The scenarios that each run plays first. They also open the tables in spec/.
+// The scenarios that run first. They also open the tables in spec/.
 #include <algorithm>
 
 #include "proptests/guarantees/scenario.h"
@@ -53,16 +53,17 @@ std::vector<NamedScenario> situations(const IsolationRule& rule) {
       {"brokers with unequal numbers of queues",
        {true, {Route{"T", {{kA, 1}, {kB, 4}}}, kFirstAttempts}}},
       {"two topics in turn", {true, {kTwoBrokers, other_topic, Rounds{{"T", "U"}}}}},
-      {"the switch is off", {false, {kThreeBrokers, fails(kA), kFirstAttempts, retries_after(kA)}}},
+      {"sendLatencyFaultEnable is off",
+       {false, {kThreeBrokers, fails(kA), kFirstAttempts, retries_after(kA)}}},
       {"a retry while no broker is isolated", {true, {kThreeBrokers, retries_after(kA)}}},
       {"a retry after a failure", {true, {kThreeBrokers, fails(kA), retries_after(kA)}}},
       {"a retry while another broker is isolated",
        {true, {kThreeBrokers, fails(kA), fails(kB), retries_after(kA)}}},
       {"a retry after a healthy broker while another is isolated",
        {true, {kThreeBrokers, fails(kB), retries_after(kA)}}},
-      {"a quick answer during an isolation",
+      {"a fast response during an isolation",
        {true, {kTwoBrokers, fails(kA), Update{kA, kFast}, kFirstAttempts}}},
-      {"a slow answer during an isolation",
+      {"a slow response during an isolation",
        {true, {kTwoBrokers, fails(kA), Update{kA, 550}, half, kFirstAttempts}}},
       {"a second failure during an isolation",
        {true,

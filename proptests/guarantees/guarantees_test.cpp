@@ -47,7 +47,8 @@ std::string broken_by(const char* name) {
   const Runner runner = java_runner(release, rule);
   for (const NamedScenario& named : scenarios) {
     const Script script = script_of(named.scenario).value();
-    for (const Breach& breach : judge(rule, script, *runner(script))) broken.insert(breach.guarantee);
+    for (const Breach& breach : judge(rule, script, *runner(script)))
+      broken.insert(breach.guarantee);
   }
   std::string names;
   for (const Guarantee guarantee : broken) names += std::string(text_of(guarantee).name) + " ";

@@ -23,7 +23,7 @@ JavaRelease java_release(const std::string& name);
 IsolationRule isolation_rule_of(model::Behaviour behaviour);
 
 /// Runs scripts on the model, with the tables of `rule`. Each run starts the counters at other
-/// numbers, far from their overflow. Two players give the same series of answers.
+/// numbers, far from their overflow. Two runners give the same series of answers.
 Runner java_runner(model::Behaviour behaviour, const IsolationRule& rule);
 
 }  // namespace sidestep::guarantees

@@ -15,7 +15,8 @@ bool add_rounds(std::vector<Call>& calls, const Rounds& rounds, const Routes& ro
     most_queues = std::max(most_queues, queues_of(routes.at(topic)).size());
   }
   for (std::size_t turn = 0; turn < kRounds * most_queues; ++turn) {
-    if (turn > 0 && !rounds.responding.empty()) calls.emplace_back(Update{rounds.responding, kFast});
+    if (turn > 0 && !rounds.responding.empty())
+      calls.emplace_back(Update{rounds.responding, kFast});
     for (const std::string& topic : rounds.topics) calls.emplace_back(Select{topic, rounds.last});
   }
   return true;

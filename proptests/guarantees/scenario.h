@@ -12,7 +12,7 @@ namespace sidestep::guarantees {
 struct Rounds {
   std::vector<std::string> topics;  ///< they take turns
   std::string last{};               ///< as in Select
-  std::string responding{};          ///< if set, this broker answers quickly after each turn
+  std::string responding{};         ///< if set, this broker responds quickly after each turn
   bool operator==(const Rounds&) const = default;
 };
 

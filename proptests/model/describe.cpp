@@ -29,7 +29,8 @@ std::string describe(const Call& call) {
     case Call::wait: return text(call.time, " ms pass");
     case Call::set_route: return topic + " gets the route" + entries_of(call.route);
     case Call::set_counter: return by_thread("restarts its counter of ", topic);
-    case Call::set_switch: return call.on ? "the switch is on" : "the switch is off";
+    case Call::set_switch:
+      return call.on ? "sendLatencyFaultEnable is on" : "sendLatencyFaultEnable is off";
     case Call::set_tables: return "the latency table is" + entries_of(call.table);
     case Call::update:
       return text("update ", call.broker, ": ", call.time, " ms", call.failed ? ", failed" : "",

@@ -34,7 +34,8 @@ BrokerFeedback feedback_of(const AttemptNotes& attempt, AttemptEnd end, Millis w
       // the same message again says nothing
       if (end.code == 1) return attempt.returns ? BrokerFeedback{} : result(BrokerResult::rejected);
       if (end.code == 2) return result(BrokerResult::busy);
-      return end.code == 14 ? result(BrokerResult::failed) : BrokerFeedback{BrokerFeedback::declined};
+      return end.code == 14 ? result(BrokerResult::failed)
+                            : BrokerFeedback{BrokerFeedback::declined};
     case ObservationKind::send_failed:
     case ObservationKind::undecodable:
     case ObservationKind::closed_fresh: return result(BrokerResult::failed);
@@ -46,7 +47,8 @@ BrokerFeedback feedback_of(const AttemptNotes& attempt, AttemptEnd end, Millis w
 
 void note_feedback(BrokerNotes& broker, BrokerFeedback feedback, Millis wait, Millis now) {
   if (feedback.kind == BrokerFeedback::unanswered) {
-    if (broker.silence(now) < wait) return;  // it has answered others: only one answer is lost
+    if (broker.silence(now) < wait)
+      return;  // it has responded to others: only one response is lost
     feedback = {BrokerFeedback::result, {BrokerResult::given_up, broker.silence(now)}};
   }
   broker.asked_at = core::kNever;
@@ -83,7 +85,7 @@ std::optional<std::int32_t> sending_slot(const Event& event) {
   return std::nullopt;
 }
 
-/// Whether a send waits for the event. An outsider can't tell when exactly it stops
+/// Whether a send waits for the event. An observer cannot tell when exactly it stops
 /// waiting for a route.
 bool waits_for(SendNotes& send, const Event& event, bool is_ignored) {
   if (std::holds_alternative<Begin>(event)) return !send.is_open;
@@ -232,7 +234,7 @@ void Observer::end_attempt(const SendNotes& send, AttemptNotes& attempt, Attempt
   attempt.is_open = false;
   const Millis wait = wait_of_attempt(attempt, now_);
   const BrokerFeedback feedback = feedback_of(attempt, end, wait);
-  if (send.request.oneway) {  // it expects no answer, so it counts only if it ends with feedback
+  if (send.request.oneway) {  // it expects no response, so it counts only if it ends with feedback
     if (feedback.kind == BrokerFeedback::nothing) return;
     note_start(*attempt.target, attempt.since, selections_);
   }

@@ -1,4 +1,4 @@
-// What an outsider notes about a producer, from its events and their outcomes alone. Times are in
+// What an observer notes about a producer, from its events and their outcomes alone. Times are in
 // ms.
 // The observer calls no function of the rule, and reads no fault item. formal/strict/Observer.v
 // takes the same notes.
@@ -31,12 +31,12 @@ inline bool no_connection(ObservationKind what) {
 struct BrokerResult {
   enum Kind : std::uint8_t {
     untried,
-    stored,    ///< with the status OK; the answer took between `least` and `most`
+    stored,    ///< with the status OK; the response took between `least` and `most`
     unsafe,    ///< stored with another status; the same holds
     rejected,  ///< the code 1
     busy,      ///< the code 2
     failed,    ///< the code 14, no connection, a broken one, or 8 declined messages in a row
-    given_up,  ///< the broker had answered nothing for the time `least`
+    given_up,  ///< the broker had not responded for the time `least`
     unknown,
   };
   Kind kind = untried;
@@ -110,7 +110,7 @@ struct SendNotes {
   TopicNotes* topic = nullptr;
   Millis began = 0;
   Millis timer_due = 0;
-  Millis looks_up_until = core::kNever;  ///< kNever: no route query is without an answer
+  Millis looks_up_until = core::kNever;  ///< kNever: no route query is without a response
   std::vector<AttemptNotes> attempts{};
   std::vector<AttemptEnd> ends{};           ///< in the order in which they came
   std::size_t ends_before_route_query = 0;  ///< how many of them came before the latest route query

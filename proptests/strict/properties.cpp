@@ -197,7 +197,7 @@ bool had_final_error(const SendNotes& s) {
   });
 }
 
-/// The broker can't take this message at all.
+/// The broker cannot take this message at all.
 bool is_refusal(AttemptEnd end) {
   constexpr std::array kRefusing{16, 17, 204, 205};
   return end.what == ObservationKind::no_address ||
@@ -427,15 +427,15 @@ namespace properties {
 Finding isolated_broker_is_never_chosen(const SendMoment& m) {
   if (!m.chooses()) return {};
   const auto is_isolated = [&](const BrokerNotes& b) { return m.isolated.contains(b.name); };
-  const BrokerNotes* const alternative =
+  const BrokerNotes* const untried_available =
       some_broker(m, [&](const BrokerNotes& b) { return !m.send.has_tried(b) && !is_isolated(b); });
   // `strict` never isolates all brokers of a list
-  if (alternative == nullptr && !m.is_first()) return {};
+  if (untried_available == nullptr && !m.is_first()) return {};
   if (!is_isolated(*m.chosen)) return holds_if_at_stake(some_broker(m, is_isolated) != nullptr);
   return broken_by("the attempt goes to the isolated broker " + m.chosen->name +
-                   (alternative
-                        ? ", although broker " + alternative->name + " is available and untried"
-                        : ", and all others are isolated, too"));
+                   (untried_available ? ", although broker " + untried_available->name +
+                                            " is available and untried"
+                                      : ", and all others are isolated, too"));
 }
 
 // [ST-9] [ST-10]
@@ -459,20 +459,20 @@ Finding avoidance(const SendMoment& m) {
   };
   if (!needs_gap(*m.chosen)) return holds_if_at_stake(some_broker(m, needs_gap) != nullptr);
   return broken_by("broker " + m.chosen->name +
-                   (has_failed(*m.chosen) ? " has failed" : " is in fault") +
+                   (has_failed(*m.chosen) ? " has failed" : " is unhealthy") +
                    ", but gets a first attempt " + in_ms(passed_since(m.chosen->tried_at, m.now)) +
-                   " after its last attempt. Another broker answers within " + in_ms(*best));
+                   " after its last attempt. Another broker responds within " + in_ms(*best));
 }
 
 // [ST-12] [ST-15]
 Finding return_(const SendMoment& m) {
-  return keeps_share(m, Right::recovered, "answers promptly or has had no attempt for 30 s");
+  return keeps_share(m, Right::recovered, "responds promptly or has had no attempt for 30 s");
 }
 Finding equal_shares(const SendMoment& m) {
   return keeps_share(m, Right::as_fast, "is about as fast as the fastest");
 }
 Finding outlier_keeps_share(const SendMoment& m) {
-  return keeps_share(m, Right::after_outlier, "has had only one bad message or one slow answer");
+  return keeps_share(m, Right::after_outlier, "has had only one bad message or one slow response");
 }
 
 // [ST-14] [ST-23] [ST-34]
@@ -513,7 +513,7 @@ Finding tries_every_broker(const SendMoment& m) {
     };
     if (const BrokerNotes* const better = prompt_broker(m, is_waited_for_too_long))
       return broken_by("the send goes on waiting, although broker " + better->name +
-                       " answers promptly");
+                       " responds promptly");
   }
   return holds_if_at_stake(!m.is_first());
 }
@@ -657,7 +657,7 @@ Finding no_needless_hedge(const SendMoment& m) {
   });
   if (b.was_busy(m.now) && !may_hang) return broken_by(hedge + "that broker was busy");
   if (b.last.kind == BrokerResult::untried || m.now - b.tried_at >= 2 * wait)
-    return broken_by(hedge + "the producer has no fresh feedback of that broker");
+    return broken_by(hedge + "the producer has no recent data on that broker");
   return {Finding::holds};
 }
 

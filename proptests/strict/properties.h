@@ -36,20 +36,20 @@ namespace properties {
 /// 1. An isolated broker is never chosen while the list has a broker that is neither isolated nor
 /// tried.
 Finding isolated_broker_is_never_chosen(const SendMoment& m);
-/// 2. Beside a broker that works, a broker that has failed has a gap of 0.5 s between first
+/// 2. While another broker works, a broker that has failed has a gap of 0.5 s between first
 /// attempts, and a much worse one 2 s. The gap of a slow broker grows with its delay.
 Finding avoidance(const SendMoment& m);
-/// 3. A broker without an attempt for 30 s and 30 selections, or one that answers within the
+/// 3. A broker without an attempt for 30 s and 30 selections, or one that responds within the
 /// tolerance, gets its turn.
 Finding return_(
     const SendMoment& m);  // NOLINT(readability-identifier-naming): `return` is a keyword
 /// 4. A send does not give up, go back or keep waiting while it can try another broker. A retry
-/// prefers a broker whose last answer was good.
+/// prefers a broker whose last response was good.
 Finding tries_every_broker(const SendMoment& m);
 /// 5. A broker that is about as fast as the fastest gets its turn, however slow that is.
 Finding equal_shares(const SendMoment& m);
-/// 6. A broker keeps its turn after one slow answer, after one rejection, and after errors that are
-/// about a message or a topic.
+/// 6. A broker keeps its turn after one slow response, after one rejection, and after errors that
+/// are about a message or a topic.
 Finding outlier_keeps_share(const SendMoment& m);
 /// 7. At most 1 + retries attempts may reach a broker. None follows a confirmation or a final
 /// error, and each has its own time before another one starts.
@@ -66,7 +66,7 @@ Finding no_double_share(const SendMoment& m);
 Finding named_queue_is_kept(const SendMoment& m);
 /// 10. With usual settings and up to three brokers, a send is stored if one broker stores promptly.
 Finding stored_if_one_broker_is_fast(const SendMoment& m);
-/// 2. A broker that has failed or is busy has a gap of 0.5 s between first attempts, beside any
+/// 2. A broker that has failed or is busy has a gap of 0.5 s between first attempts, given any
 /// broker that is new or stores.
 Finding failed_broker_is_skipped(const SendMoment& m);
 /// 4. A send does not wait on if each untried broker stores much sooner, with whatever status.

@@ -12,12 +12,13 @@
 //
 //   sidestep::Send send(strategy, orders, {.timeout = 3s, .retries = 2});
 //
-// These classes check arguments and own the memory. The proved functions in core/ make each
-// decision, with Java's defects. Spec: spec/classic.md, spec/modern.md, spec/send.md.
+// These classes validate arguments and own the memory. Every decision is made by the proved
+// functions in core/, which reproduce Java's defects. Spec: spec/classic.md, spec/modern.md,
+// spec/send.md.
 //
-// Errors. A bad argument throws FaultStrategyError, and changes nothing.
-// Threads. Any number of threads may share a strategy and its topics, without a lock of yours. Each
-// thread has its own counters, as in Java [IX-10]. Use a Send from one thread at a time.
+// Errors: an invalid argument throws FaultStrategyError and leaves the state unchanged.
+// Thread safety: a strategy and its topics may be shared without external locking. Each thread has
+// its own counters, as in Java [IX-10]. Use a Send from one thread at a time.
 #pragma once
 
 #include <ranges>
@@ -45,7 +46,7 @@ class MQFaultStrategy;
 template <class Rule>
 class Send;
 
-/// What the latest update has said about a broker.
+/// A broker's health as of its latest update.
 struct FaultItem {
   std::chrono::milliseconds current_latency{};
   Time start_timestamp{};  ///< in spite of Java's name, the end of the isolation
@@ -53,14 +54,15 @@ struct FaultItem {
   bool operator==(const FaultItem&) const = default;
 };
 
-/// The fault table of a strategy, which all its topics share. These calls ignore the switch.
+/// The fault table, shared by all topics of a strategy. These calls work even while
+/// `send_latency_fault_enable` is off.
 template <class Rule>
 class LatencyFaultTolerance {
  public:
   LatencyFaultTolerance(LatencyFaultTolerance&&) = delete;
 
-  /// Isolates the broker for a duration of your choice. Classic replaces an isolation [FT-6].
-  /// Modern never shortens one [FT-7], and notes that the broker is reachable.
+  /// Isolates the broker for the given duration. Classic replaces a current isolation [FT-6],
+  /// whereas Modern never shortens one [FT-7] and marks the broker as reachable.
   void update_fault_item(std::string_view broker_name, Duration current_latency,
                          Duration not_available_duration, Time now) {
     update(state_.table(), broker_name, current_latency,
@@ -89,7 +91,7 @@ class LatencyFaultTolerance {
     const std::optional<core::BrokerId> broker = state_.names.find(broker_name);
     return !broker || state_.table().is_reachable(*broker);
   }
-  /// nullopt: the broker has no fault item.
+  /// Returns the broker's fault item, or nullopt if it has none.
   std::optional<FaultItem> fault_item(std::string_view broker_name) const {
     const detail::Lock lock(state_.mutex);
     const std::optional<core::BrokerId> broker = state_.names.find(broker_name);
@@ -108,8 +110,8 @@ class LatencyFaultTolerance {
     if (const auto broker = state_.names.find(broker_name)) state_.table().remove(*broker);
   }
 
-  /// Classic: a broker of the table's better half [FT-23]. Modern: any reachable broker that has a
-  /// fault item [FT-25]. nullopt: there is none.
+  /// Returns a broker from the better half of the table for Classic [FT-23], or any reachable
+  /// broker with a fault item for Modern [FT-25]. Returns nullopt if there is none.
   std::optional<std::string> pick_one_at_least(
       Time now, [[maybe_unused]] const ThreadKey& thread = ThreadKey::current()) {
     const detail::Lock lock(state_.mutex);
@@ -146,19 +148,19 @@ class LatencyFaultTolerance {
   detail::SharedState<Rule>& state_;
 };
 
-/// The queues of one topic, and the counters that take them in turn. It may outlive its strategy.
+/// The queues of one topic and their round-robin counters. It may outlive its strategy.
 template <class Rule>
 class TopicPublishInfo {
  public:
   TopicPublishInfo(MQFaultStrategy<Rule>& strategy, const Route& route)
       : topic_(new detail::TopicState<Rule>{
             strategy.state_, std::make_shared<Info>(*strategy.state_, detail::queues_of(route))}) {}
-  /// After a move, each call of the old object throws.
+  /// Any call on a moved-from object throws.
   TopicPublishInfo(TopicPublishInfo&&) = default;
   TopicPublishInfo& operator=(TopicPublishInfo&&) = default;
 
-  /// The same route as before changes nothing [RT-6]. Another route makes a new list, whose
-  /// counters start at random numbers. An open Send keeps the old list [SL-19].
+  /// Replaces the queue list and restarts the counters at random values, unless the route is
+  /// unchanged [RT-6]. A Send in progress keeps the old list [SL-19].
   void set_route(const Route& route) { set_queues(detail::queues_of(route)); }
   /// Does the same for any list of queues. Like Java, Classic's fallback assumes that a broker's
   /// n queues have the ids 0 to n - 1 [SE-12].
@@ -201,8 +203,8 @@ class TopicPublishInfo {
     topic_->info->counter_of(thread) = value;
   }
 
-  /// [SE-3] [SE-5] The next queue in turn, whatever the fault table says. If possible, it is not a
-  /// queue of the last broker.
+  /// [SE-3] [SE-5] Returns the next queue in round-robin order, ignoring the fault table and
+  /// avoiding the last broker if possible.
   MessageQueue select_one_message_queue(std::string_view last_broker_name = {},
                                         const ThreadKey& thread = ThreadKey::current()) {
     return select(thread, [&] {
@@ -222,13 +224,13 @@ class TopicPublishInfo {
   }
   void check_belongs_to(const MQFaultStrategy<Rule>& strategy) const {
     detail::require(&state() == strategy.state_.get(), "topic",
-                    "belongs to another strategy; make it with this one");
+                    "belongs to another strategy; create it with this one");
   }
   /// `choose` calls the pure strategy, and returns a position.
   MessageQueue select(const ThreadKey& thread, auto choose) {
     const detail::Lock lock(state().mutex);
     Info& info = *topic_->info;
-    detail::require(!info.list.empty(), "topic", "has no queue; ask ok() first, or use a Send");
+    detail::require(!info.list.empty(), "topic", "has no queue; check ok() first, or use a Send");
     const std::int32_t position = info.with_counter(info.counter_of(thread), choose);
     return info.named(info.list[static_cast<std::size_t>(position)]);
   }
@@ -236,7 +238,7 @@ class TopicPublishInfo {
   std::shared_ptr<detail::TopicState<Rule>> topic_;
 };
 
-/// A counter that you keep yourself, for select_position(). Give each thread its own [IX-10].
+/// A caller-owned counter for select_position(). Use one per thread [IX-10].
 struct ThreadLocalIndex {
   std::optional<std::int32_t> value{};  ///< unset: the first selection draws a random number
 };
@@ -251,8 +253,8 @@ struct FaultStrategySettings {
   /// The same seed and the same calls give the same results, with every standard library.
   /// Unset: a random seed, so that producers start at different queues.
   std::optional<std::uint32_t> seed{};
-  /// If set, it replaces the seed, and gives each counter's start value and each reset's number.
-  /// It runs while the strategy is locked, so it must not call the strategy. Nor must `lot`.
+  /// If set, supplies the start and reset values of the counters in place of the seed. Like `lot`,
+  /// it runs while the strategy is locked and must not call back into it.
   detail::RandomSource random{};
   /// If set, it replaces Java's shuffle: of equal fault items, a pick prefers the lower lot.
   detail::LotSource lot{};
@@ -275,8 +277,8 @@ class MQFaultStrategy {
   }
   MQFaultStrategy(MQFaultStrategy&&) = delete;
 
-  /// [SE-7] [SE-18] The queue for the first attempt of a message. If all brokers are isolated, it
-  /// is a queue of one of them. The topic must have been made with this strategy.
+  /// [SE-7] [SE-18] Selects the queue for a message's first attempt. It returns a queue even if all
+  /// brokers are isolated. The topic must have been created with this strategy.
   MessageQueue select_one_message_queue(TopicPublishInfo<Rule>& topic, Time now,
                                         const ThreadKey& thread = ThreadKey::current()) {
     return select(topic, {}, false, now, thread);
@@ -288,8 +290,8 @@ class MQFaultStrategy {
                                         const ThreadKey& thread = ThreadKey::current()) {
     return select(topic, last_broker_name, false, now, thread);
   }
-  /// [SE-20] `reset_index`: with the switch on, the search starts at a random queue. Java's
-  /// synchronous send sets it for each retry.
+  /// [SE-20] With `reset_index` and `send_latency_fault_enable`, the search starts at a random
+  /// queue. Java's synchronous send sets `reset_index` for each retry.
   MessageQueue select_one_message_queue(TopicPublishInfo<Rule>& topic,
                                         std::string_view last_broker_name, bool reset_index,
                                         Time now, const ThreadKey& thread = ThreadKey::current())
@@ -297,7 +299,7 @@ class MQFaultStrategy {
   {
     return select(topic, last_broker_name, reset_index, now, thread);
   }
-  /// As a std::string_view, null would crash.
+  /// Deleted because constructing a std::string_view from null would crash.
   void select_one_message_queue(TopicPublishInfo<Rule>&, std::nullptr_t, auto...) = delete;
 
   /// The same selection for a client with its own topic class: returns a position in your list.
@@ -318,15 +320,15 @@ class MQFaultStrategy {
     return static_cast<std::size_t>(std::ranges::find(queues, chosen) - queues.begin());
   }
 
-  /// [FT-4] Call it after each attempt. It isolates the broker from `now` on, for as long as the
-  /// two tables say. `isolation`: the attempt has failed, which counts as a latency of 30 s for
-  /// Classic, and of 10 s for Modern. The latency may be negative, as after a wall clock was set
-  /// back. **With the switch off this does nothing** [FT-5].
+  /// [FT-4] Records an attempt and isolates the broker from `now` for the duration in the latency
+  /// table. Set `isolation` if the attempt failed, which counts as a latency of 30 s for Classic
+  /// and 10 s for Modern. The latency may be negative, as after a wall clock was set back. **Does
+  /// nothing while `send_latency_fault_enable` is off** [FT-5].
   void update_fault_item(std::string_view broker_name, Duration current_latency, bool isolation,
                          Time now) {
     table_.update(state_->pure, broker_name, current_latency, isolation, true, now);
   }
-  /// [FT-8] Also notes whether the broker is reachable. The call above says yes.
+  /// [FT-8] Also records whether the broker is reachable, which the overload above assumes.
   void update_fault_item(std::string_view broker_name, Duration current_latency, bool isolation,
                          bool reachable, Time now)
     requires std::same_as<Rule, Modern>
@@ -358,7 +360,7 @@ class MQFaultStrategy {
     const detail::Lock lock(state_->mutex);
     return state_->pure.send_latency_fault_enable;
   }
-  /// [FT-5] The fault table stays while the switch is off, and counts again once it is on.
+  /// [FT-5] Turning this off keeps the fault table, which applies again when it is turned on.
   void set_send_latency_fault_enable(bool on) {
     const detail::Lock lock(state_->mutex);
     state_->pure.send_latency_fault_enable = on;
@@ -377,8 +379,9 @@ class MQFaultStrategy {
   }
   void set_tables(const Levels& latencies, const Levels& durations, const char* given) {
     detail::require(latencies.size() == durations.size(), given,
-                    "has another length than the other table; give both the same length");
-    detail::require(std::ranges::is_sorted(latencies), "latency_max", "descends; sort it");
+                    "must have the same length as the other table");
+    detail::require(std::ranges::is_sorted(latencies), "latency_max",
+                    "must be sorted in ascending order");
     const detail::Lock lock(state_->mutex);
     state_->set_latency_tables(in_millis(latencies, "latency_max"),
                                in_millis(durations, "not_available_duration"));
@@ -428,33 +431,33 @@ class Send {
     progress().oneway = options.oneway;
     const core::Millis cap = detail::millis(options.attempt_timeout, "attempt_timeout");
     if constexpr (detail::kIsClassic<Rule>)
-      detail::require(cap == 0, "attempt_timeout", "does not exist in Classic; give 0");
+      detail::require(cap == 0, "attempt_timeout", "is not supported by Classic; use 0");
     else if (cap > 0)
       pure_.send_msg_max_timeout_per_request = cap;
   }
   Send(Send&&) = delete;
 
-  /// Call it once. If the route has no queue, the send ends with the client error 10005 [SL-18].
+  /// Starts the send; call it once. An empty route ends it with client error 10005 [SL-18].
   Step start(Time now) {
-    detail::require(!started_, "send", "has started already; make a new Send for each message");
+    detail::require(!started_, "send", "has already started; create a new Send for each message");
     const core::Millis time = detail::millis(now);
     const detail::Lock lock(state().mutex);
     started_ = true;
     progress().begin_timestamp_first = time;
     if (!options_.queue) return try_to_find_topic_publish_info(time);
-    progress().begin_attempt({}, progress().timeout, time);  // [SL-12]
+    progress().begin_attempt({}, progress().timeout, time);  // [SL-12] no selection
     return attempt_at(*options_.queue);
   }
 
-  /// Says how an attempt has ended [SL-50]. `code` is the store status of an `answer` (0, 10, 11 or
-  /// 12), the response code of a `broker_error`, and otherwise 0. A report about an attempt that
-  /// has ended changes nothing, and nor does `handed_off` unless the send is oneway.
+  /// Reports the outcome of an attempt [SL-50]. `code` is the store status of a `response` (0, 10,
+  /// 11 or 12), the response code of a `broker_error`, and otherwise 0. A report is ignored if the
+  /// attempt has already ended, or if it is `handed_off` and the send is not oneway.
   Step report(std::int32_t attempt, ObservationKind what, std::int32_t code, Time now) {
     detail::check_report(attempt, attempts(), what, code);
     const core::Millis time = detail::millis(now);
     const bool goes_on = what == ObservationKind::handed_off && !options_.oneway;
     if (end_ || attempt != attempts() || goes_on) return current_step();
-    if (options_.queue) {  // [SL-53]
+    if (options_.queue) {  // [SL-53] Java bypasses the fault strategy for a named queue
       progress().end_only_attempt(what, code);
       return finish(progress().ending, progress().code);
     }
@@ -465,14 +468,14 @@ class Send {
     return next_attempt(time);
   }
 
-  /// [SL-25] At the deadline, this reports the attempt as `silent`. An earlier call does no harm.
+  /// [SL-25] Reports the attempt as `silent` once its deadline is reached. Safe to call earlier.
   Step timer(Time now) {
     if (checked_time(now) < deadline_ || end_) return current_step();
     if (query_ != Query::none) return finish(Ending::call_timeout, 0);
     return report(attempts(), ObservationKind::silent, 0, now);
   }
 
-  /// Answers Step::query: after set_route(), or with a failure. A late answer counts as timer().
+  /// Completes Step::query, after set_route() or with a failure. A late call acts as timer().
   Step looked_up(Time now, std::optional<RouteQueryFailure> failure = {}) {
     const core::Millis time = checked_time(now);
     if (end_ || query_ == Query::none || time > deadline_) return timer(now);
@@ -491,7 +494,7 @@ class Send {
   core::java::SendLoop& progress() { return pure_.progress; }
   std::int32_t attempts() { return static_cast<std::int32_t>(progress().times); }
   core::Millis checked_time(Time now) const {
-    detail::require(started_, "send", "is new; call start() first");
+    detail::require(started_, "send", "has not started; call start() first");
     return detail::millis(now);
   }
 

@@ -1,4 +1,4 @@
-// What the sends of all three rules share, so that one transport loop serves them all:
+// Types shared by the sends of all three rules, so that one transport loop serves them all:
 //
 //   sidestep::Step step = send.start(now());
 //   while (!step.end) {
@@ -20,8 +20,8 @@
 
 namespace sidestep {
 
-using core::Ending;             ///< how a send ended: answered, client_error and so on
-using core::ObservationKind;    ///< how an attempt ended: answer, connect_refused, silent and so on
+using core::Ending;             ///< how a send ended: stored, client_error and so on
+using core::ObservationKind;    ///< how an attempt ended: response, silent and so on
 using core::RouteQueryFailure;  ///< why a name server gave no route
 
 struct SendOptions {
@@ -29,9 +29,9 @@ struct SendOptions {
   Duration timeout = std::chrono::seconds(3);
   /// [ST-19] [SL-20] Further attempts, 0 or more. `strict` counts those that may reach a broker.
   std::int32_t retries = 2;
-  /// True: your transport waits for one attempt, and gives it up at the deadline. False: an event
-  /// loop runs many sends, and calls timer() at the deadline. `strict` then keeps the attempt open
-  /// while it makes the next one [ST-23].
+  /// Set to true if your transport waits for one attempt and abandons it at the deadline, or to
+  /// false if an event loop runs many sends and calls timer() at each deadline. In an event loop,
+  /// `strict` keeps an attempt open while it makes the next one [ST-23].
   bool blocking = true;
   /// [ST-20] [SL-23] The longest time from an attempt's start to its deadline. 0 means no limit,
   /// except that `strict` without `blocking` takes timeout / (1 + retries). Classic accepts only 0.
@@ -40,14 +40,14 @@ struct SendOptions {
   std::optional<MessageQueue> queue{};
   bool oneway = false;        ///< the send ends when you report `handed_off`
   bool retry_not_ok = false;  ///< [ST-27] [SL-36] retry after a store status other than OK
-  /// True: you ask a name server whenever Step::query says so. The topic then needs no route yet.
+  /// Set if you query a name server on Step::query. The topic then needs no initial route.
   bool queries_routes = false;
 };
 
 /// [ST-17] [SL-16] Whose route a send waits for.
 enum class Query : std::uint8_t { none, topic, template_topic };
 
-/// What you do next.
+/// The caller's next action.
 struct Step {
   std::optional<MessageQueue> queue{};  ///< if set: send the message to this queue now
   std::string broker{};                 ///< its broker, or for a static topic its owner [QL-16]
@@ -66,27 +66,27 @@ struct Step {
 namespace detail {
 
 inline void check_options(const SendOptions& options) {
-  require(options.retries >= 0, "retries", "is negative; give 0 or more");
+  require(options.retries >= 0, "retries", "must not be negative");
   millis(options.timeout, "timeout");
   require(millis(options.attempt_timeout, "attempt_timeout") > 0 ||
               options.attempt_timeout == Duration::zero(),
-          "attempt_timeout", "is less than 1 ms; give more, or 0 for the default");
+          "attempt_timeout", "must be at least 1 ms, or 0 for the default");
 }
 
 /// Checks the arguments of report() for a send that has made `attempts` attempts.
 inline void check_report(std::int32_t attempt, std::int32_t attempts, ObservationKind what,
                          std::int32_t code) {
   require(attempt >= 1 && attempt <= attempts, "attempt",
-          "was not made; give Step::attempt of a step with a queue");
-  require(what <= ObservationKind::handed_off, "what", "is no ObservationKind");
+          "is unknown; pass Step::attempt of a step with a queue");
+  require(what <= ObservationKind::handed_off, "what", "is not a valid ObservationKind");
   const bool is_status = code == core::kSuccess ||
                          (code >= core::kFlushDiskTimeout && code <= core::kFlushSlaveTimeout);
   if (what == ObservationKind::response)
-    require(is_status, "code", "is no store status; report a broker_error");
+    require(is_status, "code", "is not a store status; report a broker_error");
   else if (what == ObservationKind::broker_error)
-    require(!is_status, "code", "is a store status; report an answer");
+    require(!is_status, "code", "is a store status; report a response");
   else
-    require(code == 0, "code", "belongs only to an answer or a broker_error; give 0");
+    require(code == 0, "code", "must be 0 except for a response or a broker_error");
 }
 
 }  // namespace detail

@@ -17,8 +17,8 @@
 
 namespace sidestep {
 
-/// A moment, 0 to 100 years after the clock's epoch. The rules count whole ms, and round down.
-/// They read no clock: a program passes `steady_clock::now()`, and a test `Time(600ms)`.
+/// A time point, 0 to 100 years after the clock's epoch, which the rules round down to whole ms.
+/// They never read a clock: a program passes `steady_clock::now()`, and a test `Time(600ms)`.
 using Time = std::chrono::steady_clock::time_point;
 /// A latency or a timeout, 0 to 100 years: `600ms`, or the difference of two moments.
 using Duration = std::chrono::steady_clock::duration;
@@ -57,7 +57,7 @@ struct QueueList {
   }
 };
 
-/// A bad argument. The call has changed nothing. what() is "PART: the problem, and the remedy".
+/// An invalid argument; the call had no effect. what() is "PART: the problem; the remedy".
 class FaultStrategyError : public std::invalid_argument {
  public:
   FaultStrategyError(const std::string& part, const std::string& problem)
@@ -84,7 +84,7 @@ inline void require(bool condition, const char* part, const char* problem) {
 /// conversion to a finer unit, which could overflow.
 core::Millis millis(auto duration, const char* part) {
   require(duration >= duration.zero() && duration <= std::chrono::years(100), part,
-          "is out of range; give 0 to 100 years");
+          "is out of range; expected 0 to 100 years");
   return std::chrono::duration_cast<std::chrono::milliseconds>(duration).count();
 }
 inline core::Millis millis(Time now) { return millis(now.time_since_epoch(), "now"); }
@@ -95,16 +95,17 @@ inline void check_route(const Route& route) {
   for (const auto& [name, queues] : route) {
     require(!name.empty(), "route", "has an empty broker name; give each broker a name");
     if (queues < 0 || queues > room)
-      throw FaultStrategyError("route[\"" + name + "\"]",
-                               "is out of range; give 0 or more queues, and 65536 at most in all");
+      throw FaultStrategyError(
+          "route[\"" + name + "\"]",
+          "is out of range; expected 0 or more queues, and 65536 at most in all");
     room -= queues;
   }
 }
 
 inline void check_queues(const QueueList& list) {
-  require(std::ssize(list.queues) <= kMaxQueues, "queues", "are too many; give 65536 at most");
+  require(std::ssize(list.queues) <= kMaxQueues, "queues", "must have at most 65536 entries");
   require(list.owners.empty() || list.owners.size() == list.queues.size(), "owners",
-          "do not fit the queues; give one for each queue, or none");
+          "must be empty or have one entry per queue");
 }
 
 /// [QL-9] The queues of a route, sorted by broker name and queue id.

@@ -1,5 +1,5 @@
-// The rule `strict` for your own transport: a send without I/O. A Send says where to try, and when
-// to call again. You tell it what has happened. The header needs no compiled library.
+// The rule `strict` for your own transport. A Send performs no I/O: it returns the queue to try and
+// a deadline, and you report the outcome. The header needs no compiled library.
 //
 //   sidestep::strict::Strategy strategy;
 //   strategy.set_route("orders", {{"broker-a", 4}, {"broker-b", 4}});
@@ -10,9 +10,9 @@
 // These classes check arguments and own the memory. StrictSend of core/strict/send.h makes each
 // decision, and Send::drive() is `drive` of formal/strict/Producer.v. Spec: spec/strict.
 //
-// Errors. A bad argument throws FaultStrategyError, and changes nothing.
-// Threads. Lock one mutex around each call of a strategy and of its sends, also around a send's
-// constructor and destructor. Read the clock while you hold the mutex.
+// Errors: an invalid argument throws FaultStrategyError and leaves the state unchanged.
+// Thread safety: guard all calls on a strategy and its sends with one mutex, including a send's
+// constructor and destructor, and read the clock while holding it.
 #pragma once
 
 #include <functional>
@@ -28,7 +28,7 @@
 namespace sidestep::strict {
 
 struct Settings {
-  /// [ST-8] A smaller difference between brokers means nothing; 1 ms to 1000 s.
+  /// [ST-8] Smaller latency differences between brokers are ignored; 1 ms to 1000 s.
   Duration tolerance = std::chrono::milliseconds(core::kDefaultTolerance);
   /// The same seed and the same calls give the same results. Unset: a random seed.
   std::optional<std::uint32_t> seed{};
@@ -43,7 +43,7 @@ class Strategy {
   explicit Strategy(const Settings& settings = {}) {
     const core::Millis tolerance = detail::millis(settings.tolerance, "tolerance");
     detail::require(tolerance >= 1 && tolerance <= core::kMaxCost, "tolerance",
-                    "is out of range; give 1 ms to 1000 s");
+                    "is out of range; expected 1 ms to 1000 s");
     state_.table.tolerance = tolerance;
     state_.random = settings.random ? settings.random : detail::random_source(settings.seed);
   }
@@ -79,8 +79,8 @@ class Strategy {
     return brokers;
   }
 
-  /// [ST-10] The rule compares the brokers within a topic, so the answer depends on the topic.
-  /// False if the topic has no queue on the broker.
+  /// [ST-10] Brokers are compared within a topic, so the result depends on the topic. Returns false
+  /// if the topic has no queue on the broker.
   bool is_isolated(std::string_view topic, std::string_view broker_name, Time now) const {
     const detail::StrictTopic& entry = state_.known(topic);
     return state_.isolated(entry, detail::millis(now)).contains(std::string(broker_name));
@@ -92,7 +92,7 @@ class Strategy {
     return broker ? state_.items[*broker] : core::FaultItem{};
   }
 
-  /// [ST-13] The topic's counter. Modulo the number of queues, it is the next place in the turn.
+  /// [ST-13] The topic's cursor: modulo the number of queues, the next position in the rotation.
   std::int32_t cursor(std::string_view topic) const {
     return state_.cursor_of(state_.known(topic));
   }
@@ -132,7 +132,7 @@ class Send {
     ++entry().sends;
   }
   Send(Send&&) = delete;
-  /// Cancels an open send. Otherwise its attempts would count as the brokers' silence for ever.
+  /// Cancels an open send. Otherwise its attempts would count as the brokers' silence forever.
   ~Send() {
     if (!end_) step_rule(core::send_observed(ObservationKind::cancelled, 0));
     for (const core::AttemptState& attempt : made()) strategy_.release(attempt.queue.broker);
@@ -141,20 +141,20 @@ class Send {
     strategy_.erase_if_unused(topic_);
   }
 
-  /// Call it once. If the route has no queue, the send ends with the client error 10005 [ST-17].
+  /// Starts the send; call it once. An empty route ends it with client error 10005 [ST-17].
   Step start(Time now) {
     detail::require(state_.phase == core::SendPhase::idle, "send",
-                    "has started already; make a new Send for each message");
+                    "has already started; create a new Send for each message");
     follow_named_queue();
     core::SendRequest request = state_.request;
     request.cached = entry().list.empty() ? core::Cached::empty : core::Cached::queues;
     return drive(core::send_begin(request), entry().turn->view(), detail::millis(now));
   }
 
-  /// Says how an attempt has ended [ST-2]. `code` is the store status of an `answer` (0, 10, 11 or
-  /// 12), the response code of a `broker_error`, and otherwise 0. A report about an attempt that
-  /// has ended changes nothing. If a blocking transport overruns the timeout of the whole send,
-  /// its `answer` or `silent` counts as reported at the deadline.
+  /// Reports the outcome of an attempt [ST-2]. `code` is the store status of a `response` (0, 10,
+  /// 11 or 12), the response code of a `broker_error`, and otherwise 0. A report is ignored if the
+  /// attempt has already ended. If a blocking transport overruns the timeout of the whole send, its
+  /// `response` or `silent` counts as reported at the deadline.
   Step report(std::int32_t attempt, ObservationKind what, std::int32_t code, Time now) {
     detail::check_report(attempt, state_.attempts, what, code);
     const core::SendEvent event = core::send_observed(what, code, attempt);
@@ -167,13 +167,13 @@ class Send {
     return drive(event, entry().turn->view(), time);
   }
 
-  /// Says that time has passed. Call it at the deadline; an earlier call does no harm.
+  /// Advances the send to `now`. Call it at the deadline; calling it earlier is safe.
   Step timer(Time now) {
     require_started();
     return drive(core::send_timer(), entry().turn->view(), detail::millis(now));
   }
 
-  /// Answers Step::query: after set_route(), or with a failure. A late answer changes nothing.
+  /// Completes Step::query, after set_route() or with a failure. A late call is ignored.
   Step looked_up(Time now, std::optional<RouteQueryFailure> failure = {}) {
     if (!core::waits_for_route(state_)) return timer(now);
     return drive(failure ? core::send_route_query_failed(*failure)
@@ -197,7 +197,8 @@ class Send {
   /// destructor, which must not allocate.
   void make_room() { attempts_.resize(static_cast<std::size_t>(state_.attempts) + 2); }
   void require_started() const {
-    detail::require(state_.phase != core::SendPhase::idle, "send", "is new; call start() first");
+    detail::require(state_.phase != core::SendPhase::idle, "send",
+                    "has not started; call start() first");
   }
   /// [QL-16] A newer route may have moved the named queue to another broker.
   void follow_named_queue() {
@@ -226,14 +227,15 @@ class Send {
     if (action.kind == attempt) {
       const core::AttemptState& last = made().back();
       strategy_.names.hold(last.queue.broker);
-      if (!named_ && last.repeats > 0)  // [ST-33]
+      if (!named_ && last.repeats > 0)  // [ST-33] a resend keeps its queue
         queues_.push_back(queues_[static_cast<std::size_t>(last.repeats - 1)]);
       next.queue = named_ ? *named_ : queues_.back();
       next.broker = strategy_.names.name(last.queue.broker);
       next.attempt = state_.attempts;
     }
     next.deadline = detail::time_of(state_.timer_at);
-    next.refresh_route |= action.refresh && next.query == Query::none;  // [ST-30]
+    // [ST-30] The send's own route query makes a background refresh redundant.
+    next.refresh_route |= action.refresh && next.query == Query::none;
     next.end = end_;
     return next;
   }

@@ -13,8 +13,8 @@ namespace detail {
 class ThreadCounters;
 }
 
-/// [IX-10] Says whose counters a call uses. By default these are the calling thread's, so you need
-/// this class only if one thread works for others, as an I/O thread or a simulator does.
+/// [IX-10] Identifies the counters that a call uses, by default the calling thread's. You need it
+/// only if one thread works on behalf of others, as an I/O thread or a simulator does.
 class ThreadKey {
  public:
   /// A key with counters of its own. Its copies share them.

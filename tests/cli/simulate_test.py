@@ -151,7 +151,7 @@ class Simulate(running.Scratch):
             ((mine, "--clients", switch), "[0].settings: strict has only the setting tolerance"),
             (
                 (mine, "--clients", zero),
-                "[0].settings.tolerance: is out of range; give 1 ms to 1000 s",
+                "[0].settings.tolerance: is out of range; expected 1 ms to 1000 s",
             ),
             ((mine, "--clients", java), "[0].settings.tolerance: is a setting of strict only"),
             (("random-1x",), "random-1x: neither a file nor a scenario"),

@@ -9,7 +9,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// The switch is on, and a pick sorts equal fault items by name.
+/// sendLatencyFaultEnable is on, and a pick sorts equal fault items by name.
 template <class Rule>
 class Selection : public testing::Test {
  protected:

@@ -25,7 +25,7 @@ struct Outcome {
   Duration latency = 5ms;
 };
 
-/// The switch is on, and each counter starts just before broker a.
+/// sendLatencyFaultEnable is on, and each counter starts just before broker a.
 template <class Rule>
 struct Client {
   MQFaultStrategy<Rule> strategy{{.send_latency_fault_enable = true, .random = [] { return 2; }}};

@@ -143,7 +143,7 @@ TEST(NoFastBroker, NoHedgedRequestStartsWhileTheResponseIsDue) {
   EXPECT_LE(counts.at_a + counts.at_b, 301);
 }
 
-/// The next 30 s, after one answer of the broker a has needed this long.
+/// The next 30 s, after one response of the broker a has needed this long.
 Counts after_one_slow_response(Duration took) {
   Sender sender(Transport::event_loop);
   bool has_come = false;
@@ -194,7 +194,7 @@ TEST(Strict, NoAttemptStartsAfterAnOverrun) {
 // [ST-10]
 TEST(Strict, IsolatesWithinATopic) {
   Strategy strategy;
-  strategy.set_route("quick and slow", {{"a", 1}, {"b", 1}});
+  strategy.set_route("fast and slow", {{"a", 1}, {"b", 1}});
   strategy.set_route("both slow", {{"b", 1}, {"c", 1}});
   for (const Time now : {Time(0s), Time(1s)}) {
     for (const auto& [broker, latency] : {std::pair{"a", 2ms}, {"b", 200ms}, {"c", 200ms}}) {
@@ -205,10 +205,10 @@ TEST(Strict, IsolatesWithinATopic) {
   }
   const Time now(1300ms);
   EXPECT_EQ(strategy.isolated(now), std::set<std::string>{"b"});
-  EXPECT_TRUE(strategy.is_isolated("quick and slow", "b", now));
+  EXPECT_TRUE(strategy.is_isolated("fast and slow", "b", now));
   EXPECT_FALSE(strategy.is_isolated("both slow", "b", now));
-  EXPECT_FALSE(strategy.is_isolated("quick and slow", "c", now));
-  for (const auto& [topic, broker] : {std::pair{"quick and slow", "a"}, {"both slow", "b"}}) {
+  EXPECT_FALSE(strategy.is_isolated("fast and slow", "c", now));
+  for (const auto& [topic, broker] : {std::pair{"fast and slow", "a"}, {"both slow", "b"}}) {
     strategy.set_cursor(topic, broker[0] == 'a' ? 1 : 0);  // the place of b
     EXPECT_EQ(Send(strategy, topic).start(now).queue->broker_name, broker);
   }

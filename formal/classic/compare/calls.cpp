@@ -1,4 +1,4 @@
-// Plays random histories of classic.h, and prints calls from each state, with the state before and
+// Runs random histories of classic.h, and prints calls from each state, with the state before and
 // after the call.
 // usage: sidestep_classic_calls SEQUENCES SEED
 #include <random>

@@ -6,7 +6,7 @@
      list TOPIC BROKER…           the broker of each queue
      forget BROKER
      request …                    of the send that begins next: the arguments of request_of
-     action KIND LIMIT A B        the answer to the next event: the arguments of reply_of
+     action KIND LIMIT A B        the response to the next event: the arguments of reply_of
      isolated BROKER…             at the selection for this action
      broken PROPERTY…             what the scenario has broken so far, with this action, in C++
      event SEND TOPIC TIME …      the further arguments are those of event_of *)

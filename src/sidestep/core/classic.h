@@ -56,18 +56,18 @@ struct LatencyFaultTolerance {
   /// [FT-6] `not_available_duration`: 0 <= ms < kTimeEnd.
   constexpr void update_fault_item(BrokerId name, Millis current_latency,
                                    Millis not_available_duration, Millis now) {
-    // Defect: a quick answer to an older attempt ends an isolation that has just begun.
+    // Defect: a fast response to an older attempt ends an isolation that has just begun.
     fault_item_table[name] = FaultItem{true, current_latency, now + not_available_duration};
   }
 
-  /// [FT-9]
+  /// [FT-9] A broker that was never tried has no fault item and counts as available.
   constexpr bool is_available(BrokerId name, Millis now) const {
     return !fault_item_table[name].present || now >= fault_item_table[name].start_timestamp;
   }
 
   constexpr void remove(BrokerId name) { fault_item_table[name] = FaultItem{}; }
 
-  /// [FT-21] Java: FaultItem.compareTo. Available brokers come first, then quick ones, then those
+  /// [FT-21] Java: FaultItem.compareTo. Available brokers come first, then fast ones, then those
   /// that are back soon.
   constexpr bool sorts_before(BrokerId a, BrokerId b, Millis now) const {
     const FaultItem one = fault_item_table[a];
@@ -165,7 +165,7 @@ struct MQFaultStrategy {
       if (latency_fault_tolerance.is_available(broker, now) && is_wanted) return pos;
     }
 
-    // [SE-11] Defect: a broker that was never tried has no fault item, so it can't be picked.
+    // [SE-11] Defect: a broker that was never tried has no fault item, so it cannot be picked.
     const BrokerId not_best_broker = latency_fault_tolerance.pick_one_at_least(now);
     if (not_best_broker == kNoBroker) return tp_info.select_one_message_queue();  // [SE-16]
     const std::int32_t write_queue_nums = tp_info.get_queue_id_by_broker(not_best_broker);

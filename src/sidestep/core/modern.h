@@ -62,7 +62,7 @@ struct LatencyFaultTolerance {
   constexpr void update_fault_item(BrokerId name, Millis current_latency,
                                    Millis not_available_duration, bool reachable, Millis now) {
     Millis start = fault_item_table[name].start_timestamp;
-    // An isolation only grows, so a quick answer to an older attempt can't end it.
+    // An isolation only grows, so a fast response to an older attempt cannot end it.
     if (not_available_duration > 0) start = max(start, now + not_available_duration);
     fault_item_table[name] = FaultItem{true, current_latency, start, reachable};
   }
@@ -72,7 +72,7 @@ struct LatencyFaultTolerance {
     return !fault_item_table[name].present || now >= fault_item_table[name].start_timestamp;
   }
 
-  /// [FT-8]
+  /// [FT-8] A broker counts as reachable until an update says otherwise.
   constexpr bool is_reachable(BrokerId name) const {
     return !fault_item_table[name].present || fault_item_table[name].reachable;
   }

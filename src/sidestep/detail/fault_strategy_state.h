@@ -37,7 +37,7 @@ using LotSource = std::function<std::uint32_t(std::string_view broker_name)>;
 inline core::Millis latency_millis(Duration latency) {
   const std::chrono::years limit(100);
   require(latency >= -limit && latency <= limit, "current_latency",
-          "is out of range; give -100 to 100 years");
+          "is out of range; expected -100 to 100 years");
   return std::chrono::duration_cast<std::chrono::milliseconds>(latency).count();
 }
 
@@ -160,7 +160,7 @@ class SharedState {
 };
 
 /// One version of a topic's route, with its counters: an object of Java's TopicPublishInfo.
-/// The constructor and the destructor lock the mutex. Lock it yourself for everything else.
+/// The constructor and the destructor lock the mutex. Lock it yourself foreverything else.
 template <class Rule>
 class RouteVersion {
  public:

@@ -53,7 +53,7 @@ struct StrictState {
     for (const core::Queue& queue : topic.list) release(queue.broker);
     for (const std::string& name : topic.route.brokers) {
       const core::BrokerId broker = *names.find(name);
-      if (--routes_with[broker] == 0) items[broker] = {};  // [ST-6]
+      if (--routes_with[broker] == 0) items[broker] = {};  // [ST-6] no topic uses it
       release(broker);
     }
     topic.turn.emplace().build(list);

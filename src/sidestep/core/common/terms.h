@@ -20,16 +20,16 @@ enum class Mode : std::uint8_t { sync, async, oneway };
 
 /// What the producer saw of an attempt. The table of ST-2 says what follows from it.
 enum class ObservationKind : std::uint8_t {
-  response,      ///< an answer with a store status; its `code` is 0 (OK), 10, 11 or 12
-  broker_error,  ///< an answer with an error code
+  response,      ///< a response with a store status; its `code` is 0 (OK), 10, 11 or 12
+  broker_error,  ///< a response with an error code
   connect_refused,
   connect_timed_out,
   name_not_resolved,
   send_failed,
-  undecodable,    ///< an answer that can't be decoded
-  closed_fresh,   ///< the connection was closed without an answer; it was opened for this attempt
-  closed_reused,  ///< the connection was closed without an answer; it had been used before
-  silent,         ///< no answer, and the attempt is given up
+  undecodable,    ///< a response that cannot be decoded
+  closed_fresh,   ///< the connection was closed without a response; it was opened for this attempt
+  closed_reused,  ///< the connection was closed without a response; it had been used before
+  silent,         ///< no response, and the attempt is given up
   no_address,     ///< the address of the broker is unknown
   no_time,        ///< no time was left, and nothing was sent
   bad_argument,

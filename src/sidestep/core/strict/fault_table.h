@@ -31,7 +31,7 @@ struct FaultItem {
   Millis attempted_at = kNever;  ///< the start of the latest attempt
   std::int64_t selections = 0;   ///< how many selections the producer had counted then
   Millis silent_since = kNever;  ///< the start of the first attempt after the latest result
-  Millis busy_at = kNever;       ///< the latest answer "system busy"
+  Millis busy_at = kNever;       ///< the latest response "system busy"
 };
 
 /// An isolation lasts for a time, and for a number of selections [ST-10].
@@ -44,11 +44,11 @@ inline constexpr Millis kMaxCost = 1000000;  ///< [ST-1] keeps the products belo
 inline constexpr Millis kPenalty = 500;      ///< [ST-4] what an error costs in addition to its time
 /// [ST-4] Bad messages seldom come to one broker so often in a row.
 inline constexpr std::int32_t kMostDeclines = 8;
-inline constexpr Millis kBusyMemory = 10000;       ///< [ST-7]
-inline constexpr Millis kMaxIsolation = 30000;     ///< [ST-9]
-inline constexpr Millis kRefusedIsolation = 2000;  ///< [ST-9]
-inline constexpr Millis kTimePerSelection = 1000;  ///< [ST-10]
-inline constexpr Millis kNoThreshold = kTimeEnd;   ///< [ST-7] no broker is a standard
+inline constexpr Millis kBusyMemory = 10000;       ///< [ST-7] how long "system busy" is remembered
+inline constexpr Millis kMaxIsolation = 30000;     ///< [ST-9] bounds the time to notice a recovery
+inline constexpr Millis kRefusedIsolation = 2000;  ///< [ST-9] a refused connect is cheap to retry
+inline constexpr Millis kTimePerSelection = 1000;  ///< [ST-10] for producers that send rarely
+inline constexpr Millis kNoThreshold = kTimeEnd;   ///< [ST-7] no broker is a baseline
 
 /// [ST-2] `code`: the store status or the error code.
 constexpr AttemptResult result_of(ObservationKind what, std::int32_t code) {
@@ -90,15 +90,15 @@ constexpr bool was_busy(const FaultItem& item, Millis now) {
   return item.busy_at != kNever && now - item.busy_at < kBusyMemory;
 }
 
-/// How long the broker has answered nothing. A broker that hangs gives no other sign.
+/// How long the broker has been unresponsive. A broker that hangs gives no other sign.
 constexpr Millis silence(const FaultItem& item, Millis now) {
   return item.silent_since == kNever ? 0 : min(elapsed(item.silent_since, now), kMaxCost);
 }
-/// What counts against the broker now. One slow answer does not.
+/// What counts against the broker now. One slow response does not.
 constexpr Millis current_cost(const FaultItem& item, Millis now) {
   return max(item.cost, silence(item, now));
 }
-/// What the next attempt will probably cost. One slow answer counts here.
+/// What the next attempt will probably cost. One slow response counts here.
 constexpr Millis expected_cost(const FaultItem& item, Millis now) {
   return max(item.latest, silence(item, now));
 }
@@ -117,7 +117,7 @@ constexpr FaultItem record_attempt(FaultItem item, Now start) {
 constexpr FaultItem record_result(FaultItem item, AttemptResult result, Millis wait, Millis now) {
   const Millis latency = min(wait, kMaxCost);
   const Millis silent_for = silence(item, now);
-  // [ST-5] A broker that has answered others meanwhile has only lost this one answer.
+  // [ST-5] A broker that has responded to others meanwhile has only lost this one response.
   if (result == AttemptResult::unanswered && silent_for < latency) return item;
   item.silent_since = kNever;
   if (result == AttemptResult::neutral) return item;
@@ -128,18 +128,18 @@ constexpr FaultItem record_result(FaultItem item, AttemptResult result, Millis w
     result = AttemptResult::refused;
   }
   if (is_confirmation(result)) item.declines = 0;
-  // The code 1 may be about the message, too. So it counts only after other bad feedback.
+  // The code 1 may be about the message, too. So it counts only after another failure.
   const bool had_error = item.last == AttemptResult::rejected || is_failing(item);
   if (result == AttemptResult::rejected && had_error) result = AttemptResult::failed;
   item.last = result;
   if (result == AttemptResult::busy) item.busy_at = now;
   if (result == AttemptResult::unanswered) {
-    // The sender has ended this wait, not the broker. So the waits add up until an answer comes.
+    // The sender has ended this wait, not the broker. So the waits add up until a response comes.
     item.cost = min(item.cost + silent_for, kMaxCost);
     item.latest = max(item.latest, item.cost);
   } else if (result != AttemptResult::rejected) {
     const Millis cost = result == AttemptResult::stored ? latency : latency + kPenalty;
-    // One slow answer may be chance, so the lower of the last two costs counts.
+    // One slow response may be chance, so the lower of the last two costs counts.
     item.cost = is_confirmation(result) ? min(cost, item.latest) : cost;
     item.latest = cost;
   }
@@ -147,8 +147,8 @@ constexpr FaultItem record_result(FaultItem item, AttemptResult result, Millis w
 }
 
 /// [ST-25] Returns the fault item after the hand-over of a oneway message. That shows only that the
-/// connection works, so it cuts no isolation short. But a producer that never gets an answer must
-/// not regard a broker as failing for ever.
+/// connection works, so it cuts no isolation short. But a producer that never gets a response must
+/// not regard a broker as failing forever.
 constexpr FaultItem record_hand_over(FaultItem item, Millis now) {
   const bool may_be_isolated =
       item.attempted_at != kNever && now - item.attempted_at < kMaxIsolation;
@@ -162,7 +162,7 @@ constexpr FaultItem record_hand_over(FaultItem item, Millis now) {
 /// [ST-7] A cost above this one is much worse than `cost`. `tolerance`: 1 .. kMaxCost ms [ST-8].
 constexpr Millis much_more_than(Millis cost, Millis tolerance) { return 2 * cost + tolerance; }
 
-/// [ST-7] The highest cost that is acceptable beside this broker.
+/// [ST-7] The highest cost that is acceptable with this broker as the baseline.
 constexpr Millis threshold_from(const FaultItem& item, Millis now, Millis tolerance) {
   // IsFast errors must not isolate the brokers that work.
   if (is_failing_or_busy(item) || item.declines > 0) return kNoThreshold;

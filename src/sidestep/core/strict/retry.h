@@ -12,7 +12,7 @@ inline constexpr Millis kLateTimer = 100;
 inline constexpr Millis kFirstBackOff = 100;     ///< [ST-32]
 inline constexpr Millis kLongestBackOff = 1000;  ///< [ST-32]
 
-/// [ST-29] Whether the broker can't take this message at all.
+/// [ST-29] Whether the broker cannot take this message at all.
 constexpr bool refuses_message(std::int32_t code) {
   return code == kNoPermission || code == kTopicNotExist || code == kNoBuyerId ||
          code == kNotInCurrentUnit;
@@ -82,7 +82,7 @@ constexpr bool is_much_faster(const FaultItem& item, bool other_hangs, Millis wa
       !is_confirmation(item.last) && item.silent_since == kNever && !was_asked_meanwhile;
   // An unknown broker may be just as slow. So the send tries it late, but still in time.
   if (is_unknown && is_late) return true;
-  // Old feedback may date from before an overload, and hedging would make the overload worse.
+  // Stale data may date from before an overload, and hedging would make the overload worse.
   const bool is_data_fresh = was_attempted && now - item.attempted_at < 2 * wait;
   // A broker that was busy needs its room for messages that no other broker is storing.
   const bool may_take_hedge = other_hangs || !was_busy(item, now);

@@ -86,7 +86,7 @@ constexpr bool has_steady_broker(const SelectionView& view) {
 
 /// [ST-7] The highest cost that is acceptable in the topic, in ms, or kNoThreshold.
 constexpr Millis threshold_of(const SelectionView& view) {
-  // A quick broker without room must not isolate a slow broker that has room.
+  // A fast broker without room must not isolate a slow broker that has room.
   const bool ignores_busy = has_steady_broker(view);
   Millis threshold = kNoThreshold;
   for (std::uint32_t seat = 0; seat < view.turn.seats; ++seat) {
@@ -123,7 +123,7 @@ constexpr Rank rank_of(const SelectionView& view, std::uint32_t cursor, Millis t
   if (is_isolated(item, threshold, view.now))
     return {tried, Health::isolated, current_cost(item, view.now.time), distance};
   const Millis expected = expected_cost(item, view.now.time);
-  // First attempts find out whether a broker has recovered. A retry can't afford to.
+  // First attempts find out whether a broker has recovered. A retry cannot afford to.
   const bool stores_promptly = item.last == AttemptResult::stored && expected <= threshold;
   if (view.is_retry && !stores_promptly) return {tried, Health::doubtful, expected, distance};
   return {tried, Health::good, 0, distance};

@@ -39,7 +39,7 @@ struct SendState {
   SendRequest request;
   SendPhase phase = SendPhase::idle;
   Millis started = 0;              ///< when the user called send()
-  Millis attempt_timeout = 0;      ///< [ST-20]
+  Millis attempt_timeout = 0;      ///< [ST-20] upper bound of the hedging delay
   Millis timer_at = 0;             ///< [ST-26] when the send needs its timer
   Millis resume_at = 0;            ///< the end of the refresh or back-off
   std::int64_t attempts_left = 0;  ///< [ST-19] how many more attempts may reach a broker
@@ -48,7 +48,7 @@ struct SendState {
   std::int32_t failed_last = -1;   ///< the number of the attempt that failed last; -1: none
   ObservationKind failure = ObservationKind::response;  ///< how it failed
   std::int32_t backed_off_after = 0;     ///< the number of attempts made before the latest back-off
-  Millis next_back_off = kFirstBackOff;  ///< [ST-32]
+  Millis next_back_off = kFirstBackOff;  ///< [ST-32] doubles each time
   bool stale = false;                    ///< [ST-31] the route may be out of date
   bool refresh_now = false;              ///< [ST-30] the next action asks for a refresh
   bool refresh_at_end = false;           ///< [ST-30] the finish asks for a refresh
@@ -84,7 +84,7 @@ struct SendAction {
 /// items.
 struct FaultTable {
   FaultItem* items = nullptr;
-  std::int64_t selections = 0;  ///< [ST-15]
+  std::int64_t selections = 0;  ///< [ST-15] counted across all topics
   Millis tolerance = kDefaultTolerance;
   /// [ST-36] how long the producer's latest confirmation took, at any broker; 0 .. kMaxCost ms
   Millis usual_wait = 0;
@@ -106,7 +106,7 @@ struct StrictSend {
 
   constexpr SendAction step(const SendEvent& event) {
     if (!fits(event)) return {};
-    // [ST-26] A client that stalled must not blame the brokers whose answers it did not read.
+    // [ST-26] A client that stalled must not blame the brokers whose responses it did not read.
     if (now - state.timer_at > kLateTimer) mark_stalled();
     switch (event.kind) {
       case SendEventKind::begin: return begin(event.request);
@@ -138,7 +138,7 @@ struct StrictSend {
     state.attempts_left = strict_attempts(request.mode, request.retries);
     state.attempt_timeout =
         strict_attempt_timeout(request.mode, request.retries, request.cap, request.timeout);
-    // [ST-17]
+    // [ST-17] A route query takes time, so only a send without a queue waits for one.
     const bool has_queue = request.explicit_queue || request.cached == Cached::queues;
     return has_queue ? next() : query_route(SendPhase::looking_up);
   }
@@ -154,7 +154,7 @@ struct StrictSend {
     return next();
   }
 
-  /// [ST-17]
+  /// [ST-17] Tries the template topic if the topic is unknown, and otherwise fails.
   constexpr SendAction found_no_queue(const SendEvent& event) {
     const bool failed = event.route_query == RouteQueryResult::failed;
     const bool is_unknown = failed && event.failure == RouteQueryFailure::unknown_topic;
@@ -207,7 +207,7 @@ struct StrictSend {
   }
 
   constexpr SendAction observed(const SendEvent& event) {
-    // [ST-34]
+    // [ST-34] The caller has given up, so the send does not wait for its open attempts.
     if (ends_send(event.what))
       return fail_with(
           event.what == ObservationKind::cancelled ? Ending::cancelled : Ending::interrupted, 0);
@@ -215,19 +215,19 @@ struct StrictSend {
     if (event.what == ObservationKind::handed_off) return handed_over(number - 1);
     const AttemptState attempt = attempts[number - 1];
     close(number - 1, result_of(event.what, event.code));
-    // [ST-27]
+    // [ST-27] Any status means that the message is stored, so a retry is opt-in.
     const bool is_good_enough = event.code == kSuccess || !state.request.retry_not_ok;
     if (event.what == ObservationKind::response && is_good_enough)
       return finish(Ending::stored, event.code);
     // [ST-33] The broker wants a new connection, and has stored nothing. That costs no retry, but
-    // only once: a broker that always says so must not keep the send for ever.
+    // only once: a broker that always says so must not keep the send forever.
     const bool go_away = event.what == ObservationKind::broker_error && event.code == kGoAway;
     const bool may_repeat = attempt.repeats == 0 && !state.is_final && remaining() >= kLeastTime;
     if (go_away && may_repeat) {
       ++state.attempts_left;
       return start({.queue = attempt.queue, .repeats = number, .returns = attempt.returns});
     }
-    // [ST-19] Retries limit the copies. An attempt that never left can't have made one.
+    // [ST-19] Retries limit the duplicates. An attempt that never left cannot have made one.
     if (!may_have_arrived(event.what)) ++state.attempts_left;
     state.failed_last = number;
     state.failure = event.what;
@@ -248,7 +248,7 @@ struct StrictSend {
   /// [ST-35] Notes the error of a failed attempt, and what it says about the route.
   constexpr void note_failure(std::int32_t index, ObservationKind what, std::int32_t code) {
     if (what == ObservationKind::response) {
-      state.unsafe_status = code;  // [ST-27]
+      state.unsafe_status = code;  // [ST-27] reported unless a later attempt gets OK
     } else if (what == ObservationKind::broker_error) {
       note_error(Ending::broker_error, code, !is_transient(code, state.request.explicit_queue));
       attempts[index].refused = refuses_message(code);  // [ST-29]
@@ -294,7 +294,7 @@ struct StrictSend {
     if (is_looking_up(state))
       return remaining() < kLeastTime ? fail() : wait(time_to_query_route());
     const Millis until_overdue = state.open > 0 ? newest_open().limit - wait_of(newest_open()) : 0;
-    // [ST-30] A silent broker may have been replaced. One refresh for each send is enough.
+    // [ST-30] An unresponsive broker may have been replaced. One refresh for each send is enough.
     const bool is_overdue = state.open > 0 && until_overdue <= 0;
     if (is_overdue && !state.was_overdue) {
       state.was_overdue = true;
@@ -309,7 +309,8 @@ struct StrictSend {
     if (is_delayed) return wait(state.resume_at - now);
     state.phase = SendPhase::sending;
     if (until_overdue > 0) return wait(until_overdue);  // [ST-23]
-    // [ST-24] Users name a queue to keep an order. A late copy could overtake the next message.
+    // [ST-24] Users name a queue to keep an order. A late duplicate could overtake the next
+    // message.
     const bool keeps_order = state.request.explicit_queue && state.open > 0;
     if (!may_start || keeps_order) return wait(remaining());
     if (state.request.explicit_queue) return selected(state.request.queue, state.attempts);
@@ -325,7 +326,7 @@ struct StrictSend {
   /// [ST-31] Waits for a fresh route. Half of the time is kept for the attempt.
   constexpr SendAction refresh() {
     state.stale = false;
-    state.refresh_at_end = false;  // [ST-30]
+    state.refresh_at_end = false;  // [ST-30] this query replaces the refresh
     state.phase = SendPhase::refreshing;
     state.resume_at = now + remaining() / 2;
     return ask_for_route(state.resume_at - now);
@@ -346,7 +347,7 @@ struct StrictSend {
     // an attempt the whole timeout does not want a working broker to be given up early.
     const bool takes_all = state.attempts == 0 || state.request.cap >= state.request.timeout;
     attempt.limit = min(state.attempt_timeout, takes_all ? remaining() : 3 * remaining() / 4);
-    // [ST-25] A oneway attempt gets no answer, so it must start no silence.
+    // [ST-25] A oneway attempt gets no response, so it must start no silence.
     if (state.request.mode != Mode::oneway) record_start(attempt);
     attempts[state.attempts] = attempt;
     ++state.attempts;
@@ -355,7 +356,7 @@ struct StrictSend {
     return act(SendActionKind::attempt, attempt.limit);
   }
 
-  /// [ST-35]
+  /// [ST-35] Ends the send with its last error.
   constexpr SendAction fail() {
     if (state.open > 0) note_error(Ending::client_error, kClientTimeout, false);
     return fail_with(state.error, state.error_code);
@@ -368,7 +369,7 @@ struct StrictSend {
                                            : finish(Ending::stored, state.unsafe_status);
   }
 
-  /// [ST-16]
+  /// [ST-16] Closes the open attempts and produces the send's only result.
   constexpr SendAction finish(Ending ending, std::int32_t code) {
     // [ST-36] In a deep overload no confirmation comes in time, so a timeout must count, too.
     const bool is_timed_out = state.open > 0 && ending == Ending::client_error;
@@ -406,14 +407,14 @@ struct StrictSend {
 
   // ---- Open attempts and the fault table ----
 
-  /// [ST-25]
+  /// [ST-25] Ends an attempt and records its result in the fault table.
   constexpr void close(std::int32_t index, AttemptResult result) {
     attempts[index].open = false;
     --state.open;
     const AttemptState attempt = attempts[index];
     // One bad message must not count twice against a broker.
     if (result == AttemptResult::rejected && attempt.returns) result = AttemptResult::neutral;
-    // [ST-26] The answer may have come while the client stalled.
+    // [ST-26] The response may have come while the client stalled.
     if (result == AttemptResult::unanswered && attempt.stalled) result = AttemptResult::neutral;
     if (state.request.mode == Mode::oneway) {
       // Only a failure says anything about the broker, and its start was not recorded.
@@ -421,9 +422,11 @@ struct StrictSend {
       record_start(attempt);
     }
     const BrokerId broker = attempt.queue.broker;
-    const Millis latency = attempt.stalled ? 0 : wait_of(attempt);  // [ST-26]
+    // [ST-26] Time during which the client stalled says nothing about the broker.
+    const Millis latency = attempt.stalled ? 0 : wait_of(attempt);
     table.items[broker] = record_result(table.items[broker], result, latency, now);
-    if (is_confirmation(result)) table.usual_wait = min(latency, kMaxCost);  // [ST-36]
+    // [ST-36] A slow confirmation may indicate an overload, so it delays hedging.
+    if (is_confirmation(result)) table.usual_wait = min(latency, kMaxCost);
   }
 
   constexpr void record_start(const AttemptState& attempt) {
