@@ -26,6 +26,11 @@ class CommandLine(Scratch):
             self.assertEqual([line for line in out.splitlines() if len(line) > 100], [])
         self.assertRegex(run("--version")[1], r"^sidestep \d+\.\d+\.\d+\n$")
 
+    def test_help_is_also_a_command(self):
+        self.assertEqual(run("help"), run("--help"))
+        self.assertEqual(run("help", "send"), run("send", "--help"))
+        self.assertIn("did you mean send?", run("help", "sent")[2])
+
     def test_a_full_output_is_an_error(self):
         with open("/dev/full", "w", encoding="utf-8") as full:
             for arguments in (["list"], ["explain", "ST-14"], ["--help"]):
@@ -57,6 +62,8 @@ class CommandLine(Scratch):
         self.assertEqual(run("explain", "LatencyFaultTolerance.pickOneAtLeast()")[1], out)
         self.assertIn("spec/modern.md: MQFaultStrategy\n", run("explain", "latencyMax")[1])
         self.assertRegex(run("explain", "sendDefaultImpl")[1], r"(?s)^spec/send.md: .*SL-20")
+        for name in "checkMessage", "tryToFindTopicPublishInfo", "ThreadLocal", "FaultItem":
+            self.assertIn(name, run("explain", name)[1])
         self.assertEqual(run("explain", ".")[0], 2)
         self.assertRegex(run("explain", "moves-on")[1], r"^GU-4 ")
 
@@ -105,7 +112,10 @@ class CommandLine(Scratch):
                 ([*send, "--size", "99999999999999"], "--size"),
                 (["serve", "--topic", ""], "'' is not a valid topic: it must not be blank"),
                 (["serve", "--topic", "a b"], "'a b' is not a valid topic"),
-                (["serve", "--topic", "T", "--port", "99999"], "not in range 0 to 65535"),
+                (["serve", "--topic", "T", "--port", "99999"], "not a port from 0 to 65535"),
+                (["serve", "--topic", "T", "--queues", "010"], "010 must not have a leading zero"),
+                ([*send, "--count", "010"], "010 must not have a leading zero"),
+                ([*send, "--count", "0x10"], "0x10 is not a number"),
                 (
                     ["serve", "--topic", "T", "--port", str(port)],
                     "can't listen on 127.0.0.1:%d: Address already in use" % port,
@@ -123,6 +133,7 @@ class CommandLine(Scratch):
             (["conform", "--rule", "modern", "--", "no-such-command"], "command not found"),
             (["conform", "--rule", "9.9", "--", "true"], "the newest known release is"),
             (["explain", "nothing"], "sidestep list"),
+            (["demo", "--rule", ""], "--rule: must not be empty"),
             (["fly"], "fly"),
             (["list", "colours"], "colours: no such list"),
         ]:

@@ -20,28 +20,42 @@ class Explain(Scratch):
             [row["rule"] for row in self.listed("rules")], ["classic", "modern", "strict"]
         )
 
+    def test_lists_the_guarantees(self):
+        rows = self.listed("guarantees")
+        self.assertEqual([row["id"] for row in rows], [f"GU-{n}" for n in range(1, 8)])
+        self.assertEqual(rows[2]["name"], "avoids")
+
+    def test_prints_wrapped_plain_text(self):
+        for subject in "PR-7", "PR-56", "avoids", "avoidance", "sendDefaultImpl", "one-killed":
+            with self.subTest(subject):
+                out = run("explain", subject)[1]
+                self.assertNotRegex(out, r"`|\*\w|\]\(|\|-")
+                self.assertLessEqual(max(map(len, out.splitlines())), 100)
+        self.assertIn("(*,", run("explain", "PR-46")[1], "a code span is not markup")
+
     def test_explains_each_kind_of_id(self):
         for subject, words in [
             ("ST-14", "ST-14 MUST: "),
+            ("st-14", "ST-14 MUST: "),
             ("one-killed", "a broker is killed"),
             ("one-killed", "Instead: "),
             ("chosen queue exists", "The chosen queue exists"),
             ("strict", "docs/rule.md"),
             ("classic", "Java client 4.2.0"),
-            ("round-robin", "a balancer"),
+            ("round-robin", "a load balancer"),
             ("pause", '"faults"'),
             ("random-12", '"faults"'),
         ]:
             with self.subTest(subject):
                 code, out, err = run("explain", subject)
                 self.assertEqual(code, 0, err)
-                self.assertIn(words, out)
+                self.assertIn(words, " ".join(out.split()))
 
     def test_each_property_has_its_text(self):
         for row in self.listed("properties"):
             text = run("explain", row["id"])[1]
             self.assertEqual(
-                re.findall(r"^(?:Property )?(\d+)\. \*\*", text, re.M), [row["number"]]
+                re.findall(r"^(?:Property )?(\d+)\. [A-Z]", text, re.M), [row["number"]]
             )
 
     def test_lists_each_requirement_that_a_case_names(self):

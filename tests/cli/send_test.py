@@ -21,7 +21,7 @@ from unittest import mock
 from running import SIDESTEP, Scratch, content, run
 
 ADDRESS = re.compile(r"127\.0\.0\.1:\d+")
-SWITCH = "--send-latency-fault-enable"
+FAULT_ENABLE = "--send-latency-fault-enable"
 
 
 class Server:
@@ -53,13 +53,13 @@ def frame(header, body=b""):
     return struct.pack(">II", 4 + len(text) + len(body), len(text)) + text + body
 
 
-class Answering(socketserver.ThreadingTCPServer):
+class FixedNameServer(socketserver.ThreadingTCPServer):
     """A name server that answers every request with the same error, or with the same body."""
 
     daemon_threads = True
 
     def __init__(self, remark, body=b""):
-        super().__init__(("127.0.0.1", 0), Answering.Handler)
+        super().__init__(("127.0.0.1", 0), FixedNameServer.Handler)
         self.remark, self.body, self.asked = remark, body, []
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
@@ -108,6 +108,15 @@ class Sends(Scratch):
             sent += 30
         self.assertTrue(self.wait_for(sent), self.stored()[1])
 
+    def test_the_name_server_defaults_to_namesrv_addr(self):
+        with mock.patch.dict(os.environ, NAMESRV_ADDR=self.server.address):
+            self.assertEqual(run("send", "--topic", "T")[0], 0)
+        with mock.patch.dict(os.environ, NAMESRV_ADDR="127.0.0.1:1"):
+            self.assertEqual(self.send()[0], 0, "the option takes precedence")
+
+    def test_the_summary_has_percentiles(self):
+        self.assertRegex(self.send()[1], r"0 failed; p50 \d+ ms, p99 \d+ ms\n")
+
     def queues(self):
         return [line.split()[3] for line in content(self.results).splitlines()]
 
@@ -132,9 +141,9 @@ class Sends(Scratch):
         shares = {f"{broker}/{i}": 10 for broker in "abc" for i in range(2)}
         self.assertEqual(collections.Counter(self.queues()), shares)
 
-    def test_the_switch_and_the_tables_reach_the_rule(self):
+    def test_latency_fault_enable_and_the_tables_reach_the_rule(self):
         # Each response isolates its broker, so the first three messages go to three brokers.
-        on = SWITCH, "--latency-max", "0", "--not-available-duration", "600000"
+        on = FAULT_ENABLE, "--latency-max", "0", "--not-available-duration", "600000"
         for rule in "classic", "modern":
             for options, brokers in ((), 2), (on, 3):
                 code, out, err = self.send(
@@ -146,11 +155,11 @@ class Sends(Scratch):
     def test_a_wrong_rule_is_reported_with_the_remedy(self):
         for options, words in (
             (("--rule", "4.9.8"), "strict,classic,modern"),
-            ((SWITCH,), "add --rule classic"),
+            ((FAULT_ENABLE,), "add --rule classic"),
             (("--rule", "modern", "--tolerance", "50"), "only --rule strict"),
             (("--tolerance", "0"), "tolerance: is out of range"),
-            (("--rule", "modern", "--latency-max", "50"), f"requires {SWITCH}"),
-            (("--rule", "modern", SWITCH, "--latency-max", "50"), "the same length"),
+            (("--rule", "modern", "--latency-max", "50"), f"requires {FAULT_ENABLE}"),
+            (("--rule", "modern", FAULT_ENABLE, "--latency-max", "50"), "the same length"),
         ):
             code, _, err = self.send(*options)
             self.assertEqual(code, 2, options)
@@ -265,7 +274,7 @@ class Sends(Scratch):
             if "has no OpenSSL" in err:
                 self.skipTest("sidestep was built without OpenSSL")
             self.assertEqual(code, 0, err)
-            with Answering("No acl config for me") as server:
+            with FixedNameServer("No acl config for me") as server:
                 _, failed, _ = run(
                     "send", "--name-server", f"127.0.0.1:{server.server_address[1]}", "--topic", "T"
                 )
@@ -291,7 +300,7 @@ class Sends(Scratch):
         self.assertIn("expected FROM=TO", err)
 
     def test_the_topic_is_looked_up_in_its_namespace(self):
-        with Answering("no") as server:
+        with FixedNameServer("no") as server:
             run(
                 "send",
                 "--name-server",
@@ -347,7 +356,7 @@ class Sends(Scratch):
         self.assertIn("300 sent: 300 stored", out)
 
     def test_text_from_a_server_stays_on_one_line(self):
-        with Answering("disk full\n300 sent: 300 stored" + "!" * 100000) as server:
+        with FixedNameServer("disk full\n300 sent: 300 stored" + "!" * 100000) as server:
             code, out, _ = run(
                 "send", "--name-server", f"127.0.0.1:{server.server_address[1]}", "--topic", "T"
             )
@@ -377,7 +386,7 @@ class Sends(Scratch):
     def test_a_huge_route_does_not_use_up_the_memory(self):
         self.skip_if_sanitized("AddressSanitizer itself needs more memory")
         queue = b'{"brokerName":"a","perm":6,"readQueueNums":1,"writeQueueNums":1}'
-        with Answering(
+        with FixedNameServer(
             "", b'{"queueDatas":[' + b",".join([queue] * (14000000 // len(queue))) + b"]}"
         ) as server:
             code, out, err = run(
@@ -395,7 +404,7 @@ class Sends(Scratch):
     def test_names_from_a_server_are_short_and_keep_their_direction(self):
         name = "\u202e" + "n" * 1000000
         body = json.dumps({"topicQueueMappingByBroker": {name: {"epoch": "x"}}}).encode()
-        with Answering("", body) as server:
+        with FixedNameServer("", body) as server:
             code, out, _ = run(
                 "send", "--name-server", f"127.0.0.1:{server.server_address[1]}", "--topic", "T"
             )
@@ -485,6 +494,11 @@ class Control(unittest.TestCase):
             "--timeout",
             "400",
         )[:2]
+
+    def test_the_route_in_the_help_works(self):
+        example = re.search(r"ROUTE is .*?(\{.*?)\n\n", run("serve", "--help")[1], re.DOTALL)[1]
+        self.tell({"do": "route", "topic": "U", "route": json.loads(example)})
+        self.assertEqual(run("send", "--name-server", self.address, "--topic", "U")[0], 0)
 
     def test_brokers_fail_as_told_and_recover(self):
         self.assertEqual(self.sends()[0], 0)

@@ -10,6 +10,7 @@ add_executable(sidestep
   list_command.cpp
   main.cpp
   options.cpp
+  plain_text.cpp
   send_command.cpp
   send_tally.cpp
   serve_command.cpp

@@ -81,8 +81,7 @@ void add_access_options(CLI::App& command, AccessArguments& arguments) {
         ->needs(tls)
         ->type_name("FILE");
   };
-  file("--ca", arguments.tls.ca_file,
-       "trust the authorities in this PEM file instead of those of the system");
+  file("--ca", arguments.tls.ca_file, "trust the CAs in this PEM file instead of the system's");
   command
       .add_option("--server-name", arguments.tls.server_name,
                   "the name in the servers' certificates, if it is not the host's name")
@@ -90,8 +89,8 @@ void add_access_options(CLI::App& command, AccessArguments& arguments) {
       ->needs(tls)
       ->type_name("NAME");
   const auto own = file("--certificate", arguments.tls.certificate_file,
-                        "your own certificate, if the servers want one");
-  file("--key", arguments.tls.key_file, "the private key of your own certificate")->needs(own);
+                        "the client certificate, if the servers require one");
+  file("--key", arguments.tls.key_file, "the private key of the client certificate")->needs(own);
   command.add_flag("--insecure", arguments.insecure, "accept any certificate")->needs(tls);
 }
 

@@ -1,10 +1,11 @@
-// sidestep demo: traffic leaves a slow broker and returns. The simulator plays it in virtual time,
+// sidestep demo: traffic leaves a slow broker and returns. The simulator runs it in virtual time,
 // so a rule can use its real tables.
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <memory>
 
 #include "cli/commands.h"
+#include "cli/options.h"
 #include "simulator/simulate.h"
 #include "support/text.h"
 
@@ -15,7 +16,7 @@ constexpr std::size_t kRowSeconds = 5;
 constexpr std::size_t kSlowFrom = 5, kSlowTo = 15, kEnd = 50;  ///< seconds
 constexpr std::int64_t kDelay = 600;                           ///< ms
 
-simulator::Scenario slow_spell() {
+simulator::Scenario slow_broker_scenario() {
   const simulator::Fault slow{.kind = simulator::FaultKind::slow,
                               .brokers = {"b"},
                               .from = kSlowFrom * 1000,
@@ -25,8 +26,8 @@ simulator::Scenario slow_spell() {
 }
 
 std::string what_happens(std::size_t second) {
-  if (second == kSlowFrom) return "b answers " + std::to_string(kDelay) + " ms late";
-  return second == kSlowTo ? "b answers promptly again" : "";
+  if (second == kSlowFrom) return "b responds " + std::to_string(kDelay) + " ms late";
+  return second == kSlowTo ? "b responds promptly again" : "";
 }
 
 /// Counts the messages of kRowSeconds seconds.
@@ -47,7 +48,7 @@ std::vector<std::string> row(const std::vector<simulator::SecondStats>& seconds,
 
 void run_demo(const std::string& rule) {
   const simulator::ClientConfig client = simulator::client_named(rule);
-  const simulator::Statistics statistics = simulator::simulate(slow_spell(), client, 1);
+  const simulator::Statistics statistics = simulator::simulate(slow_broker_scenario(), client, 1);
   std::vector<std::vector<std::string>> rows{
       {"from", "what happens", "to a", "to b", "to c", "slow", "failed"}};
   for (std::size_t from = 0; from < kEnd; from += kRowSeconds)
@@ -62,8 +63,8 @@ void add_demo(CLI::App& app, int& /*exit_code*/) {
   CLI::App* command = app.add_subcommand("demo", "Watch traffic leave a slow broker and return");
   const auto rule = std::make_shared<std::string>("strict");
   command
-      ->add_option("--rule", *rule,
-                   "classic, modern or strict; switch off: classic-off, modern-off")
+      ->add_option("--rule", *rule, "classic, modern, strict, or another rule from `sidestep list`")
+      ->check(not_empty())
       ->capture_default_str()
       ->type_name("NAME");
   command->callback([rule] { run_demo(*rule); });

@@ -1,5 +1,6 @@
 // sidestep explain: explains a file with cases of `sidestep check`, or anything that has an id.
 #include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <filesystem>
 #include <iostream>
 #include <memory>
@@ -9,6 +10,7 @@
 #include "cli/built_in.h"
 #include "cli/commands.h"
 #include "cli/options.h"
+#include "cli/plain_text.h"
 #include "cli/rules.h"
 #include "cli/scenarios.h"
 #include "proptests/guarantees/judge.h"
@@ -24,22 +26,23 @@ constexpr const char* kExplainFooter =
           sidestep explain one-killed
           sidestep explain pickOneAtLeast
 
-Exit code: 0 explained; 2 nothing could be explained.)";
+Exit code: 0 on success; 2 if the subject is unknown or cannot be read.)";
 
 struct ExplainArguments {
   std::string subject;
   std::uint64_t seed = 1;
 };
 
-std::string requirement_text(const std::string& id) {
+std::string requirement_text(std::string id) {
+  boost::algorithm::to_upper(id);
   const std::string paragraph = support::requirement_in(specification(), id);
-  return paragraph.empty() ? "" : id + " " + paragraph + "\n";
+  return paragraph.empty() ? "" : plain_text(id + " " + paragraph);
 }
 
 std::string check_case_text(const check::Case& c) {
-  std::string text = c.id + ", a case of `sidestep check`: " + c.title + "\n";
+  std::string text = support::wrapped(c.id + ", a case of sidestep check: " + c.title);
   std::istringstream lines(check::steps_of(c));
-  for (std::string line; std::getline(lines, line);) text += "  " + line + "\n";
+  for (std::string line; std::getline(lines, line);) text += plain_text("  " + line);
   return text + requirement_text(c.requirement);
 }
 
@@ -58,7 +61,7 @@ std::string property_text(const proptests::Property& property) {
   std::size_t end = page.find('\n', begin);
   while (end + 1 < page.size() && (page[end + 1] == ' ' || page[end + 1] == '\n'))
     end = page.find('\n', end + 1);
-  return "Property " + CLI::detail::trim_copy(page.substr(begin, end - begin)) + "\n";
+  return plain_text("Property " + CLI::detail::trim_copy(page.substr(begin, end - begin)));
 }
 
 /// The sections of classic.md, modern.md and send.md on a Java class or method, such as
@@ -75,13 +78,13 @@ std::vector<std::string> java_name_texts(const std::string& subject) {
       end = page.find("\n##", at + 1);
       const std::size_t begin = page.find(' ', at) + 1;
       const std::string section = page.substr(begin, end - begin);
-      const std::string text = "spec/" + file + ": " + CLI::detail::trim_copy(section) + "\n";
+      const std::string text = "spec/" + file + ": " + CLI::detail::trim_copy(section);
       const std::string heading = section.substr(0, section.find_first_of("(\n"));
       if (heading == name)
-        own.push_back(text);
+        own.push_back(plain_text(text));
       else if (heading.ends_with(": " + name) ||
                section.find('`' + name + '`') != std::string::npos)
-        mentions.push_back(text);
+        mentions.push_back(plain_text(text));
     }
   }
   return own.empty() ? mentions : own;
@@ -99,12 +102,13 @@ std::vector<std::string> texts_about(const std::string& id, std::uint64_t seed) 
     if (in_words(std::string(property.name)) == in_words(id))
       texts.push_back(property_text(property));
   if (const std::optional<simulator::NamedScenario> named = find_scenario(id, seed))
-    texts.push_back(id + ", a scenario of `sidestep simulate`: " + named->scenario.about + "\n" +
-                    simulator::write_scenario(named->scenario) + "\n");
+    texts.push_back(
+        support::wrapped(id + ", a scenario of sidestep simulate: " + named->scenario.about) +
+        simulator::write_scenario(named->scenario) + "\n");
   for (const auto& [name, about, page] : kRules)
     if (name == id) texts.push_back(id + ", a rule: " + about + ". See " + page + ".\n");
   if (std::ranges::count(simulator::balancer_names(), id) > 0)
-    texts.push_back(id + ", a balancer of strict in `sidestep simulate`. See docs/simulator.md.\n");
+    texts.push_back(id + ", a load balancer in sidestep simulate. See docs/simulator.md.\n");
   return texts.empty() ? java_name_texts(id) : texts;
 }
 
@@ -129,8 +133,8 @@ int run_explain(const ExplainArguments& arguments) {
   if (names_a_file(arguments.subject)) return explain_file(arguments.subject);
   const std::vector<std::string> texts = texts_about(arguments.subject, arguments.seed);
   if (texts.empty())
-    throw FormError(arguments.subject + ": neither a file, an id, nor a Java name of " +
-                    "the specification; see: sidestep list --help");
+    throw FormError(arguments.subject +
+                    ": unknown file, id or Java name; see: sidestep list --help");
   std::cout << support::join(texts, "\n");
   return kExitSuccess;
 }
@@ -144,7 +148,7 @@ void add_explain(CLI::App& app, int& exit_code) {
   const auto arguments = std::make_shared<ExplainArguments>();
   command
       ->add_option("SUBJECT", arguments->subject,
-                   "a file, an id of `sidestep list`, a guarantee, or a Java name")
+                   "a file, an id from `sidestep list`, a guarantee, or a Java name")
       ->required()
       ->type_name("");
   add_seed(*command, arguments->seed);

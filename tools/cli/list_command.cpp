@@ -10,8 +10,10 @@
 #include "cli/built_in.h"
 #include "cli/commands.h"
 #include "cli/options.h"
+#include "cli/plain_text.h"
 #include "cli/rules.h"
 #include "cli/scenarios.h"
+#include "proptests/guarantees/judge.h"
 #include "proptests/strict/properties.h"
 #include "simulator/balancers.h"
 #include "support/json/printable.h"
@@ -24,13 +26,21 @@ namespace {
 using TextTable = std::vector<std::vector<std::string>>;
 
 constexpr const char* kRulesNote = R"(
-`conform` also takes round-robin, or a Java release such as 4.9.8.
-`demo` and `simulate` also take classic-off and modern-off, which have the
-latency switch off, and these balancers: )";
+`conform` also accepts round-robin, or a Java release such as 4.9.8.
+`demo` and `simulate` also accept classic-off and modern-off, which turn
+sendLatencyFaultEnable off, and these load balancers:
+)";
 
 TextTable rules_table() {
   TextTable rows{{"rule", "about", "page"}};
   for (const auto& [name, about, page] : kRules) rows.push_back({name, about, page});
+  return rows;
+}
+
+TextTable guarantees_table() {
+  TextTable rows{{"id", "name", "text"}};
+  for (const guarantees::GuaranteeText& entry : guarantees::kGuarantees)
+    rows.push_back({std::string(entry.id), std::string(entry.name), std::string(entry.sentence)});
   return rows;
 }
 
@@ -41,7 +51,7 @@ TextTable requirements_table() {
   std::smatch match;
   for (std::string line; std::getline(lines, line);)
     if (std::regex_search(line, match, beginning))
-      rows.push_back({match.str(1), in_brief(match.suffix().str(), 88)});
+      rows.push_back({match.str(1), in_brief(without_markup(match.suffix()), 88)});
   return rows;
 }
 
@@ -84,6 +94,7 @@ struct ListArguments {
 void run_list(const ListArguments& arguments) {
   const std::map<std::string, std::function<TextTable()>> tables{
       {"rules", rules_table},
+      {"guarantees", guarantees_table},
       {"requirements", requirements_table},
       {"properties", properties_table},
       {"cases", cases_table},
@@ -103,12 +114,14 @@ void run_list(const ListArguments& arguments) {
 }  // namespace
 
 void add_list(CLI::App& app, int& exit_code) {
-  CLI::App* command = app.add_subcommand("list", "List the rules, or other things that have an id");
+  CLI::App* command =
+      app.add_subcommand("list", "List rules, guarantees, requirements and test cases");
   command->footer("`check` runs the cases, and `simulate` the scenarios.");
   const auto arguments = std::make_shared<ListArguments>();
   command
       ->add_option("WHAT", arguments->what,
-                   "rules (default), requirements, properties, cases or scenarios")
+                   "rules, guarantees, requirements, properties, cases or scenarios")
+      ->capture_default_str()
       ->type_name("");
   command->add_flag("--json", arguments->json, "print a JSON array with an object for each row");
   command->callback([arguments, &exit_code] {

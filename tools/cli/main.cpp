@@ -1,4 +1,4 @@
-// The command line's entry. Exit codes: commands.h.
+// The entry point of the command. The exit codes are defined in commands.h.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <exception>
@@ -59,19 +59,29 @@ void refuse_unknown_verb(const CLI::App& app, const std::string& word) {
                                                       : "see: sidestep --help"));
 }
 
+/// Rewrites `help [COMMAND]` as `[COMMAND] --help`.
+std::vector<std::string> with_help_as_option(std::vector<std::string> words) {
+  if (words.empty() || words.front() != "help") return words;
+  std::erase(words, "help");
+  words.emplace_back("--help");
+  return words;
+}
+
 int run(int argc, char** argv) {
-  CLI::App app{"How RocketMQ producers choose a queue: the reference, and tests for any client.",
+  CLI::App app{"A reference for the RocketMQ producer's fault strategy, with tests for any client.",
                "sidestep"};
   app.set_version_flag("--version", "sidestep " SIDESTEP_VERSION);
+  app.footer("Run `sidestep help COMMAND` for the options of a command.");
   app.require_subcommand(0, 1);
   int exit_code = kExitSuccess;
   for (const auto add :
        {add_demo, add_check, add_conform, add_explain, add_list, add_simulate, add_send, add_serve})
     add(app, exit_code);
   try {
-    if (argc > 1) refuse_unknown_verb(app, argv[1]);
-    refuse_unknown_options(&app, {argv + 1, argv + argc});
-    app.parse(argc, argv);
+    const std::vector<std::string> words = with_help_as_option({argv + 1, argv + argc});
+    if (!words.empty()) refuse_unknown_verb(app, words.front());
+    refuse_unknown_options(&app, words);
+    app.parse(std::vector<std::string>(words.rbegin(), words.rend()));  // CLI11 reads from the back
     if (app.get_subcommands().empty()) std::cout << app.help();
   } catch (const CLI::ParseError& error) {
     return app.exit(error) == 0 ? kExitSuccess : kExitCouldNotRun;

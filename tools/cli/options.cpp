@@ -15,7 +15,7 @@ CLI::Validator rate() {
     double value = -1;
     const bool is_number = CLI::detail::lexical_cast(text, value);
     if (is_number && (value == 0 || (value >= 0.001 && value <= 1e9))) return "";
-    return text + " is neither 0 nor a number of messages a second from 0.001 to 1000000000";
+    return text + " is neither 0 nor a number of messages per second from 0.001 to 1000000000";
   };
   return {complaint, ""};
 }
@@ -51,14 +51,15 @@ void JudgeArguments::add_to(CLI::App& app) {
            "ids of cases that must fail, one per line; # starts a comment");
   add_seed(app, seed);
   const auto set_time = [this](int seconds) { time = std::chrono::seconds(seconds); };
-  app.add_option_function<int>("--time", set_time, "begin no random case after this time")
+  app.add_option_function<int>("--time", set_time, "stop starting random cases after this time")
       ->check(within(1, 31'536'000, "a number of seconds"))
       ->type_name("SECONDS");
   app.add_option("--timeout", timeout, "time limit for each answer")
       ->check(time_limit())
       ->capture_default_str()
       ->type_name("MS");
-  app.add_option("--memory-limit", memory_limit_mib, "for the program and its children")
+  app.add_option("--memory-limit", memory_limit_mib,
+                 "memory limit for the program and its children")
       ->check(within<std::size_t>(1, 1U << 20U, "a number of MiB"))
       ->capture_default_str()
       ->type_name("MIB");

@@ -3,33 +3,34 @@
 #pragma once
 
 #include <CLI/CLI.hpp>
-#include <cerrno>
+#include <charconv>
 #include <chrono>
 #include <cstdint>
 #include <optional>
 #include <set>
 #include <string>
-#include <type_traits>
 #include <vector>
 
 namespace sidestep::cli {
 
-/// Accepts `min` to `max`. `what` is for example "a number of seconds". Unlike CLI::Range it
-/// refuses -1 for an unsigned number, and a number beyond 64 bits.
+/// Accepts a decimal integer from `min` to `max`; `what` describes it, as in "a number of seconds".
+/// Unlike CLI::Range, it rejects -1 for an unsigned type, overflow, and leading zeros, which CLI11
+/// would read as octal.
 template <class T>
 CLI::Validator within(T min, T max, const std::string& what) {
   const auto complaint = [=](const std::string& text) -> std::string {
     T value{};
-    const bool negative = std::is_unsigned_v<T> && text.starts_with('-');
-    errno = 0;
-    const bool is_number = !negative && CLI::detail::lexical_cast(text, value) && errno != ERANGE;
+    const char* const end = text.data() + text.size();
+    const std::from_chars_result parsed = std::from_chars(text.data(), end, value);
+    const bool is_number = parsed.ec == std::errc{} && parsed.ptr == end;
+    if (is_number && text != std::to_string(value)) return text + " must not have a leading zero";
     if (is_number && value >= min && value <= max) return "";
     return text + " is not " + what + " from " + std::to_string(min) + " to " + std::to_string(max);
   };
   return {complaint, ""};
 }
 
-/// Accepts a number of messages a second. 0 means that there is no limit.
+/// Accepts a number of messages per second. 0 means that there is no limit.
 CLI::Validator rate();
 inline CLI::Validator not_empty() {
   return {[](const std::string& text) { return text.empty() ? "must not be empty" : ""; }, ""};

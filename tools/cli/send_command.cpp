@@ -184,7 +184,7 @@ void add_rule_options(CLI::App& command, RuleArguments& rule) {
       ->capture_default_str()
       ->type_name("NAME");
   add_duration(command, "--tolerance", rule.tolerance,
-               "strict isolates a broker beyond twice the best latency plus this time")
+               "strict isolates brokers slower than twice the best latency plus this")
       ->default_str(std::to_string(core::kDefaultTolerance));
   const auto enable =
       command.add_flag("--send-latency-fault-enable", rule.send_latency_fault_enable,
@@ -195,11 +195,12 @@ void add_rule_options(CLI::App& command, RuleArguments& rule) {
     command.add_option_function<Numbers>(name, set, description)
         ->needs(enable)
         ->delimiter(',')
+        ->check(within<std::int64_t>(0, INT64_MAX, "a number of ms"))
         ->type_name("MS,MS");
   };
-  add_table("--latency-max", rule.latency_max, "ascending latencies");
+  add_table("--latency-max", rule.latency_max, "latency thresholds, in ascending order");
   add_table("--not-available-duration", rule.not_available_duration,
-            "the isolation for each latency");
+            "the isolation time for each threshold");
 }
 
 }  // namespace
@@ -212,6 +213,7 @@ void add_send(CLI::App& app, int& exit_code) {
   command
       ->add_option("--name-server", arguments->settings.name_servers,
                    "host:port; separate several with ; or ,")
+      ->envname("NAMESRV_ADDR")
       ->required()
       ->type_name("LIST");
   command->add_option("--topic", arguments->message.topic, "the topic")
@@ -245,17 +247,17 @@ void add_send(CLI::App& app, int& exit_code) {
   const auto async = command->add_flag("--async", arguments->async,
                                        "do not wait for an answer before the next send");
   add_duration(*command, "--linger", arguments->settings.linger,
-               "collect async messages for so many ms, and send them as one batch")
+               "collect async messages for this long and send them as one batch")
       ->needs(async);
-  command->add_flag("--oneway", arguments->oneway, "request no answer")->excludes(async);
+  command->add_flag("--oneway", arguments->oneway, "do not request a response")->excludes(async);
   add_rule_options(*command, arguments->rule);
   add_file(*command, "--results", arguments->results, "write a line for each send");
   add_access_options(*command, arguments->access);
   command->footer(
       R"(Without --credentials, the keys are read from the variables SIDESTEP_ACCESS_KEY,
-SIDESTEP_SECRET_KEY and SIDESTEP_SECURITY_TOKEN. SIDESTEP_KEY_PASSWORD has the password of --key.
-After Ctrl-C the summary is still printed. A line of --results has the start on the monotonic
-clock and the duration, both in ms, and then "ok QUEUE" or "error KIND".
+SIDESTEP_SECRET_KEY and SIDESTEP_SECURITY_TOKEN. SIDESTEP_KEY_PASSWORD is the password for --key.
+The summary is also printed after Ctrl-C. Each line of --results contains the start time on the
+monotonic clock and the duration, both in ms, followed by "ok QUEUE" or "error KIND".
 
 Exit code: 0 all messages were stored; 1 some were not; 2 nothing could be sent.)");
   command->callback([arguments, &exit_code] { exit_code = run_send(*arguments); });

@@ -113,8 +113,8 @@ std::string SendTally::report(const std::string& done) const {
     all += support::counted(error.count, "message") + " failed: " + kind +
            (error.count > 1 ? ", the last one" : "") + error.last + "\n";
   all += std::to_string(ended_) + " sent: " + std::to_string(stored_) + " " + done + ", " +
-         std::to_string(ended_ - stored_) + " failed; half of them within " +
-         std::to_string(quantile(times_, ended_, 500)) + " ms, 99 of 100 within " +
+         std::to_string(ended_ - stored_) + " failed; p50 " +
+         std::to_string(quantile(times_, ended_, 500)) + " ms, p99 " +
          std::to_string(quantile(times_, ended_, 990)) + " ms\n";
   return all;
 }

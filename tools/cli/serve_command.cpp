@@ -89,41 +89,52 @@ void add_serve(CLI::App& app, int& exit_code) {
   CLI::App* what = command->add_option_group("what to serve")->require_option(1);
   what->add_option("--topic", arguments->topic, "the topic")->check(topic())->type_name("TOPIC");
   what->add_flag("--control", arguments->control,
-                 "start without topics; read events from stdin, one JSON object a line");
+                 "start without topics; read one JSON event per line from stdin");
   command->add_option("--brokers", arguments->brokers, "number of brokers, from 1 to 26")
       ->capture_default_str()
-      ->check(CLI::Range(1, 26))
+      ->check(within(1, 26, "a number of brokers"))
       ->type_name("N");
   command->add_option("--queues", arguments->queues, "queues of the topic on each broker")
       ->capture_default_str()
-      ->check(CLI::Range(1, 1024))
+      ->check(within(1, 1024, "a number of queues"))
       ->type_name("N");
   command->add_option("--port", arguments->port, "port of the name server; 0: any free port")
       ->capture_default_str()
-      ->check(CLI::Range(0, 65535))
+      ->check(within(0, 65535, "a port"))
       ->type_name("PORT");
   command
       ->add_option("--rate", arguments->rate,
-                   "sends a second that each broker stores; a batch is one. 0: no limit")
+                   "send requests per second that each broker accepts; 0: no limit")
       ->capture_default_str()
       ->check(rate())
       ->type_name("R");
   command
       ->add_option("--busy-after", arguments->busy_after,
-                   "with --rate, a message that has waited so long gets \"busy\"")
+                   "with --rate, respond \"busy\" to requests that have waited this long")
       ->capture_default_str()
-      ->check(CLI::Range(1, 3'600'000))
+      ->check(within(1, 3'600'000, "a number of ms"))
       ->type_name("MS");
   command->footer(
-      R"(The servers listen on this machine only. They count messages, and do not store them.
+      R"(The servers listen on this machine only. They count messages but do not store them.
 Ctrl-C stops the servers and prints the number of messages per broker.
 
 Events of --control:
   {"do":"route","topic":"T","route":ROUTE}
   {"do":"up","brokers":["a"]}
   {"do":"down","brokers":["a"],"how":HOW}
-HOW is "refused", "silent", "busy", "paused" (after up the broker reads what has arrived), "grey"
-(it answers everything but sends), or "slow" (it confirms each message "delay" ms late).)");
+
+ROUTE is a topic's route in the name server's format. Each broker in it is started, and its
+address is replaced with the real one. For example:
+  {"brokerDatas":[{"brokerName":"a","brokerAddrs":{"0":""}}],
+   "queueDatas":[{"brokerName":"a","readQueueNums":4,"writeQueueNums":4,"perm":6}]}
+
+HOW is one of:
+  "refused"  the broker refuses connections
+  "silent"   it reads requests but never responds
+  "busy"     it rejects sends as busy
+  "paused"   it stops reading, and processes the backlog after "up"
+  "grey"     it responds to everything except sends
+  "slow"     it confirms each message late; add "delay", in ms, to the event)");
   command->callback([arguments, &exit_code] { exit_code = run_serve(*arguments); });
 }
 

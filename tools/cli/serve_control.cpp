@@ -77,23 +77,23 @@ boost::json::object execute_control_event(test_cluster::Cluster& cluster,
   return {};
 }
 
-boost::json::object answer(test_cluster::Cluster& cluster, const std::string& line) {
-  boost::json::object answer;
+boost::json::object respond(test_cluster::Cluster& cluster, const std::string& line) {
+  boost::json::object response;
   cluster.with([&](test_cluster::Cluster& servers) {
     try {
-      answer = execute_control_event(servers, support::parse_document(line).as_object());
+      response = execute_control_event(servers, support::parse_document(line).as_object());
     } catch (const std::exception& error) {
-      answer = {{"error", error.what()}};
+      response = {{"error", error.what()}};
     }
   });
-  return answer;
+  return response;
 }
 
 }  // namespace
 
 void run_control_loop(test_cluster::Cluster& cluster) {
   for (std::string line; std::getline(std::cin, line);)
-    std::cout << boost::json::serialize(answer(cluster, line)) << "\n" << std::flush;
+    std::cout << boost::json::serialize(respond(cluster, line)) << "\n" << std::flush;
 }
 
 }  // namespace sidestep::cli

@@ -11,7 +11,6 @@ namespace sidestep::simulator {
 
 namespace {
 
-constexpr std::size_t kColumns = 80;  ///< of a terminal
 constexpr std::size_t kShownBrokers = 8;
 
 std::string with_digits(double value, int digits) {
@@ -30,16 +29,6 @@ double share(const Summary& summary, std::size_t broker) {
   return summary.attempts == 0 ? 0
                                : 100.0 * static_cast<double>(summary.by_broker[broker]) /
                                      static_cast<double>(summary.attempts);
-}
-
-/// Breaks a text at its blanks, so that it fits a terminal.
-std::string wrapped(const std::string& text, const std::string& indent = "") {
-  std::string lines, line;
-  std::istringstream words(text);
-  for (std::string word; words >> word; line += (line.empty() ? indent : " ") + word)
-    if (!line.empty() && line.size() + 1 + word.size() > kColumns)
-      lines += std::exchange(line, "") + "\n";
-  return lines + line + "\n";
 }
 
 std::vector<std::string> labels(std::size_t brokers) {
@@ -118,13 +107,14 @@ std::string counts_of(const std::vector<Loss>& losses) {
 }
 
 std::string losses_report(const std::string& claim, const std::vector<Loss>& losses) {
-  std::string report = "\n" + wrapped(claim + ", by over " + with_digits(kNoise, 1) +
-                                      " points, in " + counts_of(losses) + " scenarios (against " +
-                                      kJavaClients[0] + "/" + kJavaClients[1] + ").");
+  std::string report =
+      "\n" + support::wrapped(claim + ", by over " + with_digits(kNoise, 1) + " points, in " +
+                              counts_of(losses) + " scenarios (against " + kJavaClients[0] + "/" +
+                              kJavaClients[1] + ").");
   for (const Loss& loss : losses) {
     const auto& [name, scenario] = *loss.scenario;
     report += "\n" + name + ": " + with_digits(loss.points, 2) + " points against " + loss.java +
-              "\n" + wrapped(senders(scenario) + ": " + scenario.about, "  ");
+              "\n" + support::wrapped(senders(scenario) + ": " + scenario.about, "  ");
   }
   return report;
 }
@@ -134,7 +124,7 @@ std::string losses_report(const std::string& claim, const std::vector<Loss>& los
 std::string scenario_report(const PlayedScenario& played) {
   const Scenario& scenario = played.scenario;
   const std::size_t brokers = std::min(kShownBrokers, static_cast<std::size_t>(scenario.brokers));
-  std::string report = wrapped(played.name + ": " + scenario.about) +
+  std::string report = support::wrapped(played.name + ": " + scenario.about) +
                        counted(scenario.brokers, "broker") + ", " + senders(scenario) + "\n";
   for (const SimulationRun& run : played.runs) report += switch_note(run.client);
   // Each client has a column. Those that do not fit go to a further table.
@@ -146,7 +136,7 @@ std::string scenario_report(const PlayedScenario& played) {
       const std::vector<std::string> column = figures(*run, brokers);
       for (std::size_t i = 0; i < rows.size(); ++i) rows[i].push_back(column[i]);
       const std::string wider = support::table(rows, 1);
-      if (!table.empty() && wider.find('\n') > kColumns) break;
+      if (!table.empty() && wider.find('\n') > support::kTerminalColumns) break;
       table = wider;
     }
     report += "\n" + table;

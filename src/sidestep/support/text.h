@@ -30,6 +30,12 @@ inline std::string counted(std::size_t n, const std::string& noun) {
   return std::to_string(n) + " " + noun + (n == 1 ? "" : "s");
 }
 
+inline constexpr std::size_t kTerminalColumns = 80;
+
+/// Wraps a paragraph at kTerminalColumns. The first line begins with `prefix`, and the others are
+/// indented by its width.
+std::string wrapped(const std::string& text, const std::string& prefix = "");
+
 /// The last `n` lines of a text.
 std::string last_lines(const std::string& text, int n);
 
