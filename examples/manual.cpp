@@ -74,7 +74,7 @@ void send_later(Producer& producer, const std::string& topic) {
   report(producer.send({.topic = topic, .body = "remember", .delay = 60s}));  // in a minute
 }
 
-void send_without_an_answer(Producer& producer, const std::string& topic) {
+void send_without_a_response(Producer& producer, const std::string& topic) {
   // The result would only say whether the request was written to the socket.
   producer.send_oneway({.topic = topic, .body = "21 degrees"});
 }
@@ -127,7 +127,7 @@ int main(int argc, char** argv) {
   send_to_a_queue(producer, topic, "a");
   send_several(producer, topic);
   send_later(producer, topic);
-  send_without_an_answer(producer, topic);
+  send_without_a_response(producer, topic);
   std::cout << (send_with_resends(producer, {.topic = topic, .body = "hello"}) ? "stored"
                                                                                : "not stored")
             << "\n";

@@ -57,7 +57,7 @@ void check_written_again(const protocol::Command& command) {
   protocol::Command sent = command;
   if (injected == 2) sent.opaque &= INT32_MAX;
   const protocol::Result<std::string> frame = protocol::encode(sent);
-  require(frame.has_value(), "a decoded command can't be encoded");
+  require(frame.has_value(), "a decoded command cannot be encoded");
   const DecoderOutput again = decode(*frame, frame->size());
   require(again.commands.size() == 1 && again.commands[0] == command,
           "a command changes when it is written and read");
@@ -65,7 +65,7 @@ void check_written_again(const protocol::Command& command) {
   protocol::ResponseFields fields;
   decoder.feed(*frame);
   require(decoder.next(&fields) && fields == protocol::ResponseFields::of(command.ext),
-          "the fields of an answer differ without a map");
+          "the fields of a response differ without a map");
 }
 
 }  // namespace

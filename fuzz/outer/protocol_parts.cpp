@@ -45,13 +45,13 @@ void check_send_head(const protocol::Command& command) {
   same.oneway = command.oneway;
   same.remark = command.remark;
   const auto head = protocol::SendHead::prepare(same);
-  require(head.has_value(), "the head of a request that was read can't be prepared");
-  const auto quick =
+  require(head.has_value(), "the head of a request that was read cannot be prepared");
+  const auto fast =
       head->encode({request->sys_flag, request->born, request->flag, request->properties},
                    same.opaque, request->body.size());
   const auto slow = protocol::encode_head(same, request->body.size());
-  require(quick.has_value() && slow.has_value() && *quick == *slow,
-          "the quick way to encode a message gives other bytes");
+  require(fast.has_value() && slow.has_value() && *fast == *slow,
+          "the fast way to encode a message gives other bytes");
 }
 
 /// The number of queues that a route without an order configuration or a mapping offers.
@@ -97,7 +97,7 @@ void check_route(const protocol::Command& command, const RouteData& route) {
   check_publish_info(from_template(route, 4));
 }
 
-void check_answer(const protocol::Command& command) {
+void check_as_response(const protocol::Command& command) {
   const std::optional<protocol::Error> error = protocol::error_of(command);
   if (error) check_error(*error);
   require(!error || !protocol::read_route_response(command), "an error is read as a route");
@@ -105,7 +105,7 @@ void check_answer(const protocol::Command& command) {
   if (!response) return check_error(response.error());
   const auto again = protocol::read_send_response(protocol::response_to(command, *response));
   require(again.has_value() && *again == *response,
-          "an answer changes when it is written and read");
+          "a response changes when it is written and read");
 }
 
 void check_properties(std::string_view text) {
@@ -169,7 +169,7 @@ void check_parts(const protocol::Command& command) {
   check_typed(command, protocol::read_unregister_request);
   check_typed(command, protocol::read_update_topic_request);
   check_send_head(command);
-  check_answer(command);
+  check_as_response(command);
   check_properties(command.body);
   check_compression(command.body, command.opaque);
   check_origin(command);

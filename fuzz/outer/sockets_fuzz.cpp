@@ -1,6 +1,6 @@
 // A producer with its own threads and real sockets. Its servers refuse, close connections and
-// answer too late. The result of each send matches what the brokers stored, and the producer always
-// ends.
+// respond too late. The result of each send matches what the brokers stored, and the producer
+// always ends.
 #include <atomic>
 #include <deque>
 #include <string>
@@ -18,8 +18,8 @@ namespace {
 constexpr std::size_t kBrokers = 2;
 constexpr producer::Millis kTimeouts[] = {10, 20, 40, 300};
 
-/// The tests that each change must pass set SIDESTEP_NO_TIMEOUTS, so that a busy machine can't
-/// change their result. In their inputs each server answers.
+/// The tests that each change must pass set SIDESTEP_NO_TIMEOUTS, so that a busy machine cannot
+/// change their result. In their inputs each server responds.
 producer::Millis timeout_of(const InputRecord& record) {
   static const bool has_no_timeouts = std::getenv("SIDESTEP_NO_TIMEOUTS") != nullptr;
   return has_no_timeouts ? 600'000 : kTimeouts[record.y % 4];

@@ -43,7 +43,7 @@ class CommandLine(Scratch):
                     timeout=60,
                 )
                 self.assertEqual(done.returncode, 2, arguments)
-                self.assertIn("can't be written", done.stderr)
+                self.assertIn("cannot be written", done.stderr)
 
     def test_a_mistyped_verb_gets_a_suggestion(self):
         for typed, verb in ("confrom", "conform"), ("simulat", "simulate"), ("chek", "check"):
@@ -118,7 +118,7 @@ class CommandLine(Scratch):
                 ([*send, "--count", "0x10"], "0x10 is not a number"),
                 (
                     ["serve", "--topic", "T", "--port", str(port)],
-                    "can't listen on 127.0.0.1:%d: Address already in use" % port,
+                    "cannot listen on 127.0.0.1:%d: Address already in use" % port,
                 ),
             ]:
                 with self.subTest(arguments):

@@ -299,7 +299,7 @@ class Options(Ports):
         saved, limits = os.path.join(self.folder, "saved"), [(resource.RLIMIT_FSIZE, 10)]
         code, out = self.conform(BUGS["last-resort"], "--out", saved, limits=limits)
         self.assertEqual((code, os.listdir(saved)), (2, []))
-        self.assertIn("can't be written", out)
+        self.assertIn("cannot be written", out)
 
     def test_a_missing_list_of_known_failures_is_empty(self):
         code, out = self.conform([], "--known-failures=missing.txt", cases=1)

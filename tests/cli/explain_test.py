@@ -98,7 +98,7 @@ class Explain(Scratch):
             self.assertIn("not a regular file", err)
         code, _, err = run("explain", "gone.json")
         self.assertEqual(code, 2)
-        self.assertIn("gone.json: can't be read", err)
+        self.assertIn("gone.json: cannot be read", err)
 
 
 if __name__ == "__main__":

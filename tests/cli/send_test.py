@@ -54,7 +54,7 @@ def frame(header, body=b""):
 
 
 class FixedNameServer(socketserver.ThreadingTCPServer):
-    """A name server that answers every request with the same error, or with the same body."""
+    """A name server that responds to every request with the same error, or with the same body."""
 
     daemon_threads = True
 
@@ -199,7 +199,7 @@ class Sends(Scratch):
         self.assertEqual(len(self.queues()), sent)
         self.assertEqual(self.stored()[0], sent)
 
-    def test_an_interruption_ends_sends_without_an_answer(self):
+    def test_an_interruption_ends_sends_without_a_response(self):
         for options in ((), ("--async",)):
             process = subprocess.Popen(
                 [
@@ -471,10 +471,10 @@ class Control(unittest.TestCase):
             {"brokerName": name, "readQueueNums": 1, "writeQueueNums": 1, "perm": 6}
             for name in "ab"
         ]
-        answer = self.tell(
+        response = self.tell(
             {"do": "route", "topic": "T", "route": {"queueDatas": queues, "brokerDatas": brokers}}
         )
-        self.brokers = answer["addresses"]
+        self.brokers = response["addresses"]
         self.assertEqual(list(self.brokers), ["a", "b"])
 
     def tell(self, event):
@@ -502,7 +502,11 @@ class Control(unittest.TestCase):
 
     def test_brokers_fail_as_told_and_recover(self):
         self.assertEqual(self.sends()[0], 0)
-        for how, seen in ("refused", "refused"), ("busy", "busy"), ("silent", "no answer in time"):
+        for how, seen in (
+            ("refused", "refused"),
+            ("busy", "busy"),
+            ("silent", "no response in time"),
+        ):
             self.assertEqual(self.tell({"do": "down", "brokers": ["a", "b"], "how": how}), {})
             code, out = self.sends()
             self.assertEqual(code, 1, out)
@@ -513,11 +517,11 @@ class Control(unittest.TestCase):
         self.tell({"do": "down", "brokers": ["a"], "how": "refused"})
         self.assertEqual(self.sends()[0], 0, "b is up")
 
-    def test_a_paused_broker_answers_later(self):
+    def test_a_paused_broker_responds_later(self):
         self.assertEqual(self.tell({"do": "down", "brokers": ["a", "b"], "how": "paused"}), {})
         code, out = self.sends()
         self.assertEqual(code, 1, out)
-        self.assertIn("no answer in time", out)
+        self.assertIn("no response in time", out)
         header = json.dumps(
             {"code": 310, "opaque": 77, "flag": 0, "extFields": {"b": "T", "e": "0"}}
         ).encode()

@@ -1,4 +1,4 @@
-// More async sends than the brokers can answer at once. [PR-55]
+// More async sends than the brokers can handle at once. [PR-55]
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -84,7 +84,7 @@ TEST(Backlog, ASendWaitsForTwoThirdsOfItsTimeoutAtMost) {
   }
 }
 
-TEST(Backlog, ASilentBrokerDoesNotStopTheOthers) {
+TEST(Backlog, AnUnresponsiveBrokerDoesNotStopTheOthers) {
   SlowBrokers fixture({.window = 10});
   fixture.sim.broker(0).freeze(true);
   fixture.send(20, {.queue = {{"a", 0}}});

@@ -24,7 +24,7 @@ struct SingleBroker {
     sim.environment.run_for(1000);
   }
   /// The broker is busy when the next `n` messages come.
-  void answer_busy(int n) {
+  void respond_busy(int n) {
     sim.broker(0).react(
         [left = n](const protocol::Command&) mutable { return left-- > 0 ? busy() : Reaction{}; });
   }
@@ -34,7 +34,7 @@ struct SingleBroker {
 TEST(BetweenAttempts, TheTimesOfASendAddUp) {
   SingleBroker fixture;
   fixture.sim.environment.set_latency(5);
-  fixture.answer_busy(1);
+  fixture.respond_busy(1);
   const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok());
   ASSERT_EQ(result.attempts.size(), 2U);
@@ -50,7 +50,7 @@ TEST(BetweenAttempts, TheTimesOfASendAddUp) {
 TEST(BetweenAttempts, AShutdownEndsASendThatPausesOrWaitsForARoute) {
   for (const bool pauses : {false, true}) {
     SingleBroker fixture;
-    fixture.answer_busy(100);
+    fixture.respond_busy(100);
     if (!pauses) fixture.sim.name_server.freeze(true);
     std::vector<SendResult> results;
     fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {},
@@ -118,7 +118,7 @@ TEST(BetweenAttempts, ARouteQueryThatBeganEarlierIsNotFresh) {
   sim.start();
   ASSERT_TRUE(sim.send().ok());
   sim.environment.set_latency(10);
-  // the name server answers it at poll + 10 with the old route
+  // the name server responds to it at poll + 10 with the old route
   const Millis poll = sim.environment.now() + 30000;
   sim.environment.at(poll + 11, [&] {
     sim.name_server.set_route("T", test_cluster::make_route({{"a", master.address()}}, 1));
@@ -134,7 +134,7 @@ TEST(BetweenAttempts, ARouteQueryThatBeganEarlierIsNotFresh) {
 // [PR-27]
 TEST(BetweenAttempts, ManySendsCauseAtMostTenRouteQueriesASecond) {
   SingleBroker fixture;
-  fixture.answer_busy(1 << 30);
+  fixture.respond_busy(1 << 30);
   const std::size_t before = fixture.sim.name_server.requests();
   std::size_t ended = 0;
   for (int i = 0; i < 1000; ++i) {
@@ -151,7 +151,7 @@ TEST(BetweenAttempts, ManySendsCauseAtMostTenRouteQueriesASecond) {
 // [ST-31]
 TEST(BetweenAttempts, ASlowNameServerLeavesTimeForFurtherAttempts) {
   SingleBroker fixture;
-  fixture.answer_busy(1);
+  fixture.respond_busy(1);
   // the send pauses by then
   fixture.sim.name_server.react([](const protocol::Command&) { return Reaction{.delay = 1550}; });
   const SendResult result = fixture.sim.send();

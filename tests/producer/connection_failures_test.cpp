@@ -76,7 +76,8 @@ TEST(ConnectionFailures, ReconnectsToABrokerThatAskedItToGoAway) {
   std::vector<std::optional<SendResult>> outcomes(2);
   WatchedCluster fixture;
   fixture.sim.warm_up();
-  // The first request waits for its answer on the connection that the second one's answer drains.
+  // The first request waits for its response on the connection that the second one's response
+  // drains.
   fixture.broker(0).react([n = 0](const protocol::Command&) mutable {
     ++n;
     if (n == 1) return Reaction{.delay = 50};
@@ -99,14 +100,14 @@ TEST(ConnectionFailures, ReconnectsToABrokerThatAskedItToGoAway) {
   EXPECT_TRUE(outcomes[0]->ok());
 }
 
-TEST(ConnectionFailures, Report_85_ALateAnswerCountsForItsOwnAttempt) {
+TEST(ConnectionFailures, Report_85_ALateResponseCountsForItsOwnAttempt) {
   std::vector<std::int32_t> ids;
   WatchedCluster fixture;
   fixture.sim.warm_up();
   for (std::size_t i = 0; i < 2; ++i) {
     fixture.broker(i).react([&ids](const protocol::Command& request) {
       if (test_cluster::is_send(request)) ids.push_back(request.opaque);
-      // the first answer arrives during the second attempt
+      // the first response arrives during the second attempt
       return Reaction{.delay = ids.size() == 1 ? 1500 : 700};
     });
   }
@@ -164,7 +165,7 @@ TEST(ConnectionFailures, Report_2240_ErrorNamesTheBrokerAndItsAddress) {
   EXPECT_EQ(silent.error->kind, SendErrorKind::no_response);
   const producer::AttemptRecord& newest = silent.attempts.back();
   EXPECT_EQ(silent.error->text,
-            "no answer within " + std::to_string(3000 - newest.started.count()) + " ms: broker " +
+            "no response within " + std::to_string(3000 - newest.started.count()) + " ms: broker " +
                 newest.queue.broker_name + " at host-" + newest.queue.broker_name + ":10911");
 }
 

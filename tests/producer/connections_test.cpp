@@ -179,7 +179,7 @@ TEST(Connections, ReportsAFailedWriteOnlyForItsOwnRequest) {
   EXPECT_EQ(failed, 1);
 }
 
-TEST(Connections, Report_85_DropsALateAnswer) {
+TEST(Connections, Report_85_DropsALateResponse) {
   ConnectionsFixture fixture;
   fixture.sim.broker(0).react([](const protocol::Command& request) {
     return Reaction{.delay = request.opaque == 1 ? 500 : 0};
@@ -219,7 +219,7 @@ struct RequestingServer {
 };
 
 // [PR-10]
-TEST(Connections, AnswersRequestsOfTheServer) {
+TEST(Connections, RespondsToRequestsOfTheServer) {
   SimEnvironment environment;
   RequestingServer server(environment);
   std::vector<ResponseOrError> replies;
@@ -274,24 +274,24 @@ TEST(Connections, FreesCancelledRequestsAndSendsTheOthers) {
   };
   fixture.request();  // writing this request takes a second
   const auto body = std::make_shared<const std::string>(1000, 'x');
-  std::size_t answered = 0;
+  std::size_t responded = 0;
   fixture.connections.get(fixture.sim.broker(0).address(), [&](const ConnectionOrError& result) {
     const auto& connection = std::get<OpenConnection>(result).connection;
     for (int i = 0; i < 1000; ++i) {
       protocol::Command command = heartbeat();
       command.opaque = fixture.connections.next_opaque();
-      connection->send(command, body, {{}, [&answered](const ResponseOrError&) { ++answered; }});
+      connection->send(command, body, {{}, [&responded](const ResponseOrError&) { ++responded; }});
       if (i % 10 != 0) connection->cancel(command.opaque);
     }
   });
   EXPECT_LT(body.use_count(), 1 + 2 * 100 + 2);
   fixture.sim.environment.run_for(5000);
   EXPECT_EQ(fixture.sim.broker(0).requests(), before + 1 + 100);
-  EXPECT_EQ(answered, 100U);
+  EXPECT_EQ(responded, 100U);
   EXPECT_EQ(body.use_count(), 1);
 }
 
-TEST(Connections, AnswersTheServerEvenBehindManyOwnRequests) {
+TEST(Connections, RespondsToTheServerEvenBehindManyOwnRequests) {
   std::size_t lost = 0;  // outlives the connection, whose end still counts here
   SimEnvironment environment;
   RequestingServer server(environment);
@@ -318,7 +318,7 @@ TEST(Connections, AnswersTheServerEvenBehindManyOwnRequests) {
   EXPECT_EQ(lost, 0U);
 }
 
-TEST(Connections, DoesNotConfuseItsAnswersWithRequestsOfTheSameId) {
+TEST(Connections, DoesNotConfuseItsResponsesWithRequestsOfTheSameId) {
   SimEnvironment environment;
   RequestingServer server(environment);
   environment.inject([](IoStep step, std::size_t, const Address&) {
@@ -330,7 +330,7 @@ TEST(Connections, DoesNotConfuseItsAnswersWithRequestsOfTheSameId) {
       protocol::Command{.code = protocol::to_int(protocol::RequestCode::check_transaction_state),
                         .opaque = command.opaque},
       nullptr, {});
-  environment.run_for(10);  // the client is writing its answer now
+  environment.run_for(10);  // the client is writing its response now
   Millis written = 0;
   const Millis began = environment.now();
   server.connections.get({"broker", 1}, [&](const ConnectionOrError& result) {
@@ -341,7 +341,7 @@ TEST(Connections, DoesNotConfuseItsAnswersWithRequestsOfTheSameId) {
   EXPECT_GT(written, began + 1500) << "only after the second write";
 }
 
-TEST(Connections, ReportsTheHandOverBeforeAnEarlyAnswer) {
+TEST(Connections, ReportsTheHandOverBeforeAnEarlyResponse) {
   ConnectionsFixture fixture;
   fixture.sim.environment.delay_written(50);
   std::string order;
@@ -351,15 +351,15 @@ TEST(Connections, ReportsTheHandOverBeforeAnEarlyAnswer) {
     std::get<OpenConnection>(result).connection->send(
         command, nullptr,
         {[&order] { order += "handed "; },
-         [&order](const ResponseOrError&) { order += "answered "; }});
+         [&order](const ResponseOrError&) { order += "responded "; }});
   });
   fixture.sim.environment.run_for(20);
-  EXPECT_EQ(order, "handed answered ");
+  EXPECT_EQ(order, "handed responded ");
   fixture.sim.environment.run_for(1000);
-  EXPECT_EQ(order, "handed answered ");
+  EXPECT_EQ(order, "handed responded ");
 }
 
-TEST(Connections, DisconnectsAServerThatNeverReadsTheAnswers) {
+TEST(Connections, DisconnectsAServerThatNeverReadsTheResponses) {
   SimEnvironment environment;
   environment.inject([](IoStep step, std::size_t, const Address&) {
     return step == IoStep::write ? IoFault{IoFault::Kind::silence} : IoFault{};
@@ -376,7 +376,7 @@ TEST(Connections, DisconnectsAServerThatNeverReadsTheAnswers) {
   EXPECT_EQ(server.connections.open_addresses().size(), 0U);
 }
 
-TEST(Connections, TestServerClosesIfItsAnswerIsTooLarge) {
+TEST(Connections, TestServerClosesIfItsResponseIsTooLarge) {
   ConnectionsFixture fixture;
   fixture.sim.broker(0).react([](const protocol::Command&) {
     return Reaction{.kind = Reaction::Kind::refuse,

@@ -119,7 +119,7 @@ TEST_P(EveryStep, MayFailTogetherWithOthers) {
 }
 
 TEST(EveryStepsChecks, FindASendThatNeverEnds) {
-  // Without timers, a send whose request is never answered does not end.
+  // Without timers, a send whose request gets no response does not end.
   FaultsByStep silent;
   for (std::size_t at = 0; at < run_with_faults(plain(), {}).steps; ++at)
     silent[at] = {IoFault::Kind::silence, 0};

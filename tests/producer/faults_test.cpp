@@ -1,5 +1,5 @@
-// Fault that users of RocketMQ have reported: slow, refusing and silent brokers, a slow link, a
-// pause of the client.
+// Fault that users of RocketMQ have reported: slow, refusing and unresponsive brokers, a slow link,
+// a pause of the client.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -63,7 +63,7 @@ TEST(Faults, ASlowClusterStoresEachMessageOnce) {
 TEST(Faults, ASlowClusterUnderLoadFailsNoSend) {
   SimCluster sim(3, 4);
   for (const auto& broker : sim.brokers) {
-    // stores 50 messages a second
+    // stores 50 messages per second
     broker->react([&sim, idle_at = Millis{0}](const protocol::Command& request) mutable {
       if (!test_cluster::is_send(request)) return Reaction{};
       if (idle_at - sim.environment.now() > 200) return test_cluster::busy();
@@ -137,7 +137,7 @@ TEST(Faults, ABrokerWithAReplicaIsPreferred) {
     sim.start({.retry_not_ok = retry_not_ok});
     EXPECT_EQ(failures(send_at_intervals(sim, 200, 10)), 0);
     EXPECT_EQ(sim.broker(0).count(), 2U)
-        << "the second unsafe answer isolates the broker for 4.5 s";
+        << "the second unsafe response isolates the broker for 4.5 s";
   }
 }
 

@@ -69,12 +69,12 @@ struct HostResolverTest : testing::Test {
 // [PR-4]
 TEST_F(HostResolverTest, ASlowNameDelaysNoOtherName) {
   resolve("slow");
-  resolve("quick");
+  resolve("fast");
   resolve("unknown");
   EXPECT_TRUE(results.empty()) << "no callback may run inside look_up()";
   run_until_results(2);
   std::ranges::sort(results);
-  EXPECT_EQ(results, (std::vector<std::string>{"quick: 127.0.0.1", "unknown: host not found"}));
+  EXPECT_EQ(results, (std::vector<std::string>{"fast: 127.0.0.1", "unknown: host not found"}));
   dns.unblock();
   run_until_results(3);
   EXPECT_EQ(results.at(2), "slow: 127.0.0.1");
@@ -83,7 +83,7 @@ TEST_F(HostResolverTest, ASlowNameDelaysNoOtherName) {
 // [PR-4]
 TEST_F(HostResolverTest, LooksUpAtMost64NamesAtATime) {
   for (int i = 0; i < 64; ++i) resolve("slow-" + std::to_string(i));
-  for (int i = 0; i < 100; ++i) resolve("quick-" + std::to_string(i));
+  for (int i = 0; i < 100; ++i) resolve("fast-" + std::to_string(i));
   while (dns.queries() < 64) std::this_thread::yield();
   std::this_thread::sleep_for(std::chrono::milliseconds(20));
   EXPECT_EQ(dns.queries(), 64);
@@ -129,7 +129,7 @@ TEST_F(HostResolverTest, EachAddressOfAHostHasItsTurn) {
 
 TEST_F(HostResolverTest, DestructorWaitsForNoLookUp) {
   resolve("slow");
-  resolve("quick");
+  resolve("fast");
   while (dns.queries() < 2) std::this_thread::yield();
   resolver.reset();
   dns.unblock();

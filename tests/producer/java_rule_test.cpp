@@ -50,7 +50,7 @@ struct JavaCluster : WatchedCluster {
 };
 
 // [PR-56]
-TEST(JavaRule, WithTheSwitchOffOnlyARetryAvoidsABroker) {
+TEST(JavaRule, WithLatencyFaultOffOnlyARetryAvoidsABroker) {
   for (const RuleChoice& rule : kClassicAndModern) {
     JavaCluster java({.rule = rule});
     java.broker(1).stop();
@@ -59,7 +59,7 @@ TEST(JavaRule, WithTheSwitchOffOnlyARetryAvoidsABroker) {
   }
 }
 
-TEST(JavaRule, WithTheSwitchOnASlowBrokerIsIsolatedAsTheTableSays) {
+TEST(JavaRule, WithLatencyFaultOnASlowBrokerIsIsolatedAsTheTableSays) {
   for (const auto& [rule, isolation, meanwhile] : {std::tuple(kClassicOn, 30000, "c, a, c, c, a"),
                                                    std::tuple(kModernOn, 2000, "c, a, c, a, c")}) {
     JavaCluster java({.rule = rule});
@@ -73,7 +73,7 @@ TEST(JavaRule, WithTheSwitchOnASlowBrokerIsIsolatedAsTheTableSays) {
   }
 }
 
-TEST(JavaRule, WithTheSwitchOnClassicRetriesTheDeadBroker) {  // [SE-8] [SE-11]
+TEST(JavaRule, WithLatencyFaultOnClassicRetriesTheDeadBroker) {  // [SE-8] [SE-11]
   for (const auto& [rule, brokers, isolation] :
        {std::tuple(kClassicOn, "b b b", 600000), std::tuple(kModernOn, "b c", 10000)}) {
     JavaCluster java({.rule = rule});
@@ -172,7 +172,7 @@ TEST(JavaRule, NoAttemptIsMadeWithoutTime) {
   EXPECT_EQ(java.isolated_after(1000), "b");
 }
 
-TEST(JavaRule, ALateAnswerIsDropped) {
+TEST(JavaRule, ALateResponseIsDropped) {
   JavaCluster java({.attempt_timeout = 500ms, .rule = ModernRule{}});
   java.react(1, {.delay = 600});
   java.react(2, {.delay = 300});

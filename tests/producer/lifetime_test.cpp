@@ -24,7 +24,7 @@ TEST(Lifetime, DestroyedDuringAShutdown) {
   ASSERT_TRUE(sim.send().ok());
   bool ended = false;
   sim.producer->async_shutdown([&ended] { ended = true; });
-  // the brokers have received the unregister request, but their answers have not arrived yet
+  // the brokers have received the unregister request, but their responses have not arrived yet
   sim.environment.run_for(7);
   sim.producer.reset();
   EXPECT_FALSE(ended);

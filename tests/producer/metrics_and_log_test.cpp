@@ -62,7 +62,7 @@ TEST(MetricsAndLog, TheLogHasConnectionsRouteQueriesAndIsolations) {
   sim.environment.run_for(1000);
 }
 
-TEST(MetricsAndLog, TheLogSaysWhyASilentConnectionWasClosed) {
+TEST(MetricsAndLog, TheLogSaysWhyAnUnresponsiveConnectionWasClosed) {
   std::vector<std::string> lines;
   SimCluster sim(1, 1);
   sim.start({.log = [&lines](const std::string& line) { lines.push_back(line); }});
@@ -73,7 +73,7 @@ TEST(MetricsAndLog, TheLogSaysWhyASilentConnectionWasClosed) {
   });
   EXPECT_TRUE(sim.send().ok());
   sim.environment.run_for(100);
-  EXPECT_GT(std::ranges::count(lines, "disconnected: host-a:10911: no answer came in time"), 0);
+  EXPECT_GT(std::ranges::count(lines, "disconnected: host-a:10911: no response came in time"), 0);
 }
 
 TEST(MetricsAndLog, TextsOfServersAreShortened) {

@@ -74,7 +74,7 @@ TEST(NameServers, Report_ClientGo173_LeavesADeadServer) {
   EXPECT_EQ(fixture.connects["n1"], 1);
 }
 
-TEST(NameServers, ASilentServerLeavesTimeForTheNext) {
+TEST(NameServers, AnUnresponsiveServerLeavesTimeForTheNext) {
   for (const bool frozen : {true, false}) {
     ThreeNameServers fixture(0);
     if (frozen) fixture.servers[0]->freeze(true);
@@ -90,7 +90,7 @@ TEST(NameServers, ASilentServerLeavesTimeForTheNext) {
 }
 
 // [PR-12]
-TEST(NameServers, ASilentServerCostsLittleOfAShortSend) {
+TEST(NameServers, AnUnresponsiveServerCostsLittleOfAShortSend) {
   ThreeNameServers fixture(0, {.timeout = 200ms});
   fixture.servers[0]->freeze(true);
   const SendResult result = fixture.sim.send();
@@ -99,7 +99,7 @@ TEST(NameServers, ASilentServerCostsLittleOfAShortSend) {
 }
 
 // [PR-12]
-TEST(NameServers, ASilentServerCostsLittleOfTheTimeoutOfACall) {
+TEST(NameServers, AnUnresponsiveServerCostsLittleOfTheTimeoutOfACall) {
   for (const bool joins_a_route_query : {false, true}) {
     ThreeNameServers fixture(0);
     fixture.servers[0]->freeze(true);
@@ -115,7 +115,7 @@ TEST(NameServers, ASilentServerCostsLittleOfTheTimeoutOfACall) {
   }
 }
 
-TEST(NameServers, LaterSendsDoNotProlongTheWaitForASilentServer) {
+TEST(NameServers, LaterSendsDoNotProlongTheWaitForAnUnresponsiveServer) {
   ThreeNameServers fixture(0);
   fixture.servers[0]->freeze(true);
   fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const SendResult&) {});
@@ -144,7 +144,7 @@ TEST(NameServers, AShortSendHidesNoTopicFromOtherSends) {
 }
 
 // [PR-12]
-TEST(NameServers, AfterShortenedTimeoutsASilentServerStillCostsLittle) {
+TEST(NameServers, AfterShortenedTimeoutsAnUnresponsiveServerStillCostsLittle) {
   ThreeNameServers fixture(0);
   fixture.servers[0]->freeze(true);
   fixture.servers[1]->react([](const protocol::Command&) { return Reaction{.delay = 100}; });
@@ -152,7 +152,7 @@ TEST(NameServers, AfterShortenedTimeoutsASilentServerStillCostsLittle) {
   EXPECT_TRUE(fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 800ms}).ok());
 }
 
-TEST(NameServers, AsksTheNextServerAfterAnInvalidAnswer) {
+TEST(NameServers, AsksTheNextServerAfterAnInvalidResponse) {
   for (const Reaction& bad :
        {Reaction{.kind = Reaction::Kind::refuse}, Reaction{.kind = Reaction::Kind::close},
         Reaction{.kind = Reaction::Kind::garbage}, Reaction{.kind = Reaction::Kind::half}}) {
@@ -175,7 +175,7 @@ TEST(NameServers, TheListCanBeReplacedAtRunTime) {
 }
 
 // [PR-12]
-TEST(NameServers, ASlowServerStillHasTimeToAnswerIfTheOthersAreSilent) {
+TEST(NameServers, ASlowServerStillHasTimeToRespondIfTheOthersAreUnresponsive) {
   ThreeNameServers fixture(0);
   fixture.servers[0]->react([](const protocol::Command&) { return Reaction{.delay = 500}; });
   for (const std::size_t i : {1U, 2U}) fixture.servers[i]->freeze(true);
@@ -248,7 +248,7 @@ TEST(NameServers, Report_278_ErrorsNameTheCauseAndTheServers) {
   const SendResult refused = sim.send();
   EXPECT_EQ(refused.error->kind, SendErrorKind::no_name_server);
   EXPECT_EQ(refused.error->text,
-            "no name server gave a usable answer; name servers: names:9876 (names:9876: code 1 "
+            "no name server gave a usable response; name servers: names:9876 (names:9876: code 1 "
             "SYSTEM_ERROR: refused on purpose)");
   sim.name_server.stop();
   const SendResult dead = sim.send();
@@ -271,20 +271,21 @@ TEST(NameServers, Report_278_ErrorsNameTheCauseForEachServer) {
   const SendResult result = fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 5s});
   ASSERT_FALSE(result.ok());
   EXPECT_EQ(result.error->text,
-            "no name server gave a usable answer; name servers: n0:9876, n1:9876, n2:9876 "
+            "no name server gave a usable response; name servers: n0:9876, n1:9876, n2:9876 "
             "(n0:9876: code 1 SYSTEM_ERROR: refused on purpose; "
-            "n1:9876: host not found; n2:9876: no answer within 3000 ms)");
+            "n1:9876: host not found; n2:9876: no response within 3000 ms)");
 }
 
-TEST(NameServers, ErrorsExplainAnInvalidAnswer) {
+TEST(NameServers, ErrorsExplainAnInvalidResponse) {
   SimCluster sim;
   sim.start();
   sim.name_server.react(
       [](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::garbage}; });
-  EXPECT_NE(sim.send().error->text.find("(names:9876: the answer is invalid ("), std::string::npos);
+  EXPECT_NE(sim.send().error->text.find("(names:9876: the response is invalid ("),
+            std::string::npos);
   sim.name_server.react(
       [](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::close}; });
-  EXPECT_NE(sim.send().error->text.find("(names:9876: connection closed without an answer; if the "
+  EXPECT_NE(sim.send().error->text.find("(names:9876: connection closed without a response; if the "
                                         "server wants TLS, set Settings::tls)"),
             std::string::npos);
 }
@@ -306,7 +307,7 @@ TEST(NameServers, ReconnectsToAServerThatAskedItToGoAway) {
 }
 
 // [PR-26]
-TEST(NameServers, ALateTimerStillAcceptsAnAnswerThatHasArrived) {
+TEST(NameServers, ALateTimerStillAcceptsAResponseThatHasArrived) {
   SimCluster sim;
   sim.environment.delay_timers([](Millis delay) { return delay == 1500 ? 100 : 0; });
   sim.environment.inject([](IoStep step, std::size_t, const Address& peer) {
@@ -332,7 +333,7 @@ TEST(NameServers, AShutdownEndsARouteQueryWithoutAskingFurtherServers) {
   EXPECT_EQ(fixture.connects.size(), 1U);
 }
 
-TEST(NameServers, Report_7509_ASilentServerEndsTheSendWithATimeout) {
+TEST(NameServers, Report_7509_AnUnresponsiveServerEndsTheSendWithATimeout) {
   SimCluster sim;
   sim.start();
   sim.name_server.freeze(true);

@@ -83,7 +83,7 @@ TEST_P(EachRule, TheConnectionIsLost) {
                  lost);
 }
 
-TEST_P(EachRule, TheBrokerIsSilent) {
+TEST_P(EachRule, TheBrokerIsUnresponsive) {
   const SendResult result = send_with({Reaction::Kind::silence});
   expect_failure(result, ObservationKind::silent, SendErrorKind::no_response);
   EXPECT_EQ(result.time.total, 3s);
@@ -118,7 +118,7 @@ TEST_P(EachRule, TheSendHasNoQueue) {
 }
 
 // [PR-58] apache/rocketmq#4839 and #7509
-TEST_P(EachRule, TheNameServerIsSilent) {
+TEST_P(EachRule, TheNameServerIsUnresponsive) {
   sim.name_server.freeze(true);
   const Millis start = sim.environment.now();
   EXPECT_EQ(error_for("T"), SendErrorKind::timed_out);

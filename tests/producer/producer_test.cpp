@@ -128,7 +128,7 @@ TEST(Producer, ShutdownEndsEvenIfTheProducerIsDestroyed) {
   SimCluster sim;
   sim.start();
   ASSERT_TRUE(sim.send().ok());
-  // the brokers do not answer the unregister request
+  // the brokers do not respond to the unregister request
   for (std::size_t i = 0; i < 2; ++i) sim.broker(i).freeze(true);
   int ends = 0;
   sim.producer->async_shutdown([&ends] { ++ends; });
@@ -155,7 +155,7 @@ TEST(Producer, SmallMessagesShareAWrite) {
   sim.environment.run_for(10);
   EXPECT_EQ(sim.broker(0).count(), 101U);
   EXPECT_LE(writes, 3);
-  EXPECT_EQ(sim.environment.max_pieces(), 1U) << "Asio needs a system call for every 16 pieces";
+  EXPECT_EQ(sim.environment.max_pieces(), 1U) << "Asio needs a system call forevery 16 pieces";
 }
 
 TEST(Producer, SendsAndTheirHandOversShareOneTimer) {

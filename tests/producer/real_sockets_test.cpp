@@ -156,7 +156,7 @@ std::string connect_result(const std::vector<std::string>& addresses, std::uint1
 TEST(RealSockets, TheAddressesOfAHostShareTheTimeLimit) {
   Peer open;
   boost::asio::io_context context;
-  tcp::acceptor full(context);  // accepts one connection; the next connect gets no answer
+  tcp::acceptor full(context);  // accepts one connection; the next connect gets no response
   full.open(tcp::v4());
   full.bind({boost::asio::ip::make_address("127.0.0.2"), open.address().port});
   full.listen(0);
@@ -231,7 +231,7 @@ TEST(RealSockets, RunningOutOfFileDescriptorsIsNotTheHostsFault) {
   }
 }
 
-TEST(RealSockets, TestServersCloseSilentConnections) {
+TEST(RealSockets, TestServersCloseIdleConnections) {
   const test_cluster::Cluster servers(0, 0, 20);
   boost::asio::io_context context;
   test_cluster::AsioEnvironment environment(context);

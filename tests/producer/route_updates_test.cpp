@@ -74,7 +74,7 @@ TEST(RouteUpdates, Report_ClientGo730_ARefusedConnectCausesAnEarlyRouteQuery) {
 }
 
 // [PR-15]
-TEST(RouteUpdates, ASilentConnectCausesAnEarlyRouteQuery) {
+TEST(RouteUpdates, AnUnresponsiveConnectCausesAnEarlyRouteQuery) {
   SimCluster sim;
   sim.environment.inject([](IoStep step, std::size_t, const Address& to) {
     return step == IoStep::connect && to.host == "host-a" ? IoFault{IoFault::Kind::silence}

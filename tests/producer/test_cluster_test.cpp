@@ -1,5 +1,5 @@
-// The test servers under load: a broker that stores a limited number of messages a second, and one
-// that pauses.
+// The test servers under load: a broker that stores a limited number of messages per second, and
+// one that pauses.
 #include <gtest/gtest.h>
 
 #include <optional>
@@ -12,7 +12,7 @@ namespace {
 
 using producer::SendResult;
 
-/// A broker that stores 10 messages a second, and a producer that makes one attempt for each
+/// A broker that stores 10 messages per second, and a producer that makes one attempt for each
 /// message.
 struct RateLimitedBroker {
   SimCluster sim{1, 1};
@@ -34,7 +34,7 @@ struct RateLimitedBroker {
   }
 };
 
-TEST(EmbeddedBroker, AnswersBusyToAMessageThatWaitedTooLong) {
+TEST(EmbeddedBroker, RespondsBusyToAMessageThatWaitedTooLong) {
   RateLimitedBroker fixture;
   fixture.send(4);
   fixture.sim.environment.run_for(1000);
@@ -48,7 +48,7 @@ TEST(EmbeddedBroker, AnswersBusyToAMessageThatWaitedTooLong) {
   EXPECT_EQ(fixture.sim.broker(0).count(), 4U);
 }
 
-TEST(EmbeddedBroker, AnswersNothingWhileItIsFrozen) {
+TEST(EmbeddedBroker, DoesNotRespondWhileItIsFrozen) {
   RateLimitedBroker fixture;
   fixture.send(1);
   fixture.sim.environment.run_for(50);

@@ -169,7 +169,7 @@ TEST(Tls, ShowsItsOwnCertificateIfAServerWantsOne) {
   EXPECT_EQ(send_result(servers.names_proxy.address(), own), "stored");
 }
 
-TEST(Tls, AServerThatDoesNotAnswerTheHandshakeTimesOut) {
+TEST(Tls, AServerThatDoesNotRespondToTheHandshakeTimesOut) {
   boost::asio::io_context context;
   TlsProxy::tcp::acceptor silent(context, {boost::asio::ip::make_address("127.0.0.1"), 0});
   producer::Producer producer(

@@ -156,7 +156,7 @@ TEST(WaitingForRoom, CallbacksThatSendAgainLeaveRoomForTheCaller) {
   }
 }
 
-TEST(WaitingForRoom, ASilentBrokerOfANamedQueueDelaysNoOtherSend) {
+TEST(WaitingForRoom, AnUnresponsiveBrokerOfANamedQueueDelaysNoOtherSend) {
   WaitingProducer waiting({.async_timeout = 600s}, [](test_cluster::Broker&) {});
   const MessageQueue silent = waiting.producer->send({.topic = "T", .body = "x"}).queue;
   const MessageQueue healthy = waiting.producer->send({.topic = "T", .body = "x"}).queue;

@@ -41,7 +41,7 @@ std::vector<Recorded> read_all() {
 }  // namespace
 
 void PrintTo(const Recorded& frame, std::ostream* out) {
-  *out << frame.servers << " " << frame.id << (frame.request ? " request" : " answer");
+  *out << frame.servers << " " << frame.id << (frame.request ? " request" : " response");
 }
 
 const std::vector<Recorded>& recorded() {

@@ -23,9 +23,9 @@ struct DecodeOutcome {
   ErrorKind kind = ErrorKind::refused;
 };
 
-/// What the decoder makes of the prober's bad frames. Servers behave alike: they answer a command,
-/// wait if more bytes are needed, and close the connection on an error. The only exception is
-/// `json-bigcode`, which servers read as the largest possible code.
+/// What the decoder makes of the prober's bad frames. Servers behave alike: they respond to a
+/// command, wait if more bytes are needed, and close the connection on an error. The only exception
+/// is `json-bigcode`, which servers read as the largest possible code.
 const std::map<std::string, DecodeOutcome> kBadFrames = {
     {"bad-aftergood-json-array", {DecodeStatus::error, ErrorKind::wrong_type}},
     {"bad-aftergood-json-bigcode", {DecodeStatus::error, ErrorKind::out_of_range}},
@@ -89,7 +89,7 @@ TEST(Recorded, EveryFrameDecodesOrFailsAsExpected) {
   }
 }
 
-TEST(Recorded, AnswersRepeatTheIdOfTheirRequest) {
+TEST(Recorded, ResponsesRepeatTheIdOfTheirRequest) {
   int exchanges = 0;
   for (const Recorded& response : recorded()) {
     if (response.request || probe_of(response).starts_with("bad-")) continue;

@@ -1,4 +1,4 @@
-// Reads and writes answers, including those that report an error.
+// Reads and writes responses, including those that report an error.
 #include "protocol/responses.h"
 
 #include <gtest/gtest.h>
@@ -14,21 +14,22 @@ namespace {
 
 using test::recorded;
 
-Command answer_of(const char* servers, const char* id) {
+Command recorded_response(const char* servers, const char* id) {
   return test::decoded(recorded(servers, id, false).bytes);
 }
 
-TEST(Answers, ReadsTheAnswerToASend) {
-  EXPECT_EQ(*read_send_response(answer_of("5.4.0", "java/json/send-async")),
+TEST(Responses, ReadsTheResponseToASend) {
+  EXPECT_EQ(*read_send_response(recorded_response("5.4.0", "java/json/send-async")),
             (SendResponse{.message_id = "7F000001000051AF0000000000000309",
                           .queue_id = 3,
                           .queue_offset = 1,
                           .transaction_id = "C00002026BE930946E09982422560003",
                           .region = "DefaultRegion"}));
-  EXPECT_EQ(read_send_response(answer_of("4.9.7", "java/binary/send-async"))->transaction_id, "");
+  EXPECT_EQ(
+      read_send_response(recorded_response("4.9.7", "java/binary/send-async"))->transaction_id, "");
 }
 
-TEST(Answers, ReadsEveryRecordedAnswerToASend) {
+TEST(Responses, ReadsEveryRecordedResponseToASend) {
   int read = 0, refused = 0;
   for (const test::Recorded& frame : recorded()) {
     if (frame.request || frame.id.find("/send-") == std::string::npos) continue;
@@ -43,7 +44,7 @@ TEST(Answers, ReadsEveryRecordedAnswerToASend) {
   EXPECT_EQ(refused, 37);
 }
 
-TEST(Answers, AcceptsTheFourStoreStatusesAndNoOtherCode) {
+TEST(Responses, AcceptsTheFourStoreStatusesAndNoOtherCode) {
   Command response =
       response_to({.opaque = 5}, SendResponse{.message_id = "m", .queue_id = 1, .queue_offset = 2});
   for (const std::int32_t status : {0, 10, 11, 12}) {
@@ -56,9 +57,9 @@ TEST(Answers, AcceptsTheFourStoreStatusesAndNoOtherCode) {
   }
 }
 
-TEST(Answers, ErrorsShowTheServersCodeItsNameAndItsRemark) {
+TEST(Responses, ErrorsShowTheServersCodeItsNameAndItsRemark) {
   const auto text = [](const char* servers, const char* id) {
-    return describe(read_send_response(answer_of(servers, id)).error());
+    return describe(read_send_response(recorded_response(servers, id)).error());
   };
   EXPECT_EQ(text("4.9.7", "broker/send-longtopic"),
             "code 1 SYSTEM_ERROR: The specified topic is longer than topic max length.");
@@ -69,7 +70,7 @@ TEST(Answers, ErrorsShowTheServersCodeItsNameAndItsRemark) {
   EXPECT_EQ(describe(*error_of({.code = 4711})), "code 4711 UNKNOWN");
 }
 
-TEST(Answers, ErrorsNameTheMissingOrInvalidField) {
+TEST(Responses, ErrorsNameTheMissingOrInvalidField) {
   const auto part = [](const ExtFields& ext) {
     const Result<SendResponse> result = read_send_response({.ext = ext});
     return result ? "" : std::string(word(result.error().kind)) + " " + result.error().part;
@@ -82,13 +83,15 @@ TEST(Answers, ErrorsNameTheMissingOrInvalidField) {
             "wrong_type extFields.queueOffset");
 }
 
-TEST(Answers, Report_ClientCpp222_DistinguishesARouteAnUnknownTopicAndAMissingBody) {
-  EXPECT_EQ(read_route_response(answer_of("4.9.7", "java/json/route-T4"))->queue_datas->size(), 2U);
+TEST(Responses, Report_ClientCpp222_DistinguishesARouteAnUnknownTopicAndAMissingBody) {
+  EXPECT_EQ(
+      read_route_response(recorded_response("4.9.7", "java/json/route-T4"))->queue_datas->size(),
+      2U);
   for (const char* servers : {"4.9.7", "5.4.0"}) {
     for (const char* probe :
          {"java/json/route-TBW102", "java/binary/route-notexist", "name-server/route-notopic",
           "name-server/route-emptytopic", "name-server/route-noext"})
-      EXPECT_EQ(read_route_response(answer_of(servers, probe)).error().code,
+      EXPECT_EQ(read_route_response(recorded_response(servers, probe)).error().code,
                 to_int(ResponseCode::topic_not_exist))
           << servers << probe;
   }
@@ -102,16 +105,16 @@ TEST(Answers, Report_ClientCpp222_DistinguishesARouteAnUnknownTopicAndAMissingBo
            R"({"queueDatas":[],"brokerDatas":[{"brokerName":"a","brokerAddrs":{"0":"h:1"}}]})"}));
 }
 
-TEST(Answers, ChecksAnswersWithoutData) {
-  EXPECT_EQ(error_of(answer_of("5.4.0", "java/json/heartbeat-producer")), std::nullopt);
-  EXPECT_EQ(error_of(answer_of("4.9.7", "java/binary/unregister-producer")), std::nullopt);
-  EXPECT_EQ(error_of(answer_of("4.9.7", "broker/heartbeat-bad"))->code,
+TEST(Responses, ChecksResponsesWithoutData) {
+  EXPECT_EQ(error_of(recorded_response("5.4.0", "java/json/heartbeat-producer")), std::nullopt);
+  EXPECT_EQ(error_of(recorded_response("4.9.7", "java/binary/unregister-producer")), std::nullopt);
+  EXPECT_EQ(error_of(recorded_response("4.9.7", "broker/heartbeat-bad"))->code,
             to_int(ResponseCode::system_error));
-  EXPECT_EQ(error_of(answer_of("5.4.0", "broker/unknown-code"))->code,
+  EXPECT_EQ(error_of(recorded_response("5.4.0", "broker/unknown-code"))->code,
             to_int(ResponseCode::request_code_not_supported));
 }
 
-TEST(Answers, ClientsReadBackWhatServersWrite) {
+TEST(Responses, ClientsReadBackWhatServersWrite) {
   const Command request{.form = HeaderForm::binary, .code = 310, .opaque = -9};
   SendResponse stored{.status = ResponseCode::flush_slave_timeout,
                       .message_id = "m",
@@ -154,7 +157,7 @@ TEST(Codes, EveryCodeHasItsOwnName) {
   EXPECT_EQ(name_of(ResponseCode::flow_control), "FLOW_CONTROL");
 }
 
-TEST(Answers, TheDecoderReadsTheFieldsOfASendAnswerWithoutAMap) {
+TEST(Responses, TheDecoderReadsTheFieldsOfASendResponseWithoutAMap) {
   const SendResponse stored{.message_id = "id",
                             .queue_id = 3,
                             .queue_offset = 7,
@@ -170,7 +173,7 @@ TEST(Answers, TheDecoderReadsTheFieldsOfASendAnswerWithoutAMap) {
     EXPECT_EQ(*read_send_response(response, ResponseFields(fields)), stored);
     decoder.feed(*encode(response_to(Command{.form = form}, ResponseCode::success)));
     ASSERT_TRUE(decoder.next(&fields));
-    EXPECT_EQ(fields, ResponseFields{}) << "nothing is left of the earlier answer";
+    EXPECT_EQ(fields, ResponseFields{}) << "nothing is left of the earlier response";
   }
 }
 

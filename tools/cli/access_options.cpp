@@ -20,7 +20,7 @@ std::string from_environment(const char* name) {
 /// never quote a line: it may be a key.
 producer::Credentials from_file(const std::string& path) {
   std::ifstream file(path);
-  if (!file) throw std::runtime_error("--credentials: " + path + " can't be read");
+  if (!file) throw std::runtime_error("--credentials: " + path + " cannot be read");
   producer::Credentials found;
   int number = 0;
   for (std::string line; std::getline(file, line);) {

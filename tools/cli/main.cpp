@@ -101,6 +101,6 @@ int main(int argc, char** argv) {
   PrintableStream out(std::cout), err(std::cerr);
   const int exit_code = run(argc, argv);
   if (out.finish()) return exit_code;
-  std::cerr << "sidestep: standard output can't be written\n";
+  std::cerr << "sidestep: standard output cannot be written\n";
   return kExitCouldNotRun;
 }

@@ -54,7 +54,7 @@ void JudgeArguments::add_to(CLI::App& app) {
   app.add_option_function<int>("--time", set_time, "stop starting random cases after this time")
       ->check(within(1, 31'536'000, "a number of seconds"))
       ->type_name("SECONDS");
-  app.add_option("--timeout", timeout, "time limit for each answer")
+  app.add_option("--timeout", timeout, "time limit for each response")
       ->check(time_limit())
       ->capture_default_str()
       ->type_name("MS");

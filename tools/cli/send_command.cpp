@@ -81,7 +81,7 @@ class SendResults {
       file_ << "ok " << in_brief(result.queue.broker_name) << '/' << result.queue.queue_id << '\n';
   }
   void flush() {
-    if (!file_.flush()) throw std::runtime_error(path_ + ": can't be written");
+    if (!file_.flush()) throw std::runtime_error(path_ + ": cannot be written");
   }
 
   SendTally tally;
@@ -245,7 +245,7 @@ void add_send(CLI::App& app, int& exit_code) {
   add_duration(*command, "--timeout", arguments->settings.async_timeout,
                "time limit of a send, in ms: 3000, or 30000 with --async and strict");
   const auto async = command->add_flag("--async", arguments->async,
-                                       "do not wait for an answer before the next send");
+                                       "do not wait for a response before the next send");
   add_duration(*command, "--linger", arguments->settings.linger,
                "collect async messages for this long and send them as one batch")
       ->needs(async);

@@ -47,7 +47,7 @@ std::unique_ptr<test_cluster::Cluster> start_cluster(const ServeArguments& argum
     });
     return cluster;
   } catch (const std::system_error& error) {
-    throw std::runtime_error("can't listen on 127.0.0.1:" + std::to_string(arguments.port) + ": " +
+    throw std::runtime_error("cannot listen on 127.0.0.1:" + std::to_string(arguments.port) + ": " +
                              error.code().message());
   }
 }

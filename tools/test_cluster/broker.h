@@ -14,7 +14,7 @@ namespace sidestep::test_cluster {
 
 /// Whether the request has a message or a batch to store.
 bool is_send(const protocol::Command& request);
-/// The answer of an overloaded broker, after `delay` ms.
+/// The response of an overloaded broker, after `delay` ms.
 Reaction busy(Millis delay = 0);
 
 /// The default of a real broker's waitTimeMillsInSendQueue.
@@ -34,8 +34,8 @@ class Broker final : public Server {
   void discard_messages(bool discard) { discards_ = discard; }
   /// The number of stored messages. Each message of a batch counts.
   std::size_t count() const { return count_; }
-  /// The broker stores at most `rate` messages a second, one after the other. Like a real broker,
-  /// it answers "busy" to a message that has waited `max_wait` ms. A rate of 0 is no limit.
+  /// The broker stores at most `rate` messages per second, one after the other. Like a real broker,
+  /// it responds "busy" to a message that has waited `max_wait` ms. A rate of 0 is no limit.
   void limit(double rate, Millis max_wait = kMaxQueueWait) {
     rate_ = rate;
     max_wait_ = max_wait;

@@ -10,7 +10,7 @@ namespace {
 
 constexpr const char* kHost = "127.0.0.1";
 
-/// An address of this machine that other programs hardly use: they can't take the port of a broker
+/// An address of this machine that other programs hardly use: they cannot take the port of a broker
 /// that is down.
 std::string random_loopback_host() {
   std::random_device random;

@@ -18,8 +18,8 @@ namespace sidestep::test_cluster {
 class Cluster {
  public:
   /// Starts the brokers a, b, c, … (at most 26) on free ports. The name server listens on `port`,
-  /// or on a free port if `port` is 0. Throws std::system_error if a server can't listen. Like real
-  /// servers, these close a connection after `idle_timeout` ms without a request.
+  /// or on a free port if `port` is 0. Throws std::system_error if a server cannot listen. Like
+  /// real servers, these close a connection after `idle_timeout` ms without a request.
   explicit Cluster(std::size_t brokers, std::uint16_t port = 0, Millis idle_timeout = 120000);
   ~Cluster();
   Cluster(const Cluster&) = delete;

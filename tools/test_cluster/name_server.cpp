@@ -9,17 +9,17 @@ namespace sidestep::test_cluster {
 constexpr std::int32_t kFirstVersionWithQuotedIds = 401;  ///< 4.9.4
 
 std::optional<protocol::Command> NameServer::serve(const protocol::Command& request) {
-  return answer_as_name_server(request, [this](const std::string& topic) {
+  return respond_as_name_server(request, [this](const std::string& topic) {
     const auto found = routes_.find(topic);
     return found == routes_.end() ? std::nullopt : std::optional(found->second);
   });
 }
 
-protocol::Command answer_as_name_server(const protocol::Command& request,
-                                        const FindRoute& find_route) {
+protocol::Command respond_as_name_server(const protocol::Command& request,
+                                         const FindRoute& find_route) {
   if (request.code != protocol::to_int(protocol::RequestCode::get_routeinfo_by_topic))
     return protocol::response_to(request, protocol::ResponseCode::request_code_not_supported,
-                                 "this test name server only answers route requests");
+                                 "this test name server only responds to route requests");
   const auto route_request = protocol::read_route_request(request);
   if (!route_request)
     return protocol::response_to(request, protocol::ResponseCode::system_error,

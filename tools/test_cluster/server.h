@@ -1,4 +1,4 @@
-// The common part of the test servers: they accept connections, decode requests, and answer as the
+// The common part of the test servers: they accept connections, decode requests, and respond as the
 // test says.
 #pragma once
 
@@ -17,21 +17,21 @@ using producer::Millis;
 /// How a server reacts to a request.
 struct Reaction {
   enum class Kind : std::uint8_t {
-    serve,    ///< answers like a working server
-    refuse,   ///< answers with `code` and `remark`
-    silence,  ///< never answers
+    serve,    ///< responds like a working server
+    refuse,   ///< responds with `code` and `remark`
+    silence,  ///< never responds
     close,    ///< closes the connection
-    garbage,  ///< answers with bytes that are not a valid frame
-    half,     ///< answers with the first half of a frame, then closes the connection
+    garbage,  ///< responds with bytes that are not a valid frame
+    half,     ///< responds with the first half of a frame, then closes the connection
   };
   Kind kind = Kind::serve;
   Millis delay = 0;  ///< ms to wait first
   std::int32_t code = protocol::to_int(protocol::ResponseCode::system_error);
   std::string remark = "refused on purpose";
-  /// For `serve`: the code of a successful answer. Other codes than `success` say that the message
-  /// is stored, but not as safely as wanted.
+  /// For `serve`: the code of a successful response. Other codes than `success` say that the
+  /// message is stored, but not as safely as wanted.
   protocol::ResponseCode status = protocol::ResponseCode::success;
-  /// changes the bytes of the answer; may be empty
+  /// changes the bytes of the response; may be empty
   std::function<void(std::string& frame)> damage{};
 };
 
@@ -40,7 +40,7 @@ using React = std::function<Reaction(const protocol::Command&)>;
 class Server {
  public:
   /// Listens at `at`, or on a free port if the port is 0. Throws std::system_error if the server
-  /// can't listen.
+  /// cannot listen.
   Server(Environment& environment, const Address& at);
   virtual ~Server();
   Server(const Server&) = delete;
@@ -50,8 +50,8 @@ class Server {
   /// Sets the function that chooses the reaction to each request. If it is empty, the server reacts
   /// as usual.
   void react(React react) { react_ = std::move(react); }
-  /// Behaves like a suspended process: accepts connections and requests, but answers nothing. After
-  /// freeze(false) the server answers the requests that have arrived in between.
+  /// Behaves like a suspended process: accepts connections and requests, but never responds. After
+  /// freeze(false) the server responds to the requests that have arrived in between.
   void freeze(bool frozen);
   /// Behaves like a killed process: closes all connections and stops listening.
   void stop();
@@ -59,13 +59,13 @@ class Server {
   void start();
   /// Closes the connections without a request in the last `idle_timeout` ms.
   void close_idle(Millis idle_timeout);
-  /// The number of requests received, answered or not.
+  /// The number of requests received, with a response or not.
   std::size_t requests() const { return requests_; }
   /// The number of open connections.
   std::size_t connections() const { return sessions_.size(); }
 
  protected:
-  /// The answer of a working server; nullopt if it sends none.
+  /// The response of a working server; nullopt if it sends none.
   virtual std::optional<protocol::Command> serve(const protocol::Command& request) = 0;
   /// The reaction of a healthy server.
   virtual Reaction default_reaction(const protocol::Command&) { return {}; }

@@ -14,7 +14,7 @@ constexpr Millis kFirstHeartbeatDelay = 1000;
 constexpr Millis kIsolatedInterval = 1000;  ///< between two updates of Counters::isolated
 /// the longest time between two searches for idle connections [PR-11]
 constexpr Millis kIdleCheckInterval = 30000;
-/// how long a shutdown waits for the brokers' answers [PR-24]
+/// how long a shutdown waits for the brokers' responses [PR-24]
 constexpr Millis kUnregisterTimeout = 500;
 
 std::string client_id(const Settings& settings, const protocol::ClientOrigin& origin) {
@@ -135,14 +135,14 @@ void ClientInstance::unregister(std::function<void()> done) {
   const auto finish_once = [](auto held) {
     if (held && *held) std::exchange(*held, nullptr)();
   };
-  const auto count_answer = [=, weak = std::weak_ptr(finish)](const ResponseOrError&) {
+  const auto count_response = [=, weak = std::weak_ptr(finish)](const ResponseOrError&) {
     if (--*remaining == 0) finish_once(weak.lock());
   };
   protocol::Command request =
       protocol::to_command(protocol::UnregisterRequest{client_id_, settings_.group});
   for (const auto& connection : brokers) {
     request.opaque = connections_.next_opaque();
-    connection->send(request, nullptr, {.done = count_answer});
+    connection->send(request, nullptr, {.done = count_response});
   }
   unregister_timer_ =
       environment_.after(*remaining == 0 ? 0 : kUnregisterTimeout, [=] { finish_once(finish); });

@@ -45,7 +45,7 @@ std::function<Signature> once(Handler handler) {
       auto call = [held, ... values = std::move(result)]() mutable {
         completion::invoke(*held, std::move(values)...);
       };
-      // The executor of an any_completion_handler can't post.
+      // The executor of an any_completion_handler cannot post.
       constexpr bool can_post =
           asio::is_executor<Executor>::value ||
           asio::can_require<Executor, asio::execution::blocking_t::never_t>::value;

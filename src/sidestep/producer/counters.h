@@ -1,4 +1,4 @@
-// Numbers for metrics.
+// The producer's metrics.
 #pragma once
 
 #include <array>
@@ -17,19 +17,19 @@ struct Counters {
   static constexpr std::array<Millis, 12> kBounds{1,   2,   5,   10,   20,   50,
                                                   100, 200, 500, 1000, 2000, 5000};
 
-  /// The sends without an error.
+  /// Successful sends.
   std::uint64_t sent = 0;
-  /// The sends with an error, by its kind.
+  /// Failed sends, by kind of error.
   std::map<SendErrorKind, std::uint64_t> failed{};
   /// The attempts of all sends, retries included. With `linger`, sends share requests.
   std::uint64_t attempts = 0;
-  /// The sends without an outcome.
+  /// Pending sends.
   std::size_t in_flight = 0;
-  /// The sends without an error that took at most kBounds[i] ms.
+  /// Successful sends that took at most kBounds[i] ms.
   std::array<std::uint64_t, kBounds.size()> took{};
-  /// The time of all sends without an error.
+  /// The total duration of all successful sends.
   milliseconds total_time{};
-  /// The brokers that get no messages for now. The set is updated once a second.
+  /// The brokers that are currently isolated. The set is updated once a second.
   std::set<std::string> isolated{};
 };
 

@@ -19,7 +19,7 @@ inline constexpr const char* kForkedMessage =
 /// destructor waits as long again; after that they are no longer called.
 inline constexpr std::chrono::milliseconds kCallbackGrace{1000};
 
-inline constexpr std::size_t kSendsPerTurn = 256;  ///< about as many as one read brings answers
+inline constexpr std::size_t kSendsPerTurn = 256;  ///< about as many as one read brings responses
 
 /// Everything that still runs for the producer shares this object, which may therefore outlive the
 /// Producer.
@@ -87,7 +87,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     if (blocks && was_shut_down_ && own_environment_ && !own_thread_)
       return queue_->refuse(*send, shut_down_error());
     if (settings_.validate && !was_shut_down_)
-      send->result.error = ask_hook(settings_, send->messages());  // [PR-43]
+      send->result.error = ask_hook(settings_, send->messages());  // on the caller's thread [PR-43]
     compress(*send, settings_);
     queue_->push(send);
   }
@@ -182,7 +182,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
       }
     });
   }
-  /// [PR-20] The environment reads the answers of brokers between two turns. Returns the number
+  /// [PR-20] The environment reads the responses of brokers between two turns. Returns the number
   /// of sends that it has taken.
   std::size_t take_sends(std::size_t most) {
     const std::vector<SharedSend> taken = queue_->take(most);

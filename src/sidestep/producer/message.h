@@ -25,10 +25,10 @@ struct Message {
   // Set at most one of these three. Brokers before 5.0 know only the first.
   std::int32_t delay_level = 0;  ///< 0: no delay; from 1 on: one of the broker's delay levels
   Duration delay{};              ///< until consumers get the message
-  std::chrono::system_clock::time_point deliver_at{};  ///< the same as a time of day
+  std::chrono::system_clock::time_point deliver_at{};  ///< an absolute delivery time
 
-  bool wait_stored = true;  ///< the broker answers after flushing and replicating as configured
-  std::int32_t flag = 0;    ///< free for the user
+  bool wait_stored = true;  ///< the broker responds after flushing and replicating as configured
+  std::int32_t flag = 0;    ///< application-defined
   protocol::Properties properties{};  ///< your own; names that RocketMQ itself uses are refused
   /// Empty: the producer generates the message id. For a resend, the id of the earlier send, as in
   /// SendResult::messages: 32 or 56 upper-case hex digits. [PR-68]
@@ -37,7 +37,7 @@ struct Message {
 
 /// Chooses a message queue: returns an index into `queues`, which is never empty. After any other
 /// index or an exception, the send ends with `invalid_message`. A blocking send runs its selector
-/// on the caller's thread. An async send runs it on the producer's thread, so it must be quick.
+/// on the caller's thread. An async send runs it on the producer's thread, so it must be fast.
 using Selector = std::function<std::size_t(std::span<const MessageQueue> queues)>;
 
 /// Chooses the same queue for equal keys, as long as the topic keeps its number of queues. Also

@@ -65,8 +65,8 @@ class Producer {
   SendResult send(Message message, SendOptions options = {});
   /// Sends several messages of one topic in one request.
   SendResult send_batch(std::vector<Message> messages, SendOptions options = {});
-  /// Sends a message without asking the broker for an answer. Waits until the request was handed to
-  /// the socket.
+  /// Sends a message without asking the broker for a response. Waits until the request was handed
+  /// to the socket.
   SendResult send_oneway(Message message, SendOptions options = {});
 
   /// `token` is a Boost.Asio completion token for void(SendResult): a function, use_future,
@@ -142,9 +142,9 @@ class Producer {
         [this](auto handler) { begin_flush(completion::once<void()>(std::move(handler))); }, token);
   }
 
-  /// Numbers for metrics. examples/prometheus.h writes them for Prometheus.
+  /// Returns the current metrics. examples/prometheus.h exports them to Prometheus.
   Counters counters() const;
-  /// The number of sends without an outcome.
+  /// The number of pending sends.
   std::size_t pending() const;
 
  private:

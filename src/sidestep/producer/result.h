@@ -27,13 +27,13 @@ enum class SendErrorKind : std::uint8_t {
   invalid_message,     ///< the message or an option is invalid: the text begins with `part`
   refused_by_hook,     ///< Settings::validate refused the message
   too_much_in_flight,  ///< the queue was full, and the message was not sent
-  no_name_server,      ///< no name server is set, or none gave a usable answer
+  no_name_server,      ///< no name server is set, or none gave a usable response
   no_route,            ///< the topic is unknown, or has no writable message queue
   bad_route,           ///< the name server's route data is invalid: see `part`
-  broker_error,        ///< the broker answered with an error: see `code`
+  broker_error,        ///< the broker responded with an error: see `code`
   connect_failed,
-  no_response,      ///< no broker answered within the timeout
-  connection_lost,  ///< the connection was closed, or the answer was invalid
+  no_response,      ///< no broker responded within the timeout
+  connection_lost,  ///< the connection was closed, or the response was invalid
   no_address,       ///< no route has a valid address for the broker's master
   timed_out,        ///< the send reached its timeout before its first attempt
   cancelled,        ///< the caller cancelled the send, or a shutdown reached its limit
@@ -50,7 +50,7 @@ struct SendError {
   SendErrorKind kind = SendErrorKind::cancelled;
   std::int32_t code = 0;  ///< for `broker_error` the broker's response code
   std::string part{};     ///< the invalid part: `topic`, `properties.KEYS`, `brokerDatas[0]`
-  std::string text{};     ///< describes the error for people; one line, safe to print [PR-54]
+  std::string text{};     ///< a human-readable line that is safe to print [PR-54]
 };
 
 /// What happened in one attempt. All times count from the call.
@@ -78,7 +78,7 @@ struct TimeSpent {
 /// handed to the socket.
 struct SendResult {
   std::optional<SendError> error{};
-  /// After an error: an attempt reached a broker and got no valid answer, or the code 1 [PR-31].
+  /// After an error: an attempt reached a broker and got no valid response, or the code 1 [PR-31].
   bool may_be_stored = false;
   /// After an error: the message of the call, or those of its batch, for another send. They keep
   /// their ids, so that consumers can deduplicate [PR-68].
@@ -92,7 +92,7 @@ struct SendResult {
   std::string transaction_id{};
   std::string region{};
 
-  /// With timed delivery, a broker from 5.3 on takes the message back if it gets this handle.
+  /// With timed delivery, this handle recalls the message from a broker of version 5.3 or later.
   std::string recall_handle{};
 
   std::vector<AttemptRecord> attempts{};

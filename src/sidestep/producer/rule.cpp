@@ -173,7 +173,7 @@ class RuleFor<JavaRule<Algorithm>> final : public Rule {
     topics_.erase_if_unused(entry);
   }
   void remove_topic(const std::string& topic) override { set_queues(topic, {}); }
-  /// [PR-57]
+  /// [PR-57] A blocking send uses its caller's counter, like Java's ThreadLocal.
   std::unique_ptr<Round> make_round(const std::string& topic, sidestep::SendOptions options,
                                     const std::optional<ThreadKey>& caller) override {
     options.blocking = caller.has_value();

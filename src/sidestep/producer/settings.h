@@ -65,19 +65,19 @@ struct Settings {
 
   std::string name_space{};  ///< of the topics and the group; empty: none
 
-  /// For a whole blocking send, from the call on; at least 10 ms.
+  /// The total time of a blocking send, measured from the call; at least 10 ms.
   Duration timeout = std::chrono::seconds(3);
-  /// The same for an async send, with its wait in the queue. Absent: 30 s, or `timeout` with a
+  /// The same for an async send, including its wait in the queue. Absent: 30 s, or `timeout` with a
   /// JavaRule [PR-70].
   std::optional<Duration> async_timeout{};
-  /// Further attempts of a blocking send. `strict` counts those that may reach a broker.
+  /// Retries of a blocking send. `strict` counts those that may reach a broker.
   std::int32_t retries = 2;
   /// The same for an async send. Absent: 2, and with `strict` the send also waits for busy brokers
   /// and for a writable queue, until its timeout [PR-71] [PR-72].
   std::optional<std::int32_t> async_retries{};
-  /// Also retry if the broker has stored the message, but not as safely as wanted.
+  /// Also retry if the broker has stored the message, but could not flush or replicate it.
   bool retry_not_ok = false;
-  /// `strict`: after this wait, a much faster broker gets the message, too. With 0, a blocking send
+  /// `strict`: after this wait, the send may hedge to a much faster broker. With 0, a blocking send
   /// divides its timeout by its attempts, and an async send waits for a third of it, at most 1 s.
   /// `modern`: the limit for each attempt but the last; 0: none. `classic` accepts only 0.
   Duration attempt_timeout{};
@@ -90,21 +90,22 @@ struct Settings {
   int compression_level = 5;
   std::int32_t default_queue_nums = 4;  ///< number of message queues if a broker creates the topic
 
-  /// The queue is full if so many async sends have not ended [PR-61].
+  /// The capacity of the send queue, in pending async sends [PR-61].
   std::size_t max_in_flight = 65536;
-  /// The queue is also full if their bodies, tags, keys and properties take so much memory.
+  /// Its capacity in bytes, counting bodies, tags, keys and properties.
   std::size_t max_bytes_in_flight = 268435456;
-  /// So many async sends to one topic are sent before an answer comes. The others wait [PR-55].
-  /// The window is also full at 8 MiB of bodies, or at 8 KiB for each send if that is more.
+  /// The maximum number of async sends per topic that await a response; the rest are queued
+  /// [PR-55]. The window is also full at 8 MiB of bodies, or at 8 KiB for each send if that is
+  /// more.
   std::size_t window = 1024;
   /// If the queue is full, an async send blocks its caller, for at most two thirds of its timeout.
   /// It never blocks the producer's thread [PR-62].
   bool wait_for_room = false;
 
-  /// Async messages wait so long for others, and go as one batch [PR-63]. 0: no batches; at most
+  /// How long async messages wait to be combined into a batch [PR-63]. 0: no batches; at most
   /// 500 ms.
   Duration linger{};
-  /// The largest such batch, from 1 to 1048576. A full batch does not wait.
+  /// The maximum size of such a batch, from 1 to 1048576. A full batch does not wait.
   std::size_t batch_size = 65536;
 
   Duration poll = std::chrono::seconds(30);       ///< time between two route queries for a topic
@@ -127,8 +128,8 @@ struct Settings {
   /// also refuses the message. The check runs inside the call of the send, so several threads may
   /// call it at the same time.
   std::function<std::optional<std::string>(const Message&)> validate{};
-  /// Gets a line for each connection, route query and isolation. Called on the producer's thread,
-  /// so it must be quick.
+  /// Receives a line for each connection, route query and isolation. Called on the producer's
+  /// thread, so it must be fast.
   Log log{};
 };
 

@@ -1,4 +1,4 @@
-// One request or answer of the remoting protocol, as a value.
+// One request or response of the remoting protocol, as a value.
 #pragma once
 
 #include <cstdint>
@@ -35,7 +35,7 @@ enum class Language : std::uint8_t {
 /// Extension fields, by name. Java calls them extFields.
 using ExtFields = std::map<std::string, std::string, std::less<>>;
 
-/// The number of the release 5.4.0. Brokers answer "go away" only to requests with a version above
+/// The number of the release 5.4.0. Brokers respond "go away" only to requests with a version above
 /// that of 5.3.1.
 inline constexpr std::int32_t kVersion = 493;
 
@@ -47,18 +47,18 @@ struct Command {
   /// the sender's release, as RocketMQ numbers it: 407 is 4.9.7; a header without a version reads
   /// as 0
   std::int32_t version = 0;
-  /// request id, repeated in the answer. Use ids from 1 on: a header without an id reads as 0
+  /// request id, repeated in the response. Use ids from 1 on: a header without an id reads as 0
   std::int32_t opaque = 0;
   bool response = false;
-  bool oneway = false;                  ///< the sender expects no answer
+  bool oneway = false;                  ///< the sender expects no response
   std::optional<std::string> remark{};  ///< never an empty text: an empty remark reads as nullopt
   ExtFields ext{};
   std::string body{};
   bool operator==(const Command&) const = default;
 };
 
-/// The extension fields of the answer to a send. A producer reads no others, and a map for each
-/// answer would cost more than its rule.
+/// The extension fields of the response to a send. A producer reads no others, and a map for each
+/// response would cost more than its rule.
 struct ResponseFields {
   std::optional<std::string> message_id, queue_id, queue_offset, transaction_id, region,
       recall_handle, trace_on;

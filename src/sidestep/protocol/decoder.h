@@ -17,7 +17,7 @@ namespace sidestep::protocol {
 /// Decodes the incoming bytes of one connection. Memory grows with the bytes that have arrived, not
 /// with the length that a frame announces. The decoder uses at most twice the limit plus one piece.
 ///
-/// After an error, close the connection: the decoder can't find the next frame, and next() keeps
+/// After an error, close the connection: the decoder cannot find the next frame, and next() keeps
 /// returning the same error.
 class Decoder {
  public:
@@ -38,7 +38,7 @@ class Decoder {
   /// `serialize type`, `header`, `header.opaque`, `header.extFields.a`. If the connection's first
   /// bytes look like another protocol, the error's text names that protocol.
   ///
-  /// If `fields` is not null, it gets the fields of an answer to a send, and the command has no
+  /// If `fields` is not null, it gets the fields of a response to a send, and the command has no
   /// extension fields.
   Result<std::optional<Command>> next(ResponseFields* fields = nullptr);
 

@@ -24,7 +24,7 @@ enum class ErrorKind : std::uint8_t {
   wrong_type,    ///< a field has a value of another type
   out_of_range,  ///< a number or a length is outside the field's range
   illegal,       ///< a value is not allowed in this place
-  refused,       ///< the server answered with an error: see `code`
+  refused,       ///< the server responded with an error: see `code`
 };
 
 /// The kind's name, as in messages and tests: `frame_too_short`.

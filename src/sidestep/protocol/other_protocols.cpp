@@ -8,7 +8,7 @@ namespace {
 
 using namespace std::string_view_literals;
 
-// The first four bytes of HTTP/1 requests and answers.
+// The first four bytes of HTTP/1 requests and responses.
 constexpr std::array kHttp1 = {"GET "sv, "POST"sv, "PUT "sv, "HEAD"sv, "DELE"sv,
                                "OPTI"sv, "PATC"sv, "CONN"sv, "TRAC"sv, "HTTP"sv};
 

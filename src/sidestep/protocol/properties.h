@@ -17,7 +17,7 @@ using Properties = std::map<std::string, std::string, std::less<>>;
 namespace property {
 inline constexpr std::string_view kKeys = "KEYS";  ///< search keys, separated by spaces
 inline constexpr std::string_view kTags = "TAGS";  ///< one word
-/// "true": the broker answers after flushing and replicating as configured
+/// "true": the broker responds after flushing and replicating as configured
 inline constexpr std::string_view kWait = "WAIT";
 inline constexpr std::string_view kDelay = "DELAY";  ///< delay level, from 1 on
 /// ms until consumers get the message; from 5.0 on

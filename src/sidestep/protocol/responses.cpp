@@ -28,7 +28,7 @@ std::string& required(std::optional<std::string>& field, std::string_view name) 
   return *field;
 }
 
-SendResponse send_answer(const Command& response, ResponseFields& fields) {
+SendResponse to_send_response(const Command& response, ResponseFields& fields) {
   return {.status = store_status(response),
           .message_id = std::move(required(fields.message_id, "msgId")),
           .queue_id =
@@ -72,7 +72,7 @@ Result<SendResponse> read_send_response(const Command& response) {
 }
 
 Result<SendResponse> read_send_response(const Command& response, ResponseFields&& fields) {
-  return attempt([&] { return send_answer(response, fields); });
+  return attempt([&] { return to_send_response(response, fields); });
 }
 
 Result<RouteData> read_route_response(const Command& response) {

@@ -1,8 +1,8 @@
-// The answers to a producer's requests: typed values, and conversions from and to commands. Clients
-// use the readers, servers the writers.
+// The responses to a producer's requests: typed values, and conversions from and to commands.
+// Clients use the readers, servers the writers.
 //
-// If the answer is an error, the readers fail with `refused` and the server's code and remark. If a
-// field is missing or invalid, they fail with `missing`, `wrong_type` or `out_of_range`, and name
+// If the response is an error, the readers fail with `refused` and the server's code and remark. If
+// a field is missing or invalid, they fail with `missing`, `wrong_type` or `out_of_range`, and name
 // the field.
 #pragma once
 
@@ -25,7 +25,7 @@ struct SendResponse {
   std::string message_id;  ///< the broker's id; for a batch one id per message, separated by commas
   std::int32_t queue_id = 0;
   std::int64_t queue_offset = 0;
-  /// since 5.x the client's message id; empty in answers of older brokers
+  /// since 5.x the client's message id; empty in responses of older brokers
   std::string transaction_id{};
   std::string region{};
   /// identifies a message with timed delivery that may still be recalled; since 5.3
@@ -34,19 +34,19 @@ struct SendResponse {
   bool operator==(const SendResponse&) const = default;
 };
 Result<SendResponse> read_send_response(const Command& response);
-/// The same for an answer whose fields the decoder has put into `fields`.
+/// The same for a response whose fields the decoder has put into `fields`.
 Result<SendResponse> read_send_response(const Command& response, ResponseFields&& fields);
 
 /// Reads a topic's route. Errors: `refused` with code 17 if the name server does not know the
-/// topic; `not_json` if the answer has no body; `missing` if the route has neither queues nor
+/// topic; `not_json` if the response has no body; `missing` if the route has neither queues nor
 /// brokers. (No existing topic has such a route.)
 Result<RouteData> read_route_response(const Command& response);
 
-/// The error of an answer that carries no data: the answers to a heartbeat, to unregistering and to
-/// a topic update. Nullopt on success.
+/// The error of a response that carries no data: the responses to a heartbeat, to unregistering and
+/// to a topic update. Nullopt on success.
 std::optional<Error> error_of(const Command& response);
 
-/// Answers `request`: with the same header form and request id, without body and fields.
+/// Responds to `request`: with the same header form and request id, without body and fields.
 Command response_to(const Command& request, ResponseCode code, std::string remark = {});
 Command response_to(const Command& request, const SendResponse& response);
 Command response_to(const Command& request, const RouteData& route, IntegerKeys keys);

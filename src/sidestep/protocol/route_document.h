@@ -1,4 +1,4 @@
-// Converts the body of a route answer to route data, and back. docs/wire-format.md
+// Converts the body of a route response to route data, and back. docs/wire-format.md
 // describes the format.
 #pragma once
 

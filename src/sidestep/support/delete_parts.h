@@ -25,7 +25,7 @@ std::vector<std::vector<T>> without_each_chunk(const std::vector<T>& all, std::s
 }
 
 /// Deletes parts of `all` while the rest still fails, large parts first. `still_fails` returns a
-/// vector<bool> for a list of rests; missing answers count as false. Returns whether anything was
+/// vector<bool> for a list of rests; missing responses count as false. Returns whether anything was
 /// deleted.
 template <class T, class StillFails>
 bool delete_parts(std::vector<T>& all, StillFails still_fails,

@@ -20,7 +20,7 @@ std::vector<std::string> files_in(const std::string& folder, const std::string& 
     if (entry.path().extension() == extension && entry.path().filename() != kSchemaFile)
       files.push_back(entry.path().string());
   if (error && error != std::errc::no_such_file_or_directory)
-    throw FormError(folder + ": can't be read: " + error.message());
+    throw FormError(folder + ": cannot be read: " + error.message());
   std::ranges::sort(files);
   return files;
 }
@@ -39,7 +39,7 @@ std::string read_file(const std::string& file) {
     if (text.size() > kMaxBytes)
       throw FormError(file + ": has more than " + std::to_string(kMaxBytes >> 20U) + " MiB");
   }
-  if (!in.eof() || in.bad()) throw FormError(file + ": can't be read");
+  if (!in.eof() || in.bad()) throw FormError(file + ": cannot be read");
   return text;
 }
 
@@ -58,7 +58,7 @@ std::vector<TextFile> read_json_files(const std::vector<std::string>& paths) {
 void write_file(const std::string& file, const std::string& text) {
   std::ofstream out(file, std::ios::binary);
   out << text;
-  if (!out.flush()) throw FormError(file + ": can't be written");
+  if (!out.flush()) throw FormError(file + ": cannot be written");
 }
 
 void save_file(const std::string& file, const std::string& text) {
@@ -71,7 +71,7 @@ void save_file(const std::string& file, const std::string& text) {
   if (out) fs::rename(draft, file, error);
   if (out && !error) return;
   fs::remove(draft, error);
-  throw FormError(file + ": can't be written; check the folder, and the free space on its disk");
+  throw FormError(file + ": cannot be written; check the folder, and the free space on its disk");
 }
 
 std::vector<TextFile> without_empty_files(std::vector<TextFile> files) {
@@ -92,7 +92,7 @@ void check_writable_file(const std::string& file) {
   errno = 0;
   const bool opened = std::ofstream(file, std::ios::app).is_open();
   const int reason = errno;
-  if (!opened) throw FormError(file + ": can't be written: " + std::strerror(reason));
+  if (!opened) throw FormError(file + ": cannot be written: " + std::strerror(reason));
   if (!existed) fs::remove(file, error);
 }
 
@@ -102,13 +102,13 @@ void check_writable_folder(const std::string& folder) {
   while (!fs::exists(there, error) && there.has_parent_path() && there != there.parent_path())
     there = there.parent_path();
   if (!fs::is_directory(there, error))
-    throw FormError(folder + ": can't be written: " + there.string() + " is not a folder");
+    throw FormError(folder + ": cannot be written: " + there.string() + " is not a folder");
   fs::path probe = there / ".sidestep-writable";
   while (fs::exists(probe, error)) probe += "_";
   try {
     check_writable_file(probe.string());
   } catch (const FormError&) {
-    throw FormError(folder + ": can't be written: no file can be created in " + there.string());
+    throw FormError(folder + ": cannot be written: no file can be created in " + there.string());
   }
 }
 

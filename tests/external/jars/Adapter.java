@@ -30,11 +30,11 @@ final class Adapter {
         try (BufferedReader in = new BufferedReader(new InputStreamReader(System.in, "UTF-8"))) {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
                 String[] words = line.split(" ");
-                String answer = adapter.thread == null
+                String response = adapter.thread == null
                         ? adapter.execute(words)
                         : adapter.thread.submit(() -> adapter.execute(words)).get();
-                if (answer != null) {
-                    System.out.println("sidestep: " + answer);
+                if (response != null) {
+                    System.out.println("sidestep: " + response);
                 }
             }
         } finally {
@@ -46,7 +46,7 @@ final class Adapter {
         return queue.getBrokerName() + "/" + queue.getQueueId();
     }
 
-    /** Returns null if the line has no answer. */
+    /** Returns null if the line has no response. */
     private String execute(String[] words) throws ReflectiveOperationException {
         switch (words[0]) {
             case "case": newProducer(words[1].equals("on")); break;
@@ -71,13 +71,13 @@ final class Adapter {
     }
 
     /** The producer only believes that it was started. It opens no socket and runs no timer. */
-    private void newProducer(boolean latencySwitch) throws ReflectiveOperationException {
+    private void newProducer(boolean latencyFaultEnable) throws ReflectiveOperationException {
         Injected.reset();
         producer = new DefaultMQProducer("sidestep");
         impl = producer.getDefaultMQProducerImpl();
         impl.setServiceState(ServiceState.RUNNING);
         strategy = Reflect.field(impl, "mqFaultStrategy");
-        Reflect.call(strategy, "setSendLatencyFaultEnable", latencySwitch);
+        Reflect.call(strategy, "setSendLatencyFaultEnable", latencyFaultEnable);
     }
 
     /** The route goes through JSON, because the package of its classes depends on the release. */

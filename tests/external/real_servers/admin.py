@@ -1,4 +1,4 @@
-"""Manages topics and reads messages through java/Admin, a process that answers one command per
+"""Manages topics and reads messages through java/Admin, a process that responds to one command per
 line."""
 import json
 import os
@@ -37,10 +37,10 @@ class Admin:
         line = self.process.stdout.readline()
         if not line:
             raise Failed(f"the Java program Admin ended:\n{processes.tail(self.errors)}")
-        answer = json.loads(line)
-        if isinstance(answer, dict) and "error" in answer:
-            raise Failed(f"{' '.join(map(str, words))}: {answer['error']}")
-        return answer
+        response = json.loads(line)
+        if isinstance(response, dict) and "error" in response:
+            raise Failed(f"{' '.join(map(str, words))}: {response['error']}")
+        return response
 
     def topic(self, brokers, name, queues=4, perm=6, message_type=""):
         """Creates or changes a topic on these brokers, and waits until the name server has the new

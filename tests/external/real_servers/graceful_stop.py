@@ -4,7 +4,7 @@ import time
 
 import processes
 
-RATE = 100  # messages a second
+RATE = 100  # messages per second
 SECONDS = 40  # a broker 5.x waits about 15 s before it stops
 GO_AWAY = "broker_error 1500"
 
@@ -26,7 +26,7 @@ def run(sidestep, servers, topic):
         return [f"sends have failed:\n{printed}"]
     if ended_early:
         return ["the sends had ended before the broker stopped"]
-    # Since 5.0 a broker asks its clients to go away. Without that answer the test has shown little.
+    # Since 5.0 a broker asks its clients to go away. Without that response the test has shown little.
     if GO_AWAY not in printed and not broker.release.version.startswith("4."):
-        return ['no attempt got the answer "go away"']
+        return ['no attempt got the response "go away"']
     return []

@@ -160,7 +160,7 @@ def broker_settings(name, port, name_server_port):
         "autoCreateTopicEnable": "false",
         "registerNameServerPeriod": 10000,
         "waitTimeMillsInSendQueue": 3000,  # do not refuse messages because the machine is busy
-        # after SIGTERM, a broker 5.x answers "go away" for so long
+        # after SIGTERM, a broker 5.x responds "go away" for so long
         "enableShutdownGracefully": "true",
         "shutdownWaitTimeSeconds": 5,
         "storePathRootDir": f"{home}/store",

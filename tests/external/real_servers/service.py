@@ -14,8 +14,8 @@ PENDING = "\nrocketmq_in_flight 1\n"
 
 
 def metrics_at(address):
-    with urllib.request.urlopen(address, timeout=60) as answer:
-        return answer.read().decode()
+    with urllib.request.urlopen(address, timeout=60) as response:
+        return response.read().decode()
 
 
 def end_during_a_send(service, address, signal_brokers):

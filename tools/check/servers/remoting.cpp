@@ -81,7 +81,7 @@ class Remoting final : public Protocol {
   void answer_as_name_server(const protocol::Command& request) {
     Millis delay = 0;
     const protocol::Command response =
-        test_cluster::answer_as_name_server(request, [&](const std::string& topic) {
+        test_cluster::respond_as_name_server(request, [&](const std::string& topic) {
           delay = site_.cluster.route_delay(topic);
           return route_of(topic);
         });

@@ -138,8 +138,8 @@ class AsioConnecting final : public Connecting {
     return error == boost::system::errc::address_not_available && endpoint.address().is_v4();
   }
 
-  /// Tries the next address. A refusal is the most informative error: neither a silent address nor
-  /// a lack of local resources replaces it. [PR-5]
+  /// Tries the next address. A refusal is the most informative error: neither an unresponsive
+  /// address nor a lack of local resources replaces it. [PR-5]
   void failed(IoError error) {
     if (error != IoError::failed && best_error_ != IoError::refused) best_error_ = error;
     ++attempt_;

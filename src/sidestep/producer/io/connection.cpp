@@ -11,13 +11,13 @@ namespace sidestep::producer {
 namespace {
 
 constexpr std::size_t kReadSize = 65536;
-/// more unread answers than this disconnect the peer …
-constexpr std::size_t kMaxUnreadAnswers = 16384;
+/// more unread responses than this disconnect the peer …
+constexpr std::size_t kMaxUnreadResponses = 16384;
 constexpr std::size_t kMaxUnreadBytes = 33554432;  ///< … and so do more bytes
 constexpr std::size_t kWriteSize = 262144;  ///< bytes after which a write takes no further request
 constexpr std::size_t kMaxCopiedBody = 8192;  ///< a larger body is written from its own buffer
-constexpr std::size_t kMaxExpected = 65536;   ///< a server may never answer
-constexpr Millis kProgressInterval = 100;     ///< [PR-28]
+constexpr std::size_t kMaxExpected = 65536;   ///< a server may never respond
+constexpr Millis kProgressInterval = 100;     ///< between repeated hand-over reports [PR-28]
 
 }  // namespace
 
@@ -28,13 +28,14 @@ Connection::Connection(Environment& environment, Address peer, std::unique_ptr<S
       stream_(std::move(stream)),
       callbacks_(std::move(callbacks)),
       last_used_(environment.now()),
-      last_answered_(core::kNever) {}
+      last_response_at_(core::kNever) {}
 
 void Connection::start() { read(); }
 
 void Connection::send(protocol::Command head, Bytes body, RequestCallbacks request) {
   const std::string_view bytes = body ? std::string_view(*body) : std::string_view();
-  if (!head.response) head.version = protocol::kVersion;  // [PR-8]
+  // Brokers announce their shutdown only to recent client versions [PR-8].
+  if (!head.response) head.version = protocol::kVersion;
   if (callbacks_.signer && !head.response) callbacks_.signer->sign(head, bytes);
   send({protocol::encode_head(head, bytes.size()), head.opaque, head.oneway}, std::move(body),
        std::move(request));
@@ -51,27 +52,27 @@ void Connection::send(Head head, Bytes body, RequestCallbacks request) {
                     std::move(body)};
   if (request.leaving && !progress_timer_) watch_progress();
   if (outgoing.has_callback) pending_.insert_or_assign(head.opaque, Pending{std::move(request)});
-  if (!outgoing.has_callback && callbacks_.is_producer) expect_answer(head.opaque);
+  if (!outgoing.has_callback && callbacks_.is_producer) expect_response(head.opaque);
   enqueue(std::move(outgoing));
 }
 
-void Connection::expect_answer(std::int32_t opaque) {
+void Connection::expect_response(std::int32_t opaque) {
   if (expected_.size() == kMaxExpected) expected_.erase(expected_.begin());
   expected_.insert(opaque);
 }
 
 void Connection::respond(const protocol::Command& response) {
-  if (check_unread_answers()) send(response, nullptr, {});
+  if (check_unread_responses()) send(response, nullptr, {});
 }
 
 void Connection::send_bytes(Bytes bytes) {
-  if (is_open() && check_unread_answers()) enqueue({0, false, false, "", std::move(bytes)});
+  if (is_open() && check_unread_responses()) enqueue({0, false, false, "", std::move(bytes)});
 }
 
-bool Connection::check_unread_answers() {
-  if (untracked_ < kMaxUnreadAnswers && untracked_bytes_ < kMaxUnreadBytes) return true;
-  close_reason_ = "the server keeps sending requests without reading the answers; the limit is " +
-                  std::to_string(kMaxUnreadAnswers) + " answers or " +
+bool Connection::check_unread_responses() {
+  if (untracked_ < kMaxUnreadResponses && untracked_bytes_ < kMaxUnreadBytes) return true;
+  close_reason_ = "the server keeps sending requests without reading the responses; the limit is " +
+                  std::to_string(kMaxUnreadResponses) + " responses or " +
                   std::to_string(kMaxUnreadBytes) + " bytes";
   fail(RequestError::closed);
   return false;
@@ -90,7 +91,7 @@ void Connection::enqueue(Outgoing&& request) {
 /// make up half of it, which takes amortised constant time.
 void Connection::cancel(std::int32_t opaque) {
   if (pending_.erase(opaque) == 0) return;
-  expect_answer(opaque);
+  expect_response(opaque);
   if (++cancelled_ * 2 > queued_.size()) {
     std::erase_if(queued_, [this](const Outgoing& request) {
       return request.has_callback && !pending_.contains(request.opaque);
@@ -106,13 +107,13 @@ void Connection::drain() {
 }
 
 void Connection::report_timeout(Millis queued_at) {
-  if (last_answered_ > queued_at) return;
-  close_reason_ = "no answer came in time";
+  if (last_response_at_ > queued_at) return;
+  close_reason_ = "no response came in time";
   drain();
 }
 
 void Connection::give_up() {
-  close_reason_ = "no answer came in time";
+  close_reason_ = "no response came in time";
   return has_wrong_ids_ || stream_->socket_queue().unacknowledged > 0 ? close() : drain();
 }
 
@@ -188,26 +189,26 @@ void Connection::on_read(std::optional<IoError> error, std::size_t size) {
   read();
 }
 
-/// A server that insists on encryption closes other connections without an answer.
+/// A server that insists on encryption closes other connections without a response.
 std::string Connection::reason(IoError error) const {
   if (error != IoError::closed && error != IoError::failed) return text(error);
   return reads_ > 0 || callbacks_.encrypted
              ? ""
-             : "connection closed without an answer; if the server wants TLS, set Settings::tls";
+             : "connection closed without a response; if the server wants TLS, set Settings::tls";
 }
 
 void Connection::dispatch(protocol::Command&& command) {
   if (!command.response) return callbacks_.on_request(*this, command);
   if (!pending_.contains(command.opaque) && expected_.erase(command.opaque) == 0) {
-    has_wrong_ids_ = true;  // [PR-9]
+    has_wrong_ids_ = true;  // an unknown id is no sign of a working connection [PR-9]
     return;
   }
-  last_answered_ = last_used_;
-  ++answers_;
-  // The answer may arrive before the write reports its end: then the request counts as handed over
-  // now.
+  last_response_at_ = last_used_;
+  ++responses_;
+  // The response may arrive before the write reports its end: then the request counts as handed
+  // over now.
   if (!mark_written(command.opaque)) return;
-  if (command.code == core::kGoAway) drain();  // [PR-8]
+  if (command.code == core::kGoAway) drain();  // the server is shutting down [PR-8]
   if (callbacks_.signer && command.remark) callbacks_.signer->redact_token(*command.remark);
   const auto done = std::move(pending_.extract(command.opaque).mapped().request.done);
   done(std::move(command));
@@ -262,7 +263,7 @@ void Connection::on_write(std::optional<IoError> error) {
     mark_written(opaque);
     if (!oneway) continue;
     pending_.erase(opaque);
-    expected_.erase(opaque);  // no answer will come
+    expected_.erase(opaque);  // no response will come
   }
   close_if_drained();
   if (is_open() && !is_writing_ && !queued_.empty()) write();
@@ -288,7 +289,7 @@ std::string describe(RequestError error, const Connection& connection) {
   switch (error) {
     case RequestError::send_failed: return "the request could not be written";
     case RequestError::undecodable:
-      return "the answer is invalid (" + connection.close_reason() + ")";
+      return "the response is invalid (" + connection.close_reason() + ")";
     default:
       return connection.close_reason().empty() ? text(IoError::closed) : connection.close_reason();
   }

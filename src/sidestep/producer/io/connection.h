@@ -1,4 +1,4 @@
-// One connection to a server. Sends requests, and matches the answers by request id.
+// One connection to a server. Sends requests, and matches the responses by request id.
 #pragma once
 
 #include <deque>
@@ -12,9 +12,9 @@
 
 namespace sidestep::producer {
 
-/// Why a request got no answer.
+/// Why a request got no response.
 enum class RequestError : std::uint8_t {
-  closed,       ///< the connection was closed before the answer arrived
+  closed,       ///< the connection was closed before the response arrived
   send_failed,  ///< the request could not be written
   undecodable,  ///< the server sent an invalid frame
 };
@@ -26,7 +26,7 @@ using ResponseOrError = std::variant<protocol::Command, RequestError>;
 /// success, `done` on failure. Each may be empty. Without `done`, none is called.
 struct RequestCallbacks {
   std::function<void()> written{};                ///< the socket has taken the whole request
-  std::function<void(ResponseOrError&&)> done{};  ///< the answer arrived, or the request failed
+  std::function<void(ResponseOrError&&)> done{};  ///< the response arrived, or the request failed
   /// bytes leave this machine, and the end of the request is still to come [PR-28]
   std::function<void()> leaving{};
 };
@@ -59,14 +59,14 @@ class Connection : public std::enable_shared_from_this<Connection> {
   /// request fails with RequestError::send_failed. `body` may be null.
   void send(Head head, Bytes body, RequestCallbacks request);
   void send(protocol::Command head, Bytes body, RequestCallbacks request);
-  /// Answers a request of the server. A peer that keeps sending requests without reading the
-  /// answers is disconnected.
+  /// Responds to a request of the server. A peer that keeps sending requests without reading the
+  /// responses is disconnected.
   void respond(const protocol::Command& response);
-  /// Sends bytes unchanged: an answer of a test server. Disconnects the peer in the same case as
-  /// answer().
+  /// Sends bytes unchanged: a response of a test server. Disconnects the peer in the same case as
+  /// respond().
   void send_bytes(Bytes bytes);
-  /// Cancels a request. Its answer will be dropped; if the request is still in the queue, it is not
-  /// sent.
+  /// Cancels a request. Its response will be dropped; if the request is still in the queue, it is
+  /// not sent.
   void cancel(std::int32_t opaque);
   /// Closes the connection. All pending requests fail [PR-6].
   void close();
@@ -75,11 +75,12 @@ class Connection : public std::enable_shared_from_this<Connection> {
   /// Stops taking requests, for example because the server asked its clients to go away. The
   /// connection closes as soon as no request is pending [PR-8].
   void drain();
-  /// Reports that a request handed over at `queued_at` got no answer in time. If no other answer
-  /// has arrived since then, the server may have disappeared, and the connection drains [PR-7].
+  /// Reports that a request handed over at `queued_at` got no response in time. If no other
+  /// response has arrived since then, the server may have disappeared, and the connection drains
+  /// [PR-7].
   void report_timeout(Millis queued_at);
-  /// [PR-7] Gives up a connection that brings no answers. Pending requests fail only if the other
-  /// machine does not confirm their bytes, or if it has answered requests that nobody made.
+  /// [PR-7] Gives up a connection that brings no responses. Pending requests fail only if the other
+  /// machine does not confirm their bytes, or if it has responded to requests that nobody made.
   void give_up();
   bool takes_requests() const { return is_open() && !draining_; }
   const Address& peer() const { return peer_; }
@@ -87,14 +88,14 @@ class Connection : public std::enable_shared_from_this<Connection> {
   /// no reason.
   const std::string& close_reason() const { return close_reason_; }
   std::size_t pending() const { return pending_.size(); }
-  /// The fields of the answer that done() is getting.
+  /// The fields of the response that done() is getting.
   protocol::ResponseFields& response_fields() { return response_fields_; }
   /// How many times data has arrived.
   std::uint64_t reads() const { return reads_; }
-  /// How many whole answers to our requests have arrived, and when the last one did. Neither single
-  /// bytes nor answers with a wrong id show that a connection is of use [PR-7].
-  std::uint64_t answers() const { return answers_; }
-  Millis last_answered() const { return last_answered_; }
+  /// How many whole responses to our requests have arrived, and when the last one did. Neither
+  /// single bytes nor responses with a wrong id show that a connection is of use [PR-7].
+  std::uint64_t responses() const { return responses_; }
+  Millis last_response_at() const { return last_response_at_; }
   /// How many bytes have left this machine. The connection must be open.
   std::uint64_t bytes_sent() const;
   bool has_unsent_bytes() const { return bytes_sent() < bytes_written_; }
@@ -120,13 +121,14 @@ class Connection : public std::enable_shared_from_this<Connection> {
   };
 
   void enqueue(Outgoing&& request);
-  /// Returns false, and closes the connection, if too many answers wait for the peer to read them.
-  bool check_unread_answers();
+  /// Returns false, and closes the connection, if too many responses wait for the peer to read
+  /// them.
+  bool check_unread_responses();
   /// Calls `written`, unless this has happened before. Returns whether the request is still
   /// pending.
   bool mark_written(std::int32_t opaque);
-  /// Remembers a request whose answer nobody waits for.
-  void expect_answer(std::int32_t opaque);
+  /// Remembers a request whose response nobody waits for.
+  void expect_response(std::int32_t opaque);
   void read();
   void on_read(std::optional<IoError> error, std::size_t size);
   std::string reason(IoError error) const;
@@ -145,7 +147,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   protocol::Decoder decoder_;
   protocol::ResponseFields response_fields_;
   std::unordered_map<std::int32_t, Pending> pending_;
-  std::set<std::int32_t> expected_;  ///< see expect_answer()
+  std::set<std::int32_t> expected_;  ///< see expect_response()
   bool has_wrong_ids_ = false;
   std::deque<Outgoing> queued_;      ///< for the next writes
   std::size_t untracked_ = 0;        ///< number of queued entries without done() …
@@ -157,15 +159,15 @@ class Connection : public std::enable_shared_from_this<Connection> {
   bool is_writing_ = false;
   bool draining_ = false;  ///< see drain()
   Millis last_used_;
-  Millis last_answered_;
+  Millis last_response_at_;
   std::uint64_t bytes_written_ = 0;  ///< of all writes that have begun
   std::uint64_t progress_ = 0;       ///< bytes_sent() when report_progress() ran last
   std::unique_ptr<Timer> progress_timer_;
-  std::uint64_t reads_ = 0, answers_ = 0;
+  std::uint64_t reads_ = 0, responses_ = 0;
   std::string close_reason_;
 };
 
-/// Describes for error messages why a request got no answer.
+/// Describes for error messages why a request got no response.
 std::string describe(RequestError error, const Connection& connection);
 
 }  // namespace sidestep::producer

@@ -9,18 +9,18 @@ namespace {
 constexpr Millis kProbeStep = 100;
 constexpr Millis kLongestProbe = 3000;
 constexpr Millis kHeartbeatTimeout = 1000;
-constexpr Millis kOnewayTrust = 5000;  ///< how long an answer shows that oneway requests arrive
+constexpr Millis kOnewayTrust = 5000;  ///< how long a response shows that oneway requests arrive
 
 }  // namespace
 
 struct ConnectionProbes::Probe {
   std::shared_ptr<Connection> connection;
   Millis began = 0, timeout = 0;
-  std::uint64_t answers = 0;          ///< of the connection, when the probe began
-  std::uint64_t bytes_sent = 0;       ///< of the connection, at the previous step
-  bool had_unsent_bytes = true;       ///< at the previous step
-  std::optional<Millis> answered_at;  ///< on the second connection
-  std::optional<Connections> second;  ///< has only that connection, which no send may use
+  std::uint64_t responses = 0;         ///< of the connection, when the probe began
+  std::uint64_t bytes_sent = 0;        ///< of the connection, at the previous step
+  bool had_unsent_bytes = true;        ///< at the previous step
+  std::optional<Millis> responded_at;  ///< on the second connection
+  std::optional<Connections> second;   ///< has only that connection, which no send may use
   std::unique_ptr<Timer> timer;
 };
 
@@ -37,7 +37,7 @@ ConnectionProbes::~ConnectionProbes() = default;
 void ConnectionProbes::stop() { probes_.clear(); }
 
 bool ConnectionProbes::suspect(const std::shared_ptr<Connection>& connection, Millis since) {
-  return connection->last_answered() <= since && begin(connection, kProbeStep);
+  return connection->last_response_at() <= since && begin(connection, kProbeStep);
 }
 
 void ConnectionProbes::send_heartbeat(const std::shared_ptr<Connection>& connection) {
@@ -45,23 +45,23 @@ void ConnectionProbes::send_heartbeat(const std::shared_ptr<Connection>& connect
 }
 
 void ConnectionProbes::note_oneway(const std::shared_ptr<Connection>& connection) {
-  if (connection->answers() == 0 ||
-      environment_.now() - connection->last_answered() >= kOnewayTrust)
+  if (connection->responses() == 0 ||
+      environment_.now() - connection->last_response_at() >= kOnewayTrust)
     send_heartbeat(connection);
 }
 
-/// A probe replaces an earlier one that has got its answer, or that has a longer timeout.
+/// A probe replaces an earlier one that has got its response, or that has a longer timeout.
 bool ConnectionProbes::begin(const std::shared_ptr<Connection>& connection, Millis timeout) {
   if (!connection->takes_requests()) return false;
   std::unique_ptr<Probe>& current = probes_[connection.get()];
-  if (current && current->answers == connection->answers() &&
+  if (current && current->responses == connection->responses() &&
       (current->second || current->timeout <= timeout))
     return false;
   Probe& probe = *(current = std::make_unique<Probe>());
   probe.connection = connection;
   probe.began = environment_.now();
   probe.timeout = timeout;
-  probe.answers = connection->answers();
+  probe.responses = connection->responses();
   ask(*connection, connections_.next_opaque(), {});
   probe.timer = environment_.after(timeout, [this, &probe] { step(probe); });
   return true;
@@ -70,7 +70,7 @@ bool ConnectionProbes::begin(const std::shared_ptr<Connection>& connection, Mill
 void ConnectionProbes::step(Probe& probe) {
   const std::shared_ptr<Connection> connection = probe.connection;
   const Millis now = environment_.now();
-  if (!connection->is_open() || connection->answers() != probe.answers ||
+  if (!connection->is_open() || connection->responses() != probe.responses ||
       now - probe.began >= kLongestProbe) {
     probes_.erase(connection.get());
     return;
@@ -79,11 +79,11 @@ void ConnectionProbes::step(Probe& probe) {
   // New requests that leave at once are no sign of a slow link.
   const bool is_slow_link = std::exchange(probe.had_unsent_bytes, connection->has_unsent_bytes()) &&
                             probe.bytes_sent != sent_before;
-  if (probe.answered_at && now - *probe.answered_at >= kProbeStep && !is_slow_link) {
+  if (probe.responded_at && now - *probe.responded_at >= kProbeStep && !is_slow_link) {
     probes_.erase(connection.get());
     // Otherwise the retries could go to connections that the next steps will give up, too.
     for (const auto& [key, other] : probes_) {
-      if (other->answered_at && key->answers() == other->answers) other->connection->drain();
+      if (other->responded_at && key->responses() == other->responses) other->connection->drain();
     }
     return connection->give_up();
   }
@@ -107,7 +107,7 @@ void ConnectionProbes::ask_on_second_connection(Probe& probe) {
     ask(*opened->connection, connections_.next_opaque(),
         {.done = [this, &probe](const ResponseOrError& reply) {
           if (std::holds_alternative<protocol::Command>(reply))
-            probe.answered_at = environment_.now();
+            probe.responded_at = environment_.now();
         }});
   });
 }

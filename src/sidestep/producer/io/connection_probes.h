@@ -6,9 +6,9 @@
 
 namespace sidestep::producer {
 
-/// A slow broker answers a heartbeat. A paused one answers on no connection, but will answer the
-/// pending requests later. So a connection is given up only if it stays silent while the broker
-/// answers on a second one.
+/// A slow broker responds to a heartbeat. A paused one responds on no connection, but will respond
+/// to the pending requests later. So a connection is given up only if it stays unresponsive while
+/// the broker responses on a second one.
 class ConnectionProbes {
  public:
   /// The referenced objects must outlive this one.
@@ -17,11 +17,11 @@ class ConnectionProbes {
   ~ConnectionProbes();
 
   /// Reports that a request has waited in vain since `since`. Starts a probe, unless the connection
-  /// has brought an answer meanwhile. Returns whether a new probe has begun.
+  /// has brought a response meanwhile. Returns whether a new probe has begun.
   bool suspect(const std::shared_ptr<Connection>& connection, Millis since);
-  /// [PR-24] Sends a heartbeat. Without an answer within a second, the probe goes on.
+  /// [PR-24] Sends a heartbeat. Without a response within a second, the probe goes on.
   void send_heartbeat(const std::shared_ptr<Connection>& connection);
-  /// [PR-64] Reports a oneway request, which would get no answer on a dead connection either.
+  /// [PR-64] Reports a oneway request, which would get no response on a dead connection either.
   void note_oneway(const std::shared_ptr<Connection>& connection);
   /// Sends a heartbeat with this request id, and starts no probe.
   void ask(Connection& connection, std::int32_t opaque, RequestCallbacks request);

@@ -89,8 +89,8 @@ std::size_t Connections::pending() const {
   return count;
 }
 
-/// [PR-10] Servers also send requests meant for transactional producers and for consumers. Answer:
-/// not supported.
+/// [PR-10] Servers also send requests meant for transactional producers and for consumers.
+/// Response: not supported.
 void Connections::on_request(Connection& connection, const protocol::Command& request) {
   if (request.oneway) return;
   protocol::Command response;

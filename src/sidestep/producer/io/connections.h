@@ -48,7 +48,7 @@ class Connections {
   void close_all();
   /// The addresses with a connection that takes requests.
   std::vector<Address> open_addresses() const;
-  /// The number of requests without an answer, plus the callers that wait for a connect.
+  /// The number of requests without a response, plus the callers that wait for a connect.
   std::size_t pending() const;
 
  private:
@@ -66,7 +66,7 @@ class Connections {
   const Signer* signer_;
   std::shared_ptr<const TlsContext> tls_;  ///< null: connections are not encrypted
   std::map<Address, std::shared_ptr<Connection>> open_;
-  /// take no requests; they wait for answers, or are about to close
+  /// take no requests; they wait for responses, or are about to close
   std::vector<std::shared_ptr<Connection>> draining_;
   std::map<Address, PendingConnect> connecting_;
   std::int32_t opaque_ = 0;

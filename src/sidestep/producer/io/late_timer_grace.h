@@ -1,4 +1,4 @@
-// Lets a late timer wait for answers that have arrived but are not read yet.
+// Lets a late timer wait for responses that have arrived but are not read yet.
 #pragma once
 
 #include <optional>
@@ -7,8 +7,8 @@
 
 namespace sidestep::producer {
 
-/// If the producer's thread was blocked for a while, its timers run before it reads the answers
-/// that have arrived in the meantime. Without this class, these answers would count as missing.
+/// If the producer's thread was blocked for a while, its timers run before it reads the responses
+/// that have arrived in the meantime. Without this class, these responses would count as missing.
 /// [PR-26]
 class LateTimerGrace {
  public:

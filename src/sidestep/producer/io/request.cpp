@@ -49,7 +49,7 @@ void Request::on_timer() {
     return;
   }
   if (connection_) connection_->report_timeout(queued_at_);
-  const std::string missing = connection_ ? "no answer within " : "no connection within ";
+  const std::string missing = connection_ ? "no response within " : "no connection within ";
   finish(Failure{RouteQueryFailure::timed_out, missing + std::to_string(limit_) + " ms", true});
 }
 

@@ -11,31 +11,32 @@ struct NameServers::Query {
   protocol::Command request;
   Classifier classify;
   std::function<void(NameServerResult)> done;
-  std::vector<Address> remaining;          ///< servers still to ask; the next one is last
-  std::vector<Address> timed_out_servers;  ///< servers that did not answer a quick try, in order
-  bool is_retry_round = false;             ///< asks the servers that timed out again
-  /// a quick try was shorter than usual, so the server gets another one
+  std::vector<Address> remaining;  ///< servers still to ask; the next one is last
+  std::vector<Address>
+      timed_out_servers;        ///< servers that did not respond to a first try, in order
+  bool is_retry_round = false;  ///< asks the servers that timed out again
+  /// a first try was shorter than usual, so the server gets another one
   bool had_short_timeout = false;
   bool is_last_round = false;  ///< the servers share the rest of the time
-  bool is_quick_try = true;    ///< the current server has only a small share of the time
+  bool is_first_try = true;    ///< the current server has only a small share of the time
   Millis deadline = 0;         ///< when the query times out
   Millis timeout = 0;          ///< ms to wait for the current server
   Address server;
   bool has_reconnected = false;
   std::size_t address = 0;  ///< which address of `server` is being asked, see `address_index_`
-  /// by server: its addresses that gave no good answer
+  /// by server: its addresses that gave no good response
   std::map<Address, std::vector<std::size_t>> failed;
   /// by server: those of them that are in `timed_out_servers`
   std::multimap<Address, std::size_t> timed_out_addresses;
   std::unique_ptr<Timer> start;
   std::optional<Request> current;  ///< to `server`; absent before the first try
   std::string errors;              ///< what was wrong with each server so far
-  /// an answer of a server that knows no queue of the topic …
-  std::optional<protocol::Command> fallback_answer;
+  /// a response of a server that knows no queue of the topic …
+  std::optional<protocol::Command> fallback_response;
   Address fallback_server;  ///< … and the address of that server
-  /// that answer does no harm, so silent servers are not asked again
+  /// that response does no harm, so unresponsive servers are not asked again
   bool may_skip_retries = false;
-  std::optional<protocol::Command> invalid_response;  ///< the last invalid answer
+  std::optional<protocol::Command> invalid_response;  ///< the last invalid response
 
   void add_error(const std::string& what) {
     errors += (errors.empty() ? "" : "; ") + producer::text(server) + ": " + in_brief(what);
@@ -48,8 +49,8 @@ struct NameServers::Query {
 
 namespace {
 
-/// a quick try gets the time limit divided by this [PR-12]
-constexpr Millis kQuickTryDivisor = 10;
+/// a first try gets the time limit divided by this [PR-12]
+constexpr Millis kFirstTryDivisor = 10;
 
 std::size_t random_index(std::size_t size, Environment& environment) {
   return size == 0 ? 0 : static_cast<std::uint32_t>(environment.random_number()) % size;
@@ -64,7 +65,7 @@ NameServers::NameServers(Environment& environment, Connections& connections,
       list_(std::move(list)),
       current_(random_index(list_.size(), environment)),
       limit_(limit),
-      quick_timeout_(std::min(limit, send_timeout) / kQuickTryDivisor) {}
+      first_try_timeout_(std::min(limit, send_timeout) / kFirstTryDivisor) {}
 
 NameServers::~NameServers() = default;
 
@@ -91,7 +92,7 @@ void NameServers::move_on() {
 void NameServers::switch_to_new_list(Query& query) {
   query.remaining = servers_in_order();
   query.timed_out_servers.clear();
-  // The current server may still answer if the new list has it.
+  // The current server may still respond if the new list has it.
   if (query.current && std::erase(query.remaining, query.server) == 0) ask_next(query);
 }
 
@@ -115,9 +116,9 @@ std::vector<Address> NameServers::servers_in_order() const {
   return servers;
 }
 
-/// [PR-12] Each server first gets a tenth of the time, so that a silent one costs little. If no
-/// server answers, the silent ones may only be slow: they share the rest.
-bool NameServers::is_quick_try(Query& query) const {
+/// [PR-12] Each server first gets a tenth of the time, so that an unresponsive one costs little. If
+/// no server responds, the unresponsive ones may only be slow: they share the rest.
+bool NameServers::is_first_try(Query& query) const {
   const bool has_others =
       query.failed[query.server].size() + 1 < environment_.address_count(query.server.host);
   const bool is_last_candidate = query.remaining.empty() && query.timed_out_servers.empty() &&
@@ -125,28 +126,28 @@ bool NameServers::is_quick_try(Query& query) const {
   return !query.is_last_round && !is_last_candidate;
 }
 
-Millis NameServers::current_quick_timeout() const {
-  return environment_.now() < short_timeout_until_ ? short_timeout_ : quick_timeout_;
+Millis NameServers::current_first_try_timeout() const {
+  return environment_.now() < short_timeout_until_ ? short_timeout_ : first_try_timeout_;
 }
 
 void NameServers::shorten_timeouts(Millis send_timeout) {
-  const Millis timeout = send_timeout / kQuickTryDivisor;
-  if (timeout < 1 || timeout >= quick_timeout_ || timeout > current_quick_timeout()) return;
+  const Millis timeout = send_timeout / kFirstTryDivisor;
+  if (timeout < 1 || timeout >= first_try_timeout_ || timeout > current_first_try_timeout()) return;
   short_timeout_ = timeout;
   short_timeout_until_ = environment_.now() + send_timeout;
   for (Query& query : queries_) {
-    if (!query.current || !query.is_quick_try || query.is_retry_round) continue;
+    if (!query.current || !query.is_first_try || query.is_retry_round) continue;
     if (environment_.now() + timeout < query.current->due()) start_timeout(query);
   }
 }
 
 void NameServers::start_timeout(Query& query) {
-  query.is_quick_try = is_quick_try(query);
+  query.is_first_try = is_first_try(query);
   const Millis rest = query.deadline - environment_.now();
-  const Millis quick_timeout =
-      query.is_retry_round ? std::min(quick_timeout_, rest) : current_quick_timeout();
-  query.timeout = std::max<Millis>(1, query.is_quick_try
-                                          ? quick_timeout
+  const Millis first_try_timeout =
+      query.is_retry_round ? std::min(first_try_timeout_, rest) : current_first_try_timeout();
+  query.timeout = std::max<Millis>(1, query.is_first_try
+                                          ? first_try_timeout
                                           : rest / static_cast<Millis>(query.remaining.size() + 1));
   query.current->set_limit(query.timeout);
 }
@@ -168,7 +169,7 @@ void NameServers::ask_next(Query& query) {
   start_timeout(query);
   query.current->send(connections_, query.server, query.request, [this, &query] {
     // Connecting may have shown that the host has several addresses.
-    if (!query.is_quick_try && is_quick_try(query)) start_timeout(query);
+    if (!query.is_first_try && is_first_try(query)) start_timeout(query);
   });
 }
 
@@ -181,15 +182,16 @@ void NameServers::on_result(Query& query, Request::Result result) {
   const auto& failure = std::get<Request::Failure>(result);
   query.add_error(failure.text);
   if (failure.was_reused) query.reconnect_once();  // the server may have closed it as idle
-  if (failure.is_at_limit && query.is_quick_try) {
-    if (!query.is_retry_round && query.timeout < quick_timeout_) query.had_short_timeout = true;
+  if (failure.is_at_limit && query.is_first_try) {
+    if (!query.is_retry_round && query.timeout < first_try_timeout_) query.had_short_timeout = true;
     query.timed_out_servers.push_back(query.server);
     query.timed_out_addresses.emplace(query.server, query.address);
   }
   finish_try(query, failure.kind);
 }
 
-/// Returns whether the answer is good. Other answers are kept in case no server gives a good one.
+/// Returns whether the response is good. Other responses are kept in case no server gives a good
+/// one.
 bool NameServers::accept(Query& query, const protocol::Command& response) {
   const Classification classification = query.classify(response);
   if (classification.kind == RouteResponse::invalid) {
@@ -199,9 +201,9 @@ bool NameServers::accept(Query& query, const protocol::Command& response) {
   const bool is_incomplete = classification.kind == RouteResponse::topic_not_found ||
                              classification.kind == RouteResponse::would_remove_all_queues;
   if (classification.kind == RouteResponse::no_queues ||
-      (is_incomplete && !query.fallback_answer)) {
+      (is_incomplete && !query.fallback_response)) {
     query.may_skip_retries = classification.kind != RouteResponse::would_remove_all_queues;
-    query.fallback_answer = response;
+    query.fallback_response = response;
     query.fallback_server = query.server;
   }
   return classification.kind == RouteResponse::good;
@@ -215,7 +217,7 @@ void NameServers::rotate_addresses(const std::string& host) {
   }
 }
 
-/// [PR-50] A host is asked again at the address that was silent.
+/// [PR-50] A host is asked again at the address that was unresponsive.
 void NameServers::return_to_timed_out_address(Query& query) {
   const auto timed_out = query.timed_out_addresses.extract(query.server);
   const std::string& host = query.server.host;
@@ -247,9 +249,9 @@ void NameServers::finish_try(Query& query, NameServerResult response) {
   errors_ = is_good ? "" : std::move(query.errors);
   if (is_good) {
     set_current(query.server, 0);
-  } else if (query.fallback_answer) {
+  } else if (query.fallback_response) {
     set_current(query.fallback_server, 0);
-    response = std::move(*query.fallback_answer);
+    response = std::move(*query.fallback_response);
   } else {
     set_current(query.server, 1);
     if (query.invalid_response) response = std::move(*query.invalid_response);

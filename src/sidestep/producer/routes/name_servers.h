@@ -15,8 +15,8 @@ struct NameServerStatus {
 
 using NameServerResult = std::variant<protocol::Command, RouteQueryFailure>;
 
-/// What a name server's answer says about a topic. Unless the answer is good, another server may
-/// know more.
+/// What a name server's response says about a topic. Unless the response is good, another server
+/// may know more.
 enum class RouteResponse : std::uint8_t {
   good,
   topic_not_found,
@@ -37,13 +37,13 @@ class NameServers {
 
   struct Classification {
     RouteResponse kind = RouteResponse::good;
-    std::string error;  ///< why the answer is invalid
+    std::string error;  ///< why the response is invalid
   };
   using Classifier = std::function<Classification(const protocol::Command&)>;
 
-  /// Asks one server after the other until one gives a good answer. All of this takes at most
-  /// `limit` ms. If no answer is good, `done` gets one without queues, or else the first valid one,
-  /// or else the last invalid one. `done` is called once, never from within ask().
+  /// Asks one server after the other until one gives a good response. All of this takes at most
+  /// `limit` ms. If no response is good, `done` gets one without queues, or else the first valid
+  /// one, or else the last invalid one. `done` is called once, never from within ask().
   void ask(protocol::Command request, Classifier classify,
            std::function<void(NameServerResult)> done);
   /// [PR-12] A send with a timeout of `send_timeout` ms needs a route. During that time, each
@@ -58,8 +58,8 @@ class NameServers {
   /// later queries fail at once.
   void stop() { stopped_ = true; }
   const std::vector<Address>& list() const { return list_; }
-  /// What was wrong with each server during the last query, if no server gave a good answer. Empty
-  /// if all servers answered, but do not know the topic.
+  /// What was wrong with each server during the last query, if no server gave a good response.
+  /// Empty if all servers responded, but do not know the topic.
   const std::string& errors() const { return errors_; }
 
  private:
@@ -67,8 +67,8 @@ class NameServers {
   /// All servers, in the order in which they are to be asked. The first one is last.
   std::vector<Address> servers_in_order() const;
   void switch_to_new_list(Query& query);
-  bool is_quick_try(Query& query) const;
-  Millis current_quick_timeout() const;
+  bool is_first_try(Query& query) const;
+  Millis current_first_try_timeout() const;
   void start_timeout(Query& query);
   void ask_next(Query& query);
   void on_result(Query& query, Request::Result result);
@@ -86,8 +86,8 @@ class NameServers {
   /// By host: the number of the address in use, modulo the number of addresses
   std::map<std::string, std::size_t> address_index_;
   Millis limit_;
-  Millis quick_timeout_;            ///< ms to wait for a server before the next one is asked
-  Millis short_timeout_ = 0;        ///< replaces `quick_timeout_` …
+  Millis first_try_timeout_;        ///< ms to wait for a server before the next one is asked
+  Millis short_timeout_ = 0;        ///< replaces `first_try_timeout_` …
   Millis short_timeout_until_ = 0;  ///< … until this time
   std::list<Query> queries_;
   std::string errors_;

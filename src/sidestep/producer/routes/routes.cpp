@@ -50,8 +50,8 @@ bool has_empty_order(const RouteData& route) {
 }
 
 /// If a server does not know the topic, another one may: brokers register at each name server, and
-/// may not reach all of them. An invalid answer may also be the problem of one server, and so may a
-/// route above our limits [PR-51]. `has_queues`: the topic has queues so far. A server that was
+/// may not reach all of them. An invalid response may also be the problem of one server, and so may
+/// a route above our limits [PR-51]. `has_queues`: the topic has queues so far. A server that was
 /// just restarted may know too little about them [PR-47].
 NameServers::Classifier make_classifier(bool has_queues, const Signer& signer) {
   return [has_queues, &signer](const protocol::Command& response) -> NameServers::Classification {
@@ -96,9 +96,9 @@ Routes::TopicState& Routes::state_of(const std::string& topic) {
 
 void Routes::query_route(const std::string& topic, RouteCallback done) {
   TopicState& entry = state_of(topic);
-  if (entry.is_unknown && environment_.now() - entry.answered_at < intervals_.min_unknown) {
+  if (entry.is_unknown && environment_.now() - entry.responded_at < intervals_.min_unknown) {
     return environment_.post([alive = alive_.watch(), done = std::move(done)] {
-      RouteResult unknown = RouteQueryFailure::unknown_topic;  // [PR-66]
+      RouteResult unknown = RouteQueryFailure::unknown_topic;  // from the cache [PR-66]
       if (!alive.expired()) done(unknown);
     });
   }
@@ -113,7 +113,7 @@ void Routes::query_again(const std::string& topic, RouteCallback done) {
   if (!entry.in_flight) start_for_sends(entry);
 }
 
-/// [RT-2]
+/// [RT-2] A cached list needs no query, but must not let a caller overtake those already waiting.
 void Routes::queues(const std::string& topic, QueuesCallback done) {
   if (has_queues(topic) && !queue_waiters_.contains(topic)) return done(queue_lists_[topic]);
   auto& waiters = queue_waiters_[topic];
@@ -125,7 +125,7 @@ void Routes::queues(const std::string& topic, QueuesCallback done) {
   });
 }
 
-/// [RT-3]
+/// [RT-3] The template topic is only a fallback, so the topic's own route is queried first.
 void Routes::find_queues(const std::string& topic, QueuesCallback done) {
   query_route(topic, [this, topic, done = std::move(done)](const RouteResult& found) {
     const auto* failure = std::get_if<RouteQueryFailure>(&found);
@@ -172,7 +172,7 @@ std::optional<RouteError> Routes::publish(const std::string& topic, const RouteD
   }
   skipped_entries_[topic] = info->skipped;
   queue_lists_[topic] = std::make_shared<SharedQueues::element_type>(info->list.queues);
-  rule_.set_queues(topic, std::move(info->list));  // [RT-1]
+  rule_.set_queues(topic, std::move(info->list));  // the latest route wins [RT-1]
   return std::nullopt;
 }
 
@@ -239,7 +239,7 @@ void Routes::schedule_next(TopicState& entry) {
     start_for_sends(entry);
   else if (entry.polled)
     schedule(entry, intervals_.poll);
-  else if (entry.is_unknown && !stopped_)  // [PR-66] the entry remembers the answer
+  else if (entry.is_unknown && !stopped_)  // [PR-66] the entry remembers the response
     entry.next = environment_.after(intervals_.min_unknown,
                                     [this, topic = entry.topic] { topics_.erase(topic); });
   else
@@ -252,20 +252,20 @@ void Routes::ask(TopicState& entry) {
   entry.last_route_query = environment_.now();
   entry.next.reset();
   const bool was_doubted = std::exchange(entry.is_doubted, false);
-  if (was_doubted && entry.was_in_vain) name_servers_.move_on();  // [PR-65]
+  if (was_doubted && entry.was_in_vain) name_servers_.move_on();  // it may be stale [PR-65]
   name_servers_.ask(protocol::to_command(protocol::RouteRequest{entry.topic}),
                     make_classifier(has_queues(entry.topic), signer_),
                     [this, topic = entry.topic, was_doubted](const NameServerResult& response) {
-                      on_answer(topic, response, was_doubted);
+                      on_route_response(topic, response, was_doubted);
                     });
 }
 
-void Routes::on_answer(const std::string& topic, const NameServerResult& response,
-                       bool was_doubted) {
+void Routes::on_route_response(const std::string& topic, const NameServerResult& response,
+                               bool was_doubted) {
   RouteResult found = to_route_result(response);
   TopicState& entry = state_of(topic);
   entry.in_flight = false;
-  entry.answered_at = environment_.now();
+  entry.responded_at = environment_.now();
   const auto* command = std::get_if<protocol::Command>(&response);
   const std::size_t before =
       std::exchange(entry.fingerprint, command ? std::hash<std::string>()(command->body) : 0);

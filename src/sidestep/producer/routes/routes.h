@@ -96,12 +96,12 @@ class Routes {
     bool in_flight = false;
     bool polled = false;
     bool is_unknown = false;  ///< the latest route query did not find the topic
-    Millis answered_at = 0;   ///< the end of the latest route query
+    Millis responded_at = 0;  ///< the end of the latest route query
     /// a send has asked for a fresh route since the latest route query began
     bool is_doubted = false;
     /// the latest route query was for such a send, and brought the same route again
     bool was_in_vain = false;
-    std::size_t fingerprint = 0;               ///< of the latest answer
+    std::size_t fingerprint = 0;               ///< of the latest response
     bool is_template = false;                  ///< this is a template topic
     std::optional<std::string> fallback;       ///< the template whose route this topic uses
     std::optional<Millis> last_route_query{};  ///< when the latest route query began
@@ -128,7 +128,8 @@ class Routes {
   void poll_with_template(const std::string& topic, const std::string& fallback);
   /// Looks up a template, and uses its route for the topic.
   void use_template(const std::string& topic, const std::string& fallback, RouteCallback done);
-  void on_answer(const std::string& topic, const NameServerResult& response, bool was_doubted);
+  void on_route_response(const std::string& topic, const NameServerResult& response,
+                         bool was_doubted);
   void on_template_result(const std::string& topic, const RouteResult& found);
   /// Returns whether a route was found and accepted.
   bool apply(TopicState& entry, const RouteResult& found);

@@ -14,8 +14,8 @@ const char* cause(RouteQueryFailure why) {
     using enum core::RouteQueryFailure;
     case no_name_server: return "no name server is set";
     case connect_failed: return "could not connect to any name server";
-    case timed_out: return "no name server answered in time";
-    case bad_response: return "no name server gave a usable answer";
+    case timed_out: return "no name server responded in time";
+    case bad_response: return "no name server gave a usable response";
     default:
       return "no name server knows the topic or the template topic; create the topic, or start its "
              "brokers";
@@ -67,7 +67,7 @@ SendError error_of_attempt(Send& send, const core::SendEnd& finished) {
       error.kind =
           attempt.connected ? SendErrorKind::invalid_message : SendErrorKind::connect_failed;
   }
-  if (is_brokers && error.text.empty()) error.text = "the broker's answer gives no reason";
+  if (is_brokers && error.text.empty()) error.text = "the broker's response gives no reason";
   return error;
 }
 
@@ -88,7 +88,7 @@ SendError error_of_ending(Send& send, const core::SendEnd& finished,
 }  // namespace
 
 /// A broker that was connected may have received the whole request, even if the producer does not
-/// know it. A DLedger group answers the code 1 if its followers do not confirm in time, and keeps
+/// know it. A DLedger group returns the code 1 if its followers do not confirm in time, and keeps
 /// the message.
 bool may_have_stored(const AttemptRecord& attempt) {
   switch (attempt.observation) {
@@ -136,15 +136,15 @@ const char* text(ObservationKind what) {
   switch (what) {
     using enum core::ObservationKind;
     case response: return "the broker stored the message";
-    case broker_error: return "the broker answered with an error";
+    case broker_error: return "the broker responded with an error";
     case connect_refused: return "connection refused";
     case connect_timed_out: return "connecting timed out";
     case name_not_resolved: return "host not found";
     case send_failed: return "the request could not be written";
-    case undecodable: return "the answer is invalid";
+    case undecodable: return "the response is invalid";
     case closed_fresh:
     case closed_reused: return "connection closed";
-    case silent: return "no answer in time";
+    case silent: return "no response in time";
     case no_address: return "the broker has no address";
     case no_time: return "no time was left to send";
     case flow_control: return "too many requests are in flight";
@@ -246,7 +246,7 @@ void settle(Send& send, const core::SendEnd& finished, const Routes& routes) {
     result.may_be_stored |= std::ranges::any_of(result.attempts, may_have_stored);
     result.error = error_of_ending(send, finished, routes.name_server_status());
     const std::string left_out = finished.attempts > 0 ? routes.skipped_entries(send.topic()) : "";
-    if (!left_out.empty())  // [PR-29]
+    if (!left_out.empty())  // otherwise an unused broker could go unnoticed [PR-29]
       result.error->text +=
           "; the topic's order configuration has invalid entries, which get no messages: " +
           left_out;

@@ -57,7 +57,7 @@ void check_options(const SendOptions& options) {
 
 void check_topic(const std::string& topic, const std::string& where) {
   need_utf8(topic, where, "topic");
-  if (topic == kTimerTopic)  // [PR-45]
+  if (topic == kTimerTopic)  // such a message would stop the broker's timed delivery [PR-45]
     refuse(where + "topic",
            "belongs to the broker's timer, which a message of yours would stop; set `delay` or "
            "`deliver_at` instead");
@@ -75,7 +75,7 @@ void check_words(const Message& message, const std::string& where) {
            "one tag");
   if (!tags.empty() && (tags == "*" || tags.front() == '|' || tags.back() == '|'))
     refuse(where + "tags",
-           "subscriptions can't select the tag *, or list a tag that begins or ends with |; use "
+           "subscriptions cannot select the tag *, or list a tag that begins or ends with |; use "
            "another tag");
   for (const std::string& key : message.keys) {
     if (key.empty() || key.find(' ') != std::string::npos)
@@ -94,13 +94,13 @@ protocol::Properties own_properties(const protocol::Properties& properties,
       if (name == reserved)
         refuse(part, std::string("reserved: set Message::") + member + " instead");
     }
-    if (protocol::is_internal_property(name))  // [PR-44]
+    if (protocol::is_internal_property(name))  // the message might never be delivered [PR-44]
       refuse(part, "reserved for RocketMQ itself; if you copy a message, leave this property out");
   }
   return properties;
 }
 
-/// [PR-44]
+/// [PR-44] Delays travel in reserved properties, which users cannot set directly.
 void add_delay(protocol::Properties& properties, const Message& message, const std::string& where) {
   const auto add = [&](const char* member, std::int64_t amount, std::string_view property) {
     if (amount < 0) refuse(where + member, "must not be negative");
@@ -208,7 +208,7 @@ void check_batch(std::span<const Message> messages) {
       refuse(where + "wait_stored", "must be the same for all messages of a batch");
     if (messages[i].body.empty()) refuse(where + "body", "must not be empty");
     const auto refuse_delay = [&where](const char* member, std::int64_t amount) {
-      if (amount != 0) refuse(where + member, "must be 0: messages of a batch can't be delayed");
+      if (amount != 0) refuse(where + member, "must be 0: messages of a batch cannot be delayed");
     };
     refuse_delay("delay_level", messages[i].delay_level);
     refuse_delay("delay", in_ms(messages[i].delay));
@@ -262,8 +262,8 @@ std::optional<SendError> Preparer::prepare(Send& send, Millis now) {
     send.result.message_id.clear();
     return std::move(refused.error);
   }
-  send.facts.topic =
-      protocol::in_namespace(settings_.name_space, send.messages().front().topic);  // [PR-35]
+  send.facts.topic = protocol::in_namespace(settings_.name_space,
+                                            send.messages().front().topic);  // as in Java [PR-35]
   send.facts.max_message_size = settings_.max_message_size;
   send.fields.born = now;
   return std::nullopt;
@@ -355,7 +355,7 @@ protocol::Result<std::string> Preparer::head(const Send& send, const std::string
                               .batch = send.as_batch,
                               .broker_name = broker});
     command.language = protocol::Language::cpp;
-    command.version = protocol::kVersion;  // [PR-8]
+    command.version = protocol::kVersion;  // older clients are not asked to go away [PR-8]
     command.oneway = oneway;
     signer_.sign(command, {});  // each request replaces the signature
     auto prepared = protocol::SendHead::prepare(command);

@@ -33,7 +33,7 @@ enum class ServiceState : std::uint8_t { not_started, running, shut_down };
 template <typename Value, typename... Parts>
 struct ByTarget {
   using View = std::tuple<Parts..., std::string_view, std::string_view>;
-  struct Less {  // std::less<> would compare tuples of different types, which Clang 14 can't
+  struct Less {  // std::less<> would compare tuples of different types, which Clang 14 cannot
     using is_transparent = void;
     bool operator()(const View& a, const View& b) const { return a < b; }
   };
@@ -70,7 +70,8 @@ struct OpenAttempt {
   std::int32_t opaque = 0;
 
   bool is_overdue(Millis now) const { return now - since >= limit; }
-  /// [PR-19] The old master may still answer. So a request that has reached it waits for its limit.
+  /// [PR-19] The old master may still respond. So a request that has reached it waits for its
+  /// limit.
   bool is_left_behind(Millis now) const { return has_moved && (!connection || is_overdue(now)); }
   /// Describes an error of this attempt, with its broker.
   std::string describe(const std::string& seen) const {

@@ -135,8 +135,8 @@ void SendQueue::enter(SendList& from, Send& send) {
   if (!send.is_refused) ++counters_.in_flight;
 }
 
-/// [PR-62] A third of the time is kept for the answer. If the wait is in vain, the send returns to
-/// `from`.
+/// [PR-62] A third of the time is kept for the response. If the wait is in vain, the send returns
+/// to `from`.
 void SendQueue::wait_for_room(std::unique_lock<std::mutex>& lock, SendList& from, Send& send) {
   blocked_.splice(blocked_.end(), from);
   const auto start = std::chrono::steady_clock::now();
@@ -215,7 +215,7 @@ void SendQueue::end(Send& send) {
   std::exception_ptr thrown;
   try {
     deliver(send);
-  } catch (...) {  // the send must still be removed, or a shutdown would wait for ever
+  } catch (...) {  // the send must still be removed, or a shutdown would wait forever
     thrown = std::current_exception();
   }
   lock.lock();

@@ -13,9 +13,10 @@ namespace {
 
 using DeadlineHook = boost::intrusive::set_base_hook<>;
 
-constexpr std::int32_t kAsyncRetries = 2;  ///< [PR-70]
-/// [PR-74] A busy broker refuses a message at once. A DLedger group 4.x gives the same response for
-/// a message that it has stored, but only after waiting 2.5 s for its followers.
+constexpr std::int32_t kAsyncRetries = 2;  ///< unless Settings::async_retries is set [PR-70]
+/// [PR-74] A busy broker refuses a message at once. A 4.x DLedger group gives the same response for
+/// a message that it has stored, but only after waiting 2.5 s for its followers. This was read from
+/// the bytecode, not observed on a running group.
 constexpr milliseconds kPromptRefusal{1000};
 
 /// [PR-71] Whether brokers may take the same message later.
@@ -227,7 +228,8 @@ void Sends::take_route(Send& send, RouteResult& found, bool stands_in) {
         stands_in ? routes_.stand_in(send.topic(), *route) : routes_.error_in_route(send.topic());
   else
     failure = std::get<RouteQueryFailure>(found);
-  if (send.result.attempts.size() == send.earlier_attempts) {  // [ST-17]
+  // A failed query is the send's error only if this round has made no attempt [ST-17].
+  if (send.result.attempts.size() == send.earlier_attempts) {
     send.route_error = error;
     send.route_query_failure = failure;
   }
@@ -272,14 +274,14 @@ void Sends::start_attempt(Send& send, const Step& next, Millis due) {
 /// The callbacks may refer to the attempt, because end_attempt() cancels the request.
 void Sends::send_request(OpenAttempt& attempt, OpenConnection opened) {
   Send& send = attempt.send;
-  if (opened.connection->answers() == 0 && opened.connection->is_open() &&
+  if (opened.connection->responses() == 0 && opened.connection->is_open() &&
       has_rounds(settings_, send.mode) && std::ranges::any_of(send.result.attempts, was_closed))
     return send_heartbeat_first(attempt, std::move(opened));
   AttemptRecord& record = send.result.attempts[attempt.index];
   record.connected = opened.fresh ? send.age_at(now()) : record.started;
   attempt.connection = std::move(opened.connection);
   attempt.fresh = opened.fresh;
-  attempt.opaque = connections_.next_opaque();  // [PR-9]
+  attempt.opaque = connections_.next_opaque();  // so that a late response cannot match [PR-9]
   if (!attempt.connection->is_open())
     return fail_soon(attempt, seen(RequestError::closed, opened.fresh), text(IoError::closed));
   auto head = preparer_.head(send, attempt.broker, record.queue.queue_id, attempt.opaque);
@@ -289,7 +291,7 @@ void Sends::send_request(OpenAttempt& attempt, OpenConnection opened) {
   RequestCallbacks callbacks{
       .written = [this, &attempt] { handed_over(attempt); },
       .done = [this, &attempt](const ResponseOrError& reply) { on_response(attempt, reply); }};
-  // [PR-28] Repeated hand-overs keep a slow link from looking like a silent broker.
+  // [PR-28] Repeated hand-overs keep a slow link from looking like an unresponsive broker.
   if (!oneway)
     callbacks.leaving = [this, &attempt] { observe(attempt, ObservationKind::handed_off); };
   attempt.connection->send({std::move(head), attempt.opaque, oneway},
@@ -389,7 +391,7 @@ void Sends::end_attempt(const OpenAttempt& attempt, ObservationKind what, std::i
     const std::string wait = std::to_string((record.ended - record.started).count()) + " ms";
     send.remarks.emplace_back(
         attempt.index,
-        attempt.describe((record.connected ? "no answer within " : "no connection within ") +
+        attempt.describe((record.connected ? "no response within " : "no connection within ") +
                          wait));
   }
   // otherwise the request might still be sent
@@ -420,7 +422,7 @@ std::int32_t Sends::retries_left(const Send& send) const {
   return settings_.async_retries.value_or(kAsyncRetries) - possible_copies(send);
 }
 
-/// A round without time for its answers would hide the cause, and might store the message.
+/// A round without time for its responses would hide the cause, and might store the message.
 bool Sends::has_time_for_a_round(const Send& send, Millis start) const {
   return start + attempt_timeout_of(settings_, send.mode, send.timeout) <= send.deadline();
 }
@@ -531,12 +533,13 @@ void Sends::on_timer() {
   for (const SharedSend& send : due) {
     // an earlier send has changed that
     if (!send->DeadlineHook::is_linked() || send->wakes_at > time) continue;
-    const bool waits_for_answer = send->stage == Stage::sending || send->stage == Stage::batched;
+    const bool waits_for_response = send->stage == Stage::sending || send->stage == Stage::batched;
     std::uint64_t reads = 0;
     const SharedSend batch = send->batch.lock();
     for (const OpenAttempt& attempt : (batch ? batch : send)->open)
       reads += attempt.connection ? attempt.connection->reads() : 0;
-    if (waits_for_answer && send->grace.should_keep_reading(reads, time)) continue;  // [PR-26]
+    // If this thread was blocked, the response may have arrived in time but be unread [PR-26].
+    if (waits_for_response && send->grace.should_keep_reading(reads, time)) continue;
     disarm(*send);
     expire(*send);
   }
@@ -552,7 +555,7 @@ void Sends::expire(Send& send) {
     case Stage::waiting:
       if (routes_.is_unwritable(send.topic())) return give_up(send, nothing_to_write_to());
       return give_up(send, {SendErrorKind::timed_out, 0, "",
-                            "the send timed out in the queue, because the brokers did not answer "
+                            "the send timed out in the queue, because the brokers did not respond "
                             "the earlier ones in time; send more slowly, or raise the timeout"});
     case Stage::backing_off:
       if (!waits_out_outage(send, now() + send.back_off)) return begin_round(send);

@@ -176,7 +176,7 @@ class Sends : SendTools {
   };
 
   std::vector<SharedSend> slots_;  ///< the sends that have begun; null: the slot is free
-  /// By slot. A Send can't own its round: it may die on any thread, and after the rule.
+  /// By slot. A Send cannot own its round: it may die on any thread, and after the rule.
   std::vector<std::unique_ptr<Round>> rounds_;
   Millis stepped_at_ = 0;  ///< the time of the latest call of the rule
   std::vector<std::int32_t> free_slots_;

@@ -82,12 +82,12 @@ void Sends::enqueue(Send& send) {
     occupy(window, send);
     return begin(send);
   }
-  // begin() says why it can't be sent
+  // begin() says why it cannot be sent
   if (!send.may_join && (left <= 0 || refusal_of(send))) return begin(send);
   wait_in(window, send);
 }
 
-/// A third of the time is kept for the answer. Otherwise all sends would start too late while an
+/// A third of the time is kept for the response. Otherwise all sends would start too late while an
 /// overload lasts.
 void Sends::wait_in(Window& window, Send& send) {
   const bool had_turn = std::exchange(send.stage, Stage::waiting) == Stage::batched;
@@ -131,8 +131,8 @@ void Sends::occupy(Window& window, Send& send) {
   window.active_bytes += send.body.size();
 }
 
-/// A stored message takes the earlier sends out of the window, so that a silent broker does not
-/// stop the sends to the others. Sends stay during a back-off, and while they hold a key.
+/// A stored message takes the earlier sends out of the window, so that an unresponsive broker does
+/// not stop the sends to the others. Sends stay during a back-off, and while they hold a key.
 void Sends::leave_window(Send& send, bool is_confirmed) {
   if (send.window == nullptr) return;
   Window& window = *std::exchange(send.window, nullptr);
@@ -261,7 +261,7 @@ void Sends::split(Send& batch) {
   }
 }
 
-/// Brokers answer with the first offset, and with one id for each message.
+/// Brokers respond with the first offset, and with one id for each message.
 void Sends::end_parts(Send& batch, Millis at) {
   batch.stage = Stage::ended;
   const SendResult& whole = batch.result;

@@ -29,7 +29,7 @@ import org.apache.rocketmq.remoting.protocol.route.TopicRouteData;
 import org.junit.rules.ExternalResource;
 
 /**
- * A producer, a name server, and brokers with one queue each. A broker answers a send only when
+ * A producer, a name server, and brokers with one queue each. A broker responds to a send only when
  * the test says so, so no test depends on timing.
  */
 final class Cluster extends ExternalResource {
@@ -58,14 +58,14 @@ final class Cluster extends ExternalResource {
             response.addExtField("msgId", "0");
             response.addExtField("queueId", "0");
             response.addExtField("queueOffset", "0");
-            answer(response);
+            respond(response);
         }
 
         void refuse(int code, String remark) {
-            answer(RemotingCommand.createResponseCommand(code, remark));
+            respond(RemotingCommand.createResponseCommand(code, remark));
         }
 
-        private void answer(RemotingCommand response) {
+        private void respond(RemotingCommand response) {
             response.setOpaque(command.getOpaque());
             connection.writeAndFlush(response);
         }
@@ -106,7 +106,7 @@ final class Cluster extends ExternalResource {
             RemotingCommand response =
                     RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
             response.setBody(route.encode());
-            request.answer(response);
+            request.respond(response);
         }));
         producer.setMqClientApiTimeout(TIMEOUT);
         producer.setSendMsgTimeout(TIMEOUT);

@@ -51,7 +51,7 @@ public final class ProducerTest {
         cluster.producer.setSendMsgMaxTimeoutPerRequest(5_000);
 
         Future<SendResult> async = cluster.sendAsync();
-        cluster.nextSend(); // gets no answer
+        cluster.nextSend(); // gets no response
         assertRetryIsStored("the async send", async);
     }
 

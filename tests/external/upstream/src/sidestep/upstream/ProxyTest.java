@@ -39,7 +39,7 @@ public final class ProxyTest {
         interleave.set(true);
         String chosen = select();
         assertTrue("the second thread did not run", !interleave.get());
-        assertTrue("the proxy chose the broker " + chosen + " beside a healthy one",
+        assertTrue("the proxy chose the broker " + chosen + " instead of a healthy one",
                 chosen.equals("healthy"));
     }
 

@@ -19,8 +19,8 @@ import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
 import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
 
 /**
- * Manages topics and reads messages: one command per line from stdin, one JSON answer per line. The
- * answer to a failed command is
+ * Manages topics and reads messages: one command per line from stdin, one JSON response per line.
+ * The response to a failed command is
  * {"error": …}.
  *
  * <pre>
@@ -30,7 +30,7 @@ import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
  * route TOPIC                     {broker: [writable queues, permissions]}
  * select TOPIC KEY                the queue that the Java producer selects for this key: [broker,
  * id] read TOPIC FILE                 writes all stored messages of a topic to a file, one JSON
- * line each; answers their number
+ * line each; returns their number
  * </pre>
  */
 public final class Admin implements AutoCloseable {
@@ -109,25 +109,25 @@ public final class Admin implements AutoCloseable {
         admin.shutdown();
     }
 
-    private static String answer(Object value) {
+    private static String toReply(Object value) {
         return RemotingSerializable.toJson(value, false);
     }
 
     public static void main(String[] arguments) throws Exception {
-        PrintStream answers = System.out;
-        System.setOut(System.err); // keeps output of the client out of the answers
+        PrintStream responses = System.out;
+        System.setOut(System.err); // keeps output of the client out of the responses
         BufferedReader commands =
                 new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         try (Admin admin = new Admin(arguments[0])) {
             for (String line = commands.readLine(); line != null; line = commands.readLine()) {
                 String reply;
                 try {
-                    reply = answer(admin.perform(line.split(" ")));
+                    reply = toReply(admin.perform(line.split(" ")));
                 } catch (Exception error) {
-                    reply = answer(Map.of("error", error.toString()));
+                    reply = toReply(Map.of("error", error.toString()));
                 }
-                answers.write((reply + "\n").getBytes(StandardCharsets.UTF_8));
-                answers.flush();
+                responses.write((reply + "\n").getBytes(StandardCharsets.UTF_8));
+                responses.flush();
             }
         }
         System.exit(0); // threads of the client would keep the process alive
