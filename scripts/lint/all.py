@@ -8,7 +8,5 @@ import version
 if __name__ == "__main__":
     checks = (citations, dependencies, files, version)
     tree.main(
-        "lint",
-        lambda root: [complaint for one in checks for complaint in one.check(root)],
-        __doc__,
+        "lint", lambda root: [complaint for one in checks for complaint in one.check(root)], __doc__
     )

@@ -105,7 +105,7 @@ public final class Load {
     }
 
     /**
-     * The switches stay off until `switchAt`, because the delays of a cold JVM would isolate
+     * Isolation stays off until `switchAt`, because the delays of a cold JVM would isolate
      * healthy brokers.
      */
     private static void run(List<Load> all, double rate, long switchAt, long end) {
@@ -133,7 +133,8 @@ public final class Load {
             run(all, Double.parseDouble(head[0]), Long.parseLong(head[1]), Long.parseLong(head[2]));
             awaitSends();
             System.out.println(String.join("\n", RESULTS));
-            Runtime.getRuntime().halt(0); // a shutdown would wait for the brokers that are in fault
+            Runtime.getRuntime().halt(
+                    0); // a shutdown would wait for the brokers that are unhealthy
         } catch (Exception error) {
             error.printStackTrace();
             Runtime.getRuntime().halt(1);

@@ -11,7 +11,8 @@ unset tics
 set key off
 set style fill solid noborder
 
-set multiplot layout 2, 2 margins screen 0.27, 0.99, 0.01, 0.93 spacing screen 0.02, 0.1
+set multiplot layout 2, 2 margins screen 0.27, 0.99, 0.07, 0.93 spacing screen 0.02, 0.1
+set label 2 "Simulated. Java runs without sendMsgMaxTimeoutPerRequest and without its detector." at screen 0.5, 0.025 center font "Helvetica,14"
 do for [i = 1:4] {
   c = int(word(columns, i))
   set autoscale
@@ -22,5 +23,6 @@ do for [i = 1:4] {
   plot data using (0):0:(0):c:($0 - 0.36):($0 + 0.36):(colour($0)) with boxxyerror lc rgb variable, \
        data using c:0:c with labels left offset 0.4, 0, \
        data using (i % 2 ? 0 : NaN):0:1 with labels right offset -0.6, 0
+  unset label 2
 }
 unset multiplot

@@ -1,5 +1,5 @@
-"""Plays scenarios over sockets, with published Java clients and with our producer, and prints the
-figures beside those of the simulator.
+"""Runs scenarios over sockets, with published Java clients and with our producer, and prints the
+figures next to those of the simulator.
 
     calibrate.py SIDESTEP [CASE…] [--write]
 
@@ -241,8 +241,8 @@ def figures_of(sends, scenario, client):
     )
 
 
-def play(sidestep, folder, scenario, clients):
-    """Plays a scenario with these clients at the same time, each in a cluster of its own."""
+def run_scenario(sidestep, folder, scenario, clients):
+    """Runs a scenario with these clients at the same time, each in a cluster of its own."""
     sends = collections.defaultdict(list)  # by name server
     result_files = [
         os.path.join(folder, f"{number}.jsonl")
@@ -276,9 +276,11 @@ def play(sidestep, folder, scenario, clients):
 def real(sidestep, folder, scenario):
     clients = [*JAVA, OURS]
     if len(clients) * scenario["producers"] * rate_of(scenario) <= MOST_MESSAGES:
-        return play(sidestep, folder, scenario, clients)
+        return run_scenario(sidestep, folder, scenario, clients)
     sync, others = (
-        play(sidestep, folder, scenario, [client for client in clients if client.mode == mode])
+        run_scenario(
+            sidestep, folder, scenario, [client for client in clients if client.mode == mode]
+        )
         for mode in ("sync", "async")
     )
     return sync | others

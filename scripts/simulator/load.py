@@ -21,8 +21,37 @@ TAIL_SEED, TAIL, PIECE = 104, 3000, 100  # rare losses need many scenarios; nor 
 BAD_LOSS = 5  # points of failed messages, beyond those of Java
 JAVA, BALANCERS = "modern-off", ("round-robin", "kafka", "envoy", "peak-ewma")
 # Why `strict` loses badly in a scenario of TAIL_SEED, by its number.
-CAUSES = {}
-JAVA_CLIENTS = (JAVA, "modern")  # with the latency switch off and on
+CAUSES = {
+    816: (
+        "The client pauses for longer than the timeout, and the 24 sends in flight fail. The"
+        " simulated Java client accepts their responses afterwards."
+    ),
+    834: (
+        "Brokers need 1 s, so a hedge from the mute broker comes too late. Java's ten threads"
+        " happen to meet that broker only once."
+    ),
+    1447: (
+        "Four brokers stay isolated for 20 s after they recover, which overloads the others at 90 %"
+        " load."
+    ),
+    1854: (
+        "Traffic moves to the nine remaining brokers at once and overloads them. Java collapses"
+        " too, but later, once it has stopped sending to the dead ones."
+    ),
+    2231: (
+        "The remaining broker is overloaded and gets more attempts than from Java. Sends in flight"
+        " during the client's pause also fail."
+    ),
+    2908: (
+        "Isolating half of the brokers at 90 % load overloads the others until nearly all responses"
+        " are late."
+    ),
+    2914: (
+        "The sample is tiny: 7 of 19 sends fail, against 4 of 22. Half of the brokers hang, and the"
+        " others need 3.3 s."
+    ),
+}
+JAVA_CLIENTS = (JAVA, "modern")  # with sendLatencyFaultEnable off and on
 COMPARED = ("strict", *JAVA_CLIENTS, *BALANCERS, "oracle")
 NOTHING_FAILS = ("healthy-16-queues", "all-slow", "storm", "storm-one", "zone-busy-4of9")
 # In these scenarios a rule can do harm by itself. The most that may fail, in % of the messages:
@@ -42,7 +71,7 @@ HARD_CASES = (
     "rare-zone",
     "overload-costly",
     *MAY_FAIL,
-    "spell",
+    "slow-period",
 )
 
 
@@ -97,7 +126,7 @@ def facts(sidestep):
         "strict fails no more than without isolation": all(
             of[s, "strict"].failed < of[s, "round-robin"].failed + NOISE for s in ("pause", "grey")
         ),
-        "no send of strict fails beside a grey broker": of["grey", "strict"].failed < NOISE,
+        "no send of strict fails during a grey failure": of["grey", "strict"].failed < NOISE,
         "without isolation nothing fails in a pause": (
             of["pause", "round-robin"].failed == of["pause", JAVA].failed == 0
         ),
@@ -167,14 +196,14 @@ def hard_cases_table(sidestep):
 # ---- random scenarios: the figures of `sidestep simulate --random`, over several seeds ----
 
 
-class Played:
+class ScenarioRuns:
     """A random scenario, and the result of each client."""
 
     def __init__(self, seed, name, scenario, results):
         self.seed, self.name, self.scenario = seed, name, scenario
         self.of = {client: results[name, client] for client in COMPARED}
         self.threads, self.load = scenario.get("threads", 0), scenario.get("load", 60)
-        self.is_calm = "faults" not in scenario and not self.threads and self.load <= 60
+        self.is_fault_free = "faults" not in scenario and not self.threads and self.load <= 60
 
     def times_slower(self, client):
         mine, oracle = self.of[client], self.of["oracle"]
@@ -193,20 +222,20 @@ class Played:
 
 
 class Standing:
-    def __init__(self, client, played):
-        self.time = statistics.geometric_mean(one.times_slower(client) for one in played)
-        self.failed = statistics.mean(one.of[client].failed for one in played)
-        self.twice = statistics.mean(one.of[client].twice for one in played)
+    def __init__(self, client, scenarios):
+        self.time = statistics.geometric_mean(one.times_slower(client) for one in scenarios)
+        self.failed = statistics.mean(one.of[client].failed for one in scenarios)
+        self.twice = statistics.mean(one.of[client].twice for one in scenarios)
         self.more_failures, self.needless_duplicates = (
-            [sum(loss(one, client, java) > NOISE for one in played) for java in JAVA_CLIENTS]
-            for loss in (Played.more_failures, Played.needless_duplicates)
+            [sum(loss(one, client, java) > NOISE for one in scenarios) for java in JAVA_CLIENTS]
+            for loss in (ScenarioRuns.more_failures, ScenarioRuns.needless_duplicates)
         )
         self.queues_differ = statistics.median_high(
-            one.of[client].queues_differ for one in played if one.is_calm
+            one.of[client].queues_differ for one in scenarios if one.is_fault_free
         )
 
 
-def play_random(sidestep, folder):
+def run_random(sidestep, folder):
     for seed in SEEDS:
         path, arguments = os.path.join(folder, f"load-{seed}.csv"), (
             "--random",
@@ -218,7 +247,7 @@ def play_random(sidestep, folder):
             output(sidestep, *arguments, *named(*COMPARED), "--csv", path)
         results = read(path)
         for number, line in enumerate(output(sidestep, *arguments, "--print").splitlines(), 1):
-            yield Played(seed, f"random-{number}", json.loads(line), results)
+            yield ScenarioRuns(seed, f"random-{number}", json.loads(line), results)
 
 
 def bad_losses(sidestep, folder):
@@ -261,11 +290,11 @@ def limits_of_random(of):
         f"strict takes at most 1.53 times the oracle's time: {strict.time:.3f}": (
             strict.time <= 1.53
         ),
-        "no balancer is more than 3 % quicker": all(
+        "no balancer is more than 3 % faster": all(
             of[balancer].time >= 0.97 * strict.time for balancer in BALANCERS
         ),
-        "strict fails at most 0.6 points more than the oracle": (
-            strict.failed <= of["oracle"].failed + 0.6
+        "strict fails at most 0.4 points more than the oracle": (
+            strict.failed <= of["oracle"].failed + 0.4
         ),
         "strict fails fewer messages than each balancer": all(
             strict.failed < of[balancer].failed for balancer in BALANCERS
@@ -314,12 +343,12 @@ def main():
     args = parser.parse_args()
     held = facts(args.sidestep) | limits_of_named(args.sidestep)
     if args.random:
-        played = list(play_random(args.sidestep, args.random))
-        standings = {client: Standing(client, played) for client in COMPARED}
+        scenarios = list(run_random(args.sidestep, args.random))
+        standings = {client: Standing(client, scenarios) for client in COMPARED}
         held |= limits_of_random(standings)
         losses = list(bad_losses(args.sidestep, args.random))
         explained = {number for number, *_ in losses} == CAUSES.keys()
-        held[f"CAUSES explains just the losses of over {BAD_LOSS} points"] = explained
+        held[f"CAUSES explains exactly the losses of over {BAD_LOSS} points"] = explained
         tables = [standings_table(standings), losses_table(losses)]
         print(*tables, sep="\n")
         if args.write:

@@ -16,8 +16,8 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 SCENARIOS = os.path.join(HERE, "../../tools/simulator/scenarios")
 TITLES = {
     "strict": "sidestep (strict)",
-    "modern-off": "Java 5.5.1, switch off (default)",
-    "modern": "Java 5.5.1, switch on",
+    "modern-off": "Java 5.5.1, default",
+    "modern": "Java 5.5.1, isolation on",
     "kafka": "like Kafka",
     "envoy": "like Envoy",
 }

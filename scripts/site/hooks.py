@@ -55,7 +55,9 @@ def on_files(files, config):
         return File(path, ROOT, config.site_dir, use_directory_urls=False, dest_uri=target)
 
     def is_served(path):
-        return path.endswith((".md", ".png", ".svg")) and not path.startswith(("tests/", ".github/"))
+        return path.endswith((".md", ".png", ".svg")) and not path.startswith(
+            ("tests/", ".github/")
+        )
 
     return Files(
         [

@@ -28,7 +28,7 @@ def at_remainder(queues, value):
     return queues[value % len(queues)]
 
 
-# ---- The turns of the queues ----
+# ---- Queue rotation ----
 
 
 class NeverAvoidsABroker(Client):
@@ -151,7 +151,7 @@ class RetriesOnlyRefusedConnections(Client):
         return isinstance(error, ConnectionRefusedError) and super().retries(send, error)
 
 
-class SilentBrokerUsesUpTheTime(Client):
+class UnresponsiveBrokerUsesUpTheTime(Client):
     def retries(self, send, error):
         return not isinstance(error, TimeoutError) and super().retries(send, error)
 
@@ -180,7 +180,7 @@ class ImpatientWithSlowBrokers(Client):
     TIMEOUT = 0.7
 
 
-class CopiesWhenAllAreSlow(Client):
+class HedgesWhenAllAreSlow(Client):
     def send(self, send):
         began = time.monotonic()
         super().send(send)
@@ -194,7 +194,7 @@ class ResendsAnUnflushedMessage(Client):
 
 
 class KeepsAConnectionAfterATimeout(Client):
-    """So it also takes a late answer for that of the next request."""
+    """So it also takes a late response for that of the next request."""
 
     def discard(self, address, connection):
         self.keep(address, connection)
@@ -273,7 +273,7 @@ class DropsAnIdleTopicForEver(StopsRefreshingAnIdleTopic):
 
 
 class ConcurrentFirstSendsFindNoRoute(Async):
-    """The first send stores an empty route, and fills it when the name server has answered."""
+    """The first send stores an empty route, and fills it when the name server has responded."""
 
     def queues(self, topic):
         empty = (math.inf, [])
@@ -553,7 +553,7 @@ class KeepsTheFirstTopic(Client):
         super().send(send)
 
 
-class ReadsAnAnswerOnlyOnce(Client):
+class ReadsAResponseOnlyOnce(Client):
     def read(self, connection, size):
         return connection.recv(size)
 

@@ -69,11 +69,11 @@ failed-sends-keep-their-permit | outage | DL-29 broken | still fail 65 s after t
 # [DL-13, DL-22, DL-23]
 *never-avoids-a-slow-broker | one-slow | DL-13 weak | of the throughput is lost
 never-avoids-a-broker | one-grey | DL-13 weak | of the throughput is lost
-copies-when-all-are-slow | all-slow | DL-23 weak | 6 of 6 messages are stored twice
+hedges-when-all-are-slow | all-slow | DL-23 weak | 6 of 6 messages are stored twice
 impatient-with-slow-brokers | all-slow | DL-23 weak | 6 of 6 sends fail
 *resends-an-unflushed-message | unflushed | DL-23 weak | 24 of 24 sends fail
-*silent-broker-uses-up-the-time | one-frozen | DL-22 weak | 1 of 30 sends fail
-silent-broker-uses-up-the-time async | one-grey | DL-22 weak | of 12 sends fail
+*unresponsive-broker-uses-up-the-time | one-frozen | DL-22 weak | 1 of 30 sends fail
+unresponsive-broker-uses-up-the-time async | one-grey | DL-22 weak | of 12 sends fail
 
 # [DL-2, DL-3, DL-4]
 isolated-brokers-are-no-last-resort | rolling-restart | DL-2 weak | of 48 sends fail
@@ -129,7 +129,7 @@ leaks-a-connection-for-each-send | healthy | DL-20 broken | 288 sends leave conn
 *leaks-failed-connections | one-resets | DL-20 broken | 16 sends leave connections open
 connects-for-each-send | healthy | DL-20 weak | 288 sends open new connections
 asks-for-the-route-for-each-send | healthy | DL-20 weak | 288 sends cause route queries
-reads-an-answer-only-once | pieces | DL-14 broken | are sent again after an OK
+reads-a-response-only-once | pieces | DL-14 broken | are sent again after an OK
 *stores-twice | answer-lost | DL-14 broken | 37 of 37 messages are sent again after an OK
 three-copies-after-the-first-error | one-killed | DL-14 broken | are sent again after an OK
 
@@ -144,9 +144,9 @@ two-results | keys-one-killed | DL-11 broken | 1 of 96 sends have several result
 *retry-storm | outage | DL-15 broken | 74 of 184 sends make more than 30 attempts
 
 # [DL-16]
-*empty-list-hangs | no-queue | DL-16 broken | gives no answer within 15.0 s | --timeout=15000
-connects-without-a-timeout | one-gone | DL-16 broken | no answer within 15.0 s | --timeout=15000
-hangs async | one-killed | DL-16 broken | gives no answer within 15.0 s | --timeout=15000
+*empty-list-hangs | no-queue | DL-16 broken | prints no result within 15.0 s | --timeout=15000
+connects-without-a-timeout | one-gone | DL-16 broken | no result within 15.0 s | --timeout=15000
+hangs async | one-killed | DL-16 broken | prints no result within 15.0 s | --timeout=15000
 empty-list-ends-the-process | no-queue | DL-16 broken | exited with 1
 *crashes | healthy | DL-16 broken | ended by signal 9
 closes-stdout | healthy | DL-16 broken | closed its stdout
@@ -346,7 +346,7 @@ class AllGood(Checking):
     )
 
     def expect_good_in_every_case(self, *program, protocol="remoting", not_judged=()):
-        """Plays again only the cases for which the machine was too busy."""
+        """Runs again only the cases for which the machine was too busy."""
         grades, again = {}, []
         for _ in tries():
             self.assertEqual(self.once("--allow-skips", *only(*again), *program), 0, self.out)
@@ -370,7 +370,7 @@ class AllGood(Checking):
         self.expect_good_in_every_case(*client())
 
     @long
-    def test_random_queues_answers_in_any_order_and_logs_on_stdout(self):
+    def test_random_queues_results_in_any_order_and_logs_on_stdout(self):
         self.expect_good_in_every_case(*client("random-queues", "async", "logs-on-stdout"))
 
     @long
@@ -404,7 +404,7 @@ class AllGood(Checking):
 
     def test_only_one_case_needs_host_names(self):
         verdicts = self.expect_good(*only("pieces"), *client())
-        self.assertTrue(verdicts["pieces"]["played"]["host_names"])
+        self.assertTrue(verdicts["pieces"]["definition"]["host_names"])
         self.expect_good(*only("pieces"), *client("takes-no-host-names"))
 
     def test_garbage_hurts_no_server(self):
@@ -413,9 +413,9 @@ class AllGood(Checking):
 
 class NoFalseAlarms(Checking):
     def test_a_failure_that_does_not_repeat_is_only_mentioned(self):
-        for _ in tries():  # on a busy machine the first play may not count
+        for _ in tries():  # on a busy machine the first run may not count
             figures = self.expect_good(
-                *self.own_case(START, REST, SEND), *client("fails-in-the-first-play")
+                *self.own_case(START, REST, SEND), *client("fails-in-the-first-run")
             )["own"]["figures"]
             os.rmdir(self.path("has-failed"))
             if "once" in figures:
@@ -443,7 +443,7 @@ class NoFalseAlarms(Checking):
         self.expect_nothing_broken("outlier-ejection")
 
     def test_a_machine_that_returns_resets_its_old_connections(self):
-        """Also if the client's acknowledgement of the last answer was lost."""
+        """Also if the client's acknowledgement of the last response was lost."""
         route = {"do": "route", "brokers": [{"broker": "a"}]}
         gone = {"do": "state", "servers": ["a"], "state": "gone"}
         case = self.own_case(route, START, gone, {"do": "send", "count": 1})
@@ -460,7 +460,7 @@ class NoFalseAlarms(Checking):
 
     def test_a_program_that_waits_for_a_processor_is_not_judged(self):
         self.assertEqual(
-            self.once(*self.own_case(START, SEND | {"expect": ["quick"]}), *client("is-starved")),
+            self.once(*self.own_case(START, SEND | {"expect": ["fast"]}), *client("is-starved")),
             2,
             self.out + self.err,
         )
@@ -620,7 +620,7 @@ class Command(Checking):
             *client("no-retry-after-busy", "logs-on-stdout"),
         )
         self.assertEqual(sorted(os.listdir(self.path("saved"))), ["one-busy.json", "one-busy.log"])
-        for words in "DEBUG error msg-0 ", 'a answers "system busy"', "DEBUG error msg-131 ":
+        for words in "DEBUG error msg-0 ", 'a returns "system busy"', "DEBUG error msg-131 ":
             self.assertIn(words, content(self.path("saved/one-busy.log")))
         self.write("saved/left-by-a-full-disk.json", "")
         verdicts = self.check(1, "--cases", self.path("saved"), *client("no-retry-after-busy"))
@@ -668,9 +668,9 @@ class Command(Checking):
 
     def test_wrong_options(self):
         for words, *options in [
-            ("there is no case nothing. The cases are: healthy", "--only", "nothing"),
+            ("unknown case nothing. The cases are: healthy", "--only", "nothing"),
             (
-                "--known-failures: there is no case typo",
+                "--known-failures: unknown case typo",
                 "--known-failures",
                 self.write("known", "typo"),
             ),
@@ -739,7 +739,7 @@ class Command(Checking):
         self.assertIn("exited with 3", self.err)
         self.assertNotIn("--rule", self.err)
         for _ in tries():
-            self.expect_refused("gives no answer", "--timeout", "1000", "--", "sleep", "100")
+            self.expect_refused("prints no result", "--timeout", "1000", "--", "sleep", "100")
             if "the machine is too busy" not in self.err:
                 break
         self.assertIn("flush its output", self.err)

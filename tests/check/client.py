@@ -21,7 +21,7 @@ import zlib
 
 GET_ROUTE, SEND = 105, 310
 SUCCESS, BUSY, NO_TOPIC = 0, 2, 17
-UNFLUSHED = (10, 11, 12)  # stored, but not flushed or copied yet
+UNFLUSHED = (10, 11, 12)  # stored, but not flushed or replicated yet
 WRITABLE = 2
 SWITCHES = {}
 
@@ -65,9 +65,9 @@ class Client:
 
     def run(self):
         for line in sys.stdin:
-            self.answer(Send(*line.split()))
+            self.handle_line(Send(*line.split()))
 
-    def answer(self, send):
+    def handle_line(self, send):
         try:
             self.send(send)
             self.say(f"ok {send.body}")
@@ -154,7 +154,7 @@ class Client:
         return queues
 
     def route_age(self, query_time):
-        """A send waits for the query, so a silent name server is asked rarely."""
+        """A send waits for the query, so an unresponsive name server is asked rarely."""
         return max(self.ROUTE_AGE, 8 * query_time)
 
     def update(self, old, new):
@@ -232,7 +232,7 @@ class Client:
         self.keep(address, connection)
         code = int.from_bytes(frame[:2], "big") if mark >> 24 else json.loads(frame[:mark])["code"]
         if not self.is_success(code):
-            raise Failed(f"{address} answers with the code {code}", code)
+            raise Failed(f"{address} responds with the code {code}", code)
         return frame[mark & 0xFFFFFF :]
 
     def read(self, connection, size):
@@ -309,15 +309,15 @@ class Tls(Client):
 
 
 class Async(Client):
-    """Answers in any order."""
+    """Prints results in any order."""
 
     def __init__(self):
         super().__init__()
         self.room = threading.Semaphore(8)
 
-    def answer(self, send):
-        def later(answer=super().answer):
-            answer(send)
+    def handle_line(self, send):
+        def later(handle_line=super().handle_line):
+            handle_line(send)
             self.room.release()
 
         self.room.acquire()
@@ -330,7 +330,7 @@ class LogsOnStdout(Client):
             f"ok, {send.body} goes to {queue}\nerror count: 0\r\n\nok"
             f" msg-99999999999999999999\nDEBUG error {send.body} café"
         )
-        os.write(2, f"error {send.body} is only an answer on stdout\n".encode())
+        os.write(2, f"error {send.body} is only a result on stdout\n".encode())
         super().store(send, queue)
 
 

@@ -54,7 +54,9 @@ class Grpc(Client):
         self.keep(address, connection)
         [code] = fields_of(response, 1)[1]
         if code != 20000:
-            raise Failed(f"{address} answers with the code {code}", BUSY if code == 42900 else code)
+            raise Failed(
+                f"{address} responds with the code {code}", BUSY if code == 42900 else code
+            )
         return fields_of(response)
 
     def exchange(self, connection, address, method, message):

@@ -95,8 +95,8 @@ class IsStarved(Accident):
 
 
 class StopsTheCheck(Accident):
-    """The servers stand still for longer than an attempt waits. So the client stores a copy,
-    although no broker is in fault."""
+    """The servers stand still for longer than an attempt waits. So the client stores a duplicate,
+    although no broker is unhealthy."""
 
     def accident(self, send):
         os.kill(os.getppid(), signal.SIGSTOP)
@@ -105,7 +105,7 @@ class StopsTheCheck(Accident):
         super().accident(send)
 
 
-class FailsInTheFirstPlay(Accident):
+class FailsInTheFirstRun(Accident):
     def accident(self, send):
         with contextlib.suppress(FileExistsError):
             os.mkdir(os.path.join(os.environ["SCRATCH"], "has-failed"))

@@ -145,6 +145,8 @@ class Findings(Ports):
         self.assertEqual((code, findings(out)), (0, []), out)
         self.assertIn("moves-on", findings(out, "inherited"))
         self.assertIn("The first Java release without this defect is 5.1.1.", out)
+        self.assertIn("\ninherited: a defect that the port shares", out)
+        self.assertNotIn("\nown: ", out)
         self.assertEqual(
             self.conform(CLASSIC + CLASSIC_RETRY, "--fail-on-inherited", rule="classic")[0], 1
         )
@@ -158,6 +160,7 @@ class Findings(Ports):
         ]
         out = self.conform(CLASSIC + CLASSIC_RETRY + off_ignores_last, rule="classic")[1]
         self.assertRegex(out, r"\nmoves-on +broken: own\n")
+        self.assertIn("\nown: a bug in the port", out)
 
     def test_a_hot_queue_is_found_during_an_isolation(self):
         first_queue = [("topic.next_queue(lambda b: True)", "topic.queues[0]")]
@@ -264,6 +267,7 @@ class Findings(Ports):
         for rule, option, words in [
             ("strict", "--clock", "use classic, modern"),
             ("modern", "--tables=550", '"550" is neither'),
+            ("modern", "--tables=900:5,failure:9,550:2", "must ascend, but 550 follows 900"),
         ]:
             code, out = self.conform([], option, rule=rule)
             self.assertEqual(code, 2)
@@ -327,7 +331,7 @@ class Adapters(Ports):
     def test_an_unusable_adapter_gets_advice(self):
         for answer, words in [
             ("pass", "gave no answer in 1000 ms"),
-            ("print('sidestep: a-0', flush=True)", 'answered "a-0", which is no queue'),
+            ("print('sidestep: a-0', flush=True)", 'answered "a-0", which is not a queue'),
             (f"{ANSWER}; {ANSWER}", "they were a/"),
             ("sys.exit('out of luck')", "out of luck"),
         ]:

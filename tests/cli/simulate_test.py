@@ -33,7 +33,7 @@ class Simulate(running.Scratch):
         with open(os.path.join(self.folder, name), encoding="utf-8") as stream:
             return list(csv.DictReader(stream))
 
-    def test_plays_a_scenario_of_the_user(self):
+    def test_runs_a_scenario_of_the_user(self):
         summary, seconds = os.path.join(self.folder, "summary.csv"), os.path.join(
             self.folder, "seconds.csv"
         )
@@ -143,6 +143,7 @@ class Simulate(running.Scratch):
             ((wrong,), "wrong.json: laod: unknown member"),
             (("no-such",), "no-such: neither a file nor a scenario; see: sidestep list scenarios"),
             ((mine, "--rule", "5.5"), "5.5: no such rule"),
+            ((mine, "--rule", "off"), "classic-off, modern, modern-off, strict, round-robin"),
             ((mine, "--clients", latency_table), "latency_table.json: [0].settings.latency_max: "),
             (
                 (mine, "--clients", balancer),

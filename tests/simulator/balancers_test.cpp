@@ -97,7 +97,7 @@ TEST(Balancers, EnvoyTakesTheFewerRequestsAndEjectsOneBroker) {
   EXPECT_EQ(envoy.choices_of_a(30 * kSecond), 1000);
 }
 
-TEST(Balancers, PeakEwmaAvoidsABrokerFromItsFirstSlowAnswerUntilThePeakHasFaded) {
+TEST(Balancers, PeakEwmaAvoidsABrokerFromItsFirstSlowResponseUntilThePeakHasFaded) {
   BalancerFixture ewma("peak-ewma");
   ewma.end_attempts(10, 0, 0, true, kMillisecond);
   ewma.end_attempts(10, 0, 1, true, 2 * kMillisecond);
@@ -128,7 +128,7 @@ TEST(Balancers, TheOracleAvoidsFaultAndWaitsIfAllBrokersAreSlow) {
   EXPECT_EQ(all_slow.stored_twice, 0);
 }
 
-TEST(Balancers, TheOracleSparesBrokersACostlyBusyAnswer) {
+TEST(Balancers, TheOracleSparesBrokersACostlyBusyResponse) {
   Scenario overload = scenario_with({});
   overload.load = 125;
   overload.busy_cost = 30;

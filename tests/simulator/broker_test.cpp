@@ -1,4 +1,4 @@
-// The answers of a simulated broker, and their times.
+// The responses of a simulated broker, and their times.
 #include "simulator/broker.h"
 
 #include <gtest/gtest.h>
@@ -34,7 +34,7 @@ TEST(SimulatedBroker, StoresOneMessageAfterTheOther) {
   EXPECT_EQ(fixture.send(kSecond).at, kSecond + 2000 + kRoundTrip) << "the queue is empty again";
 }
 
-TEST(SimulatedBroker, AnswersBusyToMessagesThatWaitedTooLong) {
+TEST(SimulatedBroker, RespondsBusyToMessagesThatWaitedTooLong) {
   BrokerFixture fixture;
   for (int i = 0; i <= 100; ++i) EXPECT_EQ(fixture.send(0).what, ObservationKind::response) << i;
   const BrokerReply refused = fixture.send(0);
@@ -65,7 +65,7 @@ TEST(SimulatedBroker, ANewMasterHasAnotherAddress) {
   EXPECT_EQ(fixture.broker.send(3 * kSecond, 1, {}).what, ObservationKind::response);
 }
 
-TEST(SimulatedBroker, AnswersOnlyHeartbeatsWhileGrey) {
+TEST(SimulatedBroker, RespondsOnlyToHeartbeatsWhileGrey) {
   BrokerFixture fixture({{.kind = FaultKind::grey, .from = 1000}});
   EXPECT_EQ(fixture.send(2 * kSecond).at, kNever);
 }
@@ -80,7 +80,7 @@ TEST(SimulatedBroker, RefusesWhatItCannotStore) {
   EXPECT_EQ(BrokerFixture().send(0, 0, core::kMessageIllegal).code, core::kMessageIllegal);
 }
 
-TEST(SimulatedBroker, DelaysAllAnswersOrOneInN) {
+TEST(SimulatedBroker, DelaysAllResponsesOrOneInN) {
   BrokerFixture always({{.kind = FaultKind::slow, .delay = 700}}),
       rarely({{.kind = FaultKind::slow, .delay = 700, .one_in = 10}});
   EXPECT_EQ(always.send(0).at, 702 * kMillisecond + kRoundTrip);
@@ -91,7 +91,7 @@ TEST(SimulatedBroker, DelaysAllAnswersOrOneInN) {
   EXPECT_LT(late, 130);
 }
 
-TEST(SimulatedBroker, StoresButDoesNotAnswerWhileMute) {
+TEST(SimulatedBroker, StoresButDoesNotRespondWhileMute) {
   BrokerFixture fixture(
       {{.kind = FaultKind::mute, .to = 1000}, {.kind = FaultKind::down, .from = 2000}});
   const BrokerReply reply = fixture.send(0);
@@ -100,7 +100,7 @@ TEST(SimulatedBroker, StoresButDoesNotAnswerWhileMute) {
   EXPECT_EQ(fixture.send(2 * kSecond - 1000).stored_at, kNever) << "the crash comes first";
 }
 
-TEST(SimulatedBroker, AnswersAShareOfTheMessagesWithAnError) {
+TEST(SimulatedBroker, RespondsToAShareOfTheMessagesWithAnError) {
   BrokerFixture fixture({{.kind = FaultKind::error, .one_in = 4, .code = core::kSystemError}});
   int errors = 0;
   for (int i = 0; i < 1000; ++i) {
@@ -143,7 +143,7 @@ TEST(SimulatedBroker, HasTheRoundTripAndTheSpreadOfItsScenario) {
   EXPECT_NEAR(std::accumulate(times.begin(), times.end(), 0.0) / 1000, 2000, 100);
 }
 
-TEST(SimulatedBroker, ABusyAnswerCanCostTime) {
+TEST(SimulatedBroker, ABusyResponseCanCostTime) {
   const Scenario scenario{.busy_after = 1, .busy_cost = 25};
   SimulatedBroker broker(scenario, "a", 1);
   broker.send(0, 0, {});

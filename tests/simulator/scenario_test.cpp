@@ -92,10 +92,10 @@ TEST(Scenario, RefusesMembersThatDoNotFitTogether) {
   EXPECT_EQ(error_of(R"({"about": "", "threads": 1, "faults": [{"kind": "surge", "load": 5}]})"),
             "faults[0]: a surge changes the load; remove it, or the threads");
   EXPECT_EQ(error_of(R"({"about": "", "threads": 1, "mode": "oneway"})"),
-            "mode: threads can't wait for oneway sends; use load instead of threads");
+            "mode: threads cannot wait for oneway sends; use load instead of threads");
   EXPECT_EQ(error_of(R"({"about": "", "topics": []})"), "topics: must have from 1 to 100 topics");
   EXPECT_EQ(error_of(R"({"about": "", "topics": [{"brokers": ["d"]}]})"),
-            "topics[0].brokers[0]: \"d\" is no broker: they are a to c");
+            "topics[0].brokers[0]: \"d\" is not a broker: the brokers are a to c");
 }
 
 TEST(Scenario, AnErrorNamesTheOffendingPart) {
@@ -107,7 +107,7 @@ TEST(Scenario, AnErrorNamesTheOffendingPart) {
   EXPECT_EQ(error_of(R"({"about": "", "brokers": 101})"), "brokers: 101 is not from 1 to 100");
   EXPECT_EQ(error_of_fault(R"("kind": "sleep")"), "faults[0].kind: unknown word \"sleep\"");
   EXPECT_EQ(error_of_fault(R"("kind": "pause", "brokers": ["a", "d"])"),
-            "faults[0].brokers[1]: \"d\" is no broker: they are a to c");
+            "faults[0].brokers[1]: \"d\" is not a broker: the brokers are a to c");
   EXPECT_EQ(error_of_fault(R"("kind": "pause", "from": 5, "to": 5)"),
             "faults[0].to: 5 is not from 6 to 60000");
   EXPECT_EQ(error_of_fault(R"("kind": "slow")"), "faults[0].delay: is missing");

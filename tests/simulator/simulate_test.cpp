@@ -1,5 +1,5 @@
 // Whole runs.
-#include "simulator/play.h"
+#include "simulator/runner.h"
 
 #include <gtest/gtest.h>
 
@@ -19,8 +19,8 @@ Scenario grey_broker() {
 
 std::string csv_of(const Scenario& scenario, const std::string& client, std::uint64_t seed) {
   std::ostringstream out;
-  write_seconds(out, play({{"test", scenario}}, {client_named(client)},
-                          {.seed = seed, .keep_seconds = true}));
+  write_seconds(out, run_all({{"test", scenario}}, {client_named(client)},
+                             {.seed = seed, .keep_seconds = true}));
   return out.str();
 }
 
@@ -39,8 +39,8 @@ TEST(Simulation, DoesNotDependOnTheNumberOfThreads) {
     std::ostringstream out;
     write_summaries(
         out,
-        play(scenarios, {client_named("strict"), client_named("modern"), client_named("kafka")},
-             {.jobs = jobs}));
+        run_all(scenarios, {client_named("strict"), client_named("modern"), client_named("kafka")},
+                {.jobs = jobs}));
     return out.str();
   };
   EXPECT_EQ(csv(1), csv(4));
@@ -119,7 +119,7 @@ TEST(Simulation, ASurgeChangesTheLoadWhileItLasts) {
   EXPECT_NEAR(static_cast<double>(seconds[6].begun), 30, 20);
 }
 
-TEST(Simulation, APausedClientSendsNothingAndSeesItsAnswersLate) {
+TEST(Simulation, APausedClientSendsNothingAndSeesItsResponsesLate) {
   const auto seconds = seconds_of(
       scenario_with({{.kind = FaultKind::client_pause, .from = 5000, .to = 6000}}), "strict");
   EXPECT_EQ(seconds[5].begun, 0);
@@ -161,7 +161,7 @@ TEST(Simulation, AOnewayMessageFailsIfNoBrokerStoresIt) {
   }
 }
 
-TEST(Simulation, ARetryBesideAMuteBrokerStoresASecondCopy) {
+TEST(Simulation, ARetryAfterAMuteBrokerStoresADuplicate) {
   Scenario scenario = scenario_with({{.kind = FaultKind::mute, .brokers = {"a"}}});
   scenario.load = 20;
   const Summary summary = summary_of(scenario, "round-robin");
@@ -188,7 +188,7 @@ TEST(Simulation, TheRetriesOfAClientReplaceThoseOfTheScenario) {
   EXPECT_NEAR(summary.per_message(summary.attempts), 2, 0.01);
 }
 
-TEST(Simulation, StrictTakesAnAnswerThatComesAfterTheLimit) {
+TEST(Simulation, StrictTakesAResponseThatComesAfterTheLimit) {
   Scenario scenario =
       scenario_with({{.kind = FaultKind::slow, .brokers = {"a"}, .from = 5000, .delay = 1500},
                      {.kind = FaultKind::grey, .brokers = {"b"}, .from = 5000}});

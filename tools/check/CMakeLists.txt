@@ -1,11 +1,11 @@
-# `sidestep check -- COMMAND`: plays a cluster around any client, and judges what its users would
+# `sidestep check -- COMMAND`: emulates a cluster around any client, and judges what its users would
 # see. Spec: spec/check.md.
 
 add_library(sidestep_check STATIC
   case.cpp
   check.cpp
   judge.cpp
-  play.cpp
+  runner.cpp
   program.cpp
   random.cpp
   report.cpp

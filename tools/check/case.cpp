@@ -40,7 +40,7 @@ inline constexpr auto kWords<Role> = std::to_array<Word<Role>>({{Role::master, "
 template <>
 inline constexpr auto kWords<Expect> = std::to_array<Word<Expect>>({
     {Expect::stored, "stored"},
-    {Expect::quick, "quick"},
+    {Expect::fast, "fast"},
     {Expect::one_copy, "one_copy"},
     {Expect::one_id, "one_id"},
     {Expect::spread, "spread"},
@@ -319,20 +319,20 @@ std::string describe(State state) {
   switch (state) {
     case State::healthy: return "is healthy";
     case State::killed: return "is killed, and refuses connections";
-    case State::gone: return "is gone with its machine: no packet gets an answer";
+    case State::gone: return "is gone with its machine: no packet gets a response";
     case State::frozen: return "is frozen: it accepts connections, but reads nothing";
     case State::dropped: return "loses all packets of the open connections; new connections work";
-    case State::pieces: return "writes its answers in small pieces";
-    case State::grey: return "is grey: it answers everything but sends";
+    case State::pieces: return "writes its responses in small pieces";
+    case State::grey: return "is grey: it responds to everything but sends";
     case State::slow: return "confirms messages late";
     case State::unflushed:
-      return "stores messages, but answers that they are not flushed or copied yet";
-    case State::busy: return "answers \"system busy\"";
-    case State::unavailable: return "answers \"service not available\"";
-    case State::rejects: return "answers \"message illegal\"";
+      return "stores messages, but reports that they are not flushed or replicated yet";
+    case State::busy: return "returns \"system busy\"";
+    case State::unavailable: return "returns \"service not available\"";
+    case State::rejects: return "returns \"message illegal\"";
     case State::resets: return "closes the connection instead of storing a message";
     case State::loses_responses:
-      return "stores a message, and closes the connection instead of answering";
+      return "stores a message, and closes the connection instead of responding";
   }
   return "";
 }

@@ -49,7 +49,7 @@ enum class Role : std::uint8_t { master, write_only, read_only, slave };
 /// step_findings.cpp has a function for each.
 enum class Expect : std::uint8_t {
   stored,
-  quick,
+  fast,
   one_copy,
   one_id,
   spread,
@@ -100,8 +100,8 @@ struct SendMessages {
   std::int32_t seconds = 0;  ///< above 0: send for so long, whatever `count` is
   /// send until this broker stores a message in this queue or a higher one, whatever `count` is
   std::optional<MessageQueue> until{};
-  Millis pause = 20;                        ///< after each answer
-  bool at_once = false;                     ///< write all lines without waiting for answers
+  Millis pause = 20;                        ///< after each result
+  bool at_once = false;                     ///< write all lines without waiting for results
   std::vector<std::string> topics{kTopic};  ///< in turn
   std::vector<std::string> keys{};          ///< in turn
   std::int32_t size = 0;                    ///< bytes; shorter bodies are filled up
@@ -125,7 +125,7 @@ struct Case {
   /// a client for gRPC is not judged: a real proxy chooses the queue, and reads the broker's status
   bool remoting_only = false;
   bool host_names = false;        ///< all addresses have the host `localhost`
-  Grade at_most = Grade::broken;  ///< weak, if few users ever meet what the case plays
+  Grade at_most = Grade::broken;  ///< weak, if few users ever meet the situation of the case
   std::vector<Step> steps;
 };
 

@@ -13,11 +13,11 @@
 namespace sidestep::check {
 namespace {
 
-constexpr int kMostPlays = 4;
+constexpr int kMaxRuns = 4;
 constexpr std::chrono::seconds kProgressPause{10};
 const Judgement kInterrupted{Grade::not_judged, "interrupted"};
 
-/// Each play has about 40 descriptors, and the usual limit is 1,024.
+/// Each run has about 40 descriptors, and the usual limit is 1,024.
 void raise_descriptor_limit() {
   rlimit limit{};
   ::getrlimit(RLIMIT_NOFILE, &limit);
@@ -34,22 +34,22 @@ bool takes_long(const Case& c) {
 }
 
 /// An estimate: the steps that send for a fixed time, one change that shows late, and the start.
-Millis longest_good_play(const Case& c) {
+Millis longest_good_run(const Case& c) {
   Millis time = kSoon + 8000;
   for (const Step& step : c.steps)
     if (const auto* send = std::get_if<SendMessages>(&step)) time += Millis{send->seconds} * 1000;
   return time;
 }
 
-/// A play on another thread. The destructor cancels it.
-class BackgroundPlay {
+/// A run on another thread. The destructor cancels it.
+class BackgroundRun {
  public:
-  BackgroundPlay(const Case& c, const ProgramOptions& options)
+  BackgroundRun(const Case& c, const ProgramOptions& options)
       : record(std::async(std::launch::async,
-                          [this, &c, &options] { return play(c, options, is_cancelled_); })) {}
-  ~BackgroundPlay() { is_cancelled_ = true; }
-  BackgroundPlay(const BackgroundPlay&) = delete;
-  BackgroundPlay& operator=(const BackgroundPlay&) = delete;
+                          [this, &c, &options] { return run_case(c, options, is_cancelled_); })) {}
+  ~BackgroundRun() { is_cancelled_ = true; }
+  BackgroundRun(const BackgroundRun&) = delete;
+  BackgroundRun& operator=(const BackgroundRun&) = delete;
 
  private:
   std::atomic<bool> is_cancelled_ = false;
@@ -62,19 +62,19 @@ class BackgroundPlay {
 
 Check::Check(CheckOptions options) : options_(std::move(options)) {
   raise_descriptor_limit();
-  const Record record = play(
+  const Record record = run_case(
       {.id = "", .title = "", .requirement = "", .steps = {Start{.warm_up = 1}}}, options_.program);
   is_grpc_ = record.is_grpc;
   const Sent& last = record.sends.back();
   if (last.is_ok && last.copies() > 0) return;
-  if (last.answers > 0 && goes_astray(last))
+  if (last.results > 0 && goes_astray(last))
     return;  // [DL-1] the program works; its client is wrong
   const bool hangs = record.failure && record.failure->kind == ProgramFailure::Kind::hang;
   if (hangs && was_held_up(record, last))
     throw ProgramError("the machine is too busy: the program " + record.failure->words +
                        ". Stop other programs, or raise --timeout");
-  const std::string hint = last.answers > 0 ? ""
-                                            : "\nIt must read lines `TOPIC BODY [KEY]`, answer `ok "
+  const std::string hint = last.results > 0 ? ""
+                                            : "\nIt must read lines `TOPIC BODY [KEY]`, print `ok "
                                               "BODY` or `error BODY TEXT`, and flush its "
                                               "output.";
   throw ProgramError(printable(
@@ -85,30 +85,30 @@ Check::Check(CheckOptions options) : options_(std::move(options)) {
       (record.log.empty() ? "" : "\nIt wrote:\n" + log_excerpt(record, {0, record.end}))));
 }
 
-/// A case is good at once, or after more good plays than failures. A failure needs two plays, and
+/// A case is good at once, or after more good runs than failures. A failure needs two runs, and
 /// gets the milder grade.
 Verdict Check::decide(const Case& c) const {
   if (c.remoting_only && is_grpc_)
     return {c, {}, {Grade::not_judged, "only for remoting: with gRPC, the proxy does this"}};
   std::vector<Verdict> failures;
   std::size_t good = 0;
-  std::unique_ptr<BackgroundPlay> next;
-  for (int plays = 1;; ++plays) {
-    if (are_plays_interrupted()) return {c, {}, kInterrupted};
+  std::unique_ptr<BackgroundRun> next;
+  for (int runs = 1;; ++runs) {
+    if (are_runs_interrupted()) return {c, {}, kInterrupted};
     const auto current =
-        next ? std::move(next) : std::make_unique<BackgroundPlay>(c, options_.program);
-    // So long a play will hardly be good. Its repetition starts now, to save time.
-    const std::chrono::milliseconds usual_time(longest_good_play(c));
-    if (plays == 1 && current->record.wait_for(usual_time) == std::future_status::timeout)
-      next = std::make_unique<BackgroundPlay>(c, options_.program);
+        next ? std::move(next) : std::make_unique<BackgroundRun>(c, options_.program);
+    // A run this long is unlikely to pass. Its repetition starts now, to save time.
+    const std::chrono::milliseconds usual_time(longest_good_run(c));
+    if (runs == 1 && current->record.wait_for(usual_time) == std::future_status::timeout)
+      next = std::make_unique<BackgroundRun>(c, options_.program);
     Verdict verdict{c, current->record.get()};
-    if (are_plays_interrupted()) return {c, {}, kInterrupted};
+    if (are_runs_interrupted()) return {c, {}, kInterrupted};
     // One case reports that host names do not work. The others must still judge their faults.
     const bool needs_addresses = c.host_names && !verdict.record.has_success();
     if (needs_addresses && c.requirement != kHostNameRequirement) {
       next.reset();
-      verdict.played.host_names = false;
-      return decide(verdict.played);
+      verdict.definition.host_names = false;
+      return decide(verdict.definition);
     }
     verdict.judgement = judge(c, verdict.record);
     if (verdict.has_failed()) failures.push_back(verdict);
@@ -121,7 +121,7 @@ Verdict Check::decide(const Case& c) const {
             " (once, and not again: " + failures.front().judgement.figures + ")";
       return verdict;
     }
-    if (plays < kMostPlays) continue;
+    if (runs < kMaxRuns) continue;
     verdict.judgement = kTooBusy;
     return verdict;
   }
@@ -149,7 +149,7 @@ std::vector<Verdict> Check::run(const std::vector<Case>& cases) const {
   in_parallel([&](std::size_t n) {
     if (n >= order.size()) return false;
     verdicts[order[n]] = decide(cases[order[n]]);
-    if (are_plays_interrupted()) return true;
+    if (are_runs_interrupted()) return true;
     const std::lock_guard lock(reporting);
     const auto now = std::chrono::steady_clock::now();
     if (++done == cases.size() || now < next_progress) return true;

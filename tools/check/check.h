@@ -1,4 +1,4 @@
-// Plays many cases at once, and repeats each failure before it counts. Spec: spec/check.md, "No
+// Runs many cases at once, and repeats each failure before it counts. Spec: spec/check.md, "No
 // false alarms".
 #pragma once
 
@@ -7,13 +7,13 @@
 #include <stdexcept>
 
 #include "check/judge.h"
-#include "check/play.h"
+#include "check/runner.h"
 
 namespace sidestep::check {
 
-/// The result of one case, with the play that shows it.
+/// The result of one case, with the run that shows it.
 struct Verdict {
-  Case played;
+  Case definition;
   Record record{};
   Judgement judgement{};
 
@@ -38,12 +38,12 @@ class Check {
 
   bool is_grpc() const { return is_grpc_; }
   const CheckOptions& options() const { return options_; }
-  /// A verdict for each case, in their order. After interrupt_plays(), open cases are not judged.
+  /// A verdict for each case, in their order. After interrupt_runs(), open cases are not judged.
   std::vector<Verdict> run(const std::vector<Case>& cases) const;
   /// Calls `work` with 0, 1, 2, … on several threads, until each thread has got false. Passes an
   /// exception on.
   void in_parallel(const std::function<bool(std::size_t)>& work) const;
-  /// Plays the case as often as it takes.
+  /// Runs the case as often as it takes.
   Verdict decide(const Case& c) const;
 
  private:
@@ -62,7 +62,7 @@ struct RandomOptions {
   std::optional<std::chrono::seconds> time;  ///< no sequence begins after this time
 };
 
-/// Plays random sequences of faults. Returns the shortest form of the first failure, or one
+/// Runs random sequences of faults. Returns the shortest form of the first failure, or one
 /// verdict for all. A fault is left out if its case `one-STATE` is in `known_failures`.
 Verdict check_at_random(const Check& check, const RandomOptions& options,
                         const KnownFailures& known_failures);

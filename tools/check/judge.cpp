@@ -11,7 +11,7 @@
 namespace sidestep::check {
 namespace {
 
-/// No client gives up an attempt so soon, so a busy machine can't have spoilt a faster send.
+/// No client gives up an attempt so soon, so a busy machine cannot have spoilt a faster send.
 constexpr Millis kShortestTimeout = 200;
 
 /// The requirement whose advice helps against the program's failure.
@@ -25,9 +25,9 @@ std::string requirement_of_fault(const Case& c, const Record& record) {
   return std::ranges::any_of(record.sends, is_earlier_success) ? "DL-21" : c.requirement;
 }
 
-/// [DL-16] The witness is the first send without an answer, or else the last send.
+/// [DL-16] The witness is the first send without a result, or else the last send.
 Finding finding_of_failure(const Case& c, const Record& record) {
-  const auto open = std::ranges::find(record.sends, 0, &Sent::answers);
+  const auto open = std::ranges::find(record.sends, 0, &Sent::results);
   const Sent& witness = open == record.sends.end() ? record.sends.back() : *open;
   return {"the program " + record.failure->words,
           {&witness},
@@ -74,7 +74,7 @@ Sends sure_witnesses(const Finding& finding, const Record& record) {
 /// The fault that the attempt has met, or the OK of a healthy broker.
 std::string note_on(const Attempt& attempt) {
   if (attempt.met != State::healthy) return " (" + word(attempt.met) + ")";
-  return attempt.confirmed_at ? " (answered OK)" : "";
+  return attempt.confirmed_at ? " (returned OK)" : "";
 }
 
 }  // namespace
@@ -129,7 +129,7 @@ std::string describe(const Record& record, const Sent& send) {
     attempts[kShown - 1] = std::to_string(attempts.size() - kShown + 1) + " more";
     attempts.resize(kShown);
   }
-  const std::string result = send.answers == 0 ? "no answer" : send.is_ok ? "ok" : "error";
+  const std::string result = send.results == 0 ? "no result" : send.is_ok ? "ok" : "error";
   return name_of(record.number_of(send)) + (send.key.empty() ? "" : " with the key " + send.key) +
          (send.process > 1 ? " of process " + std::to_string(send.process) : "") +
          (attempts.empty() ? " was read by no broker"

@@ -1,11 +1,11 @@
-// Grades the record of one play. Spec: spec/check.md.
+// Grades the record of one run. Spec: spec/check.md.
 #pragma once
 
 #include "check/record.h"
 
 namespace sidestep::check {
 
-/// A requirement that a play has violated.
+/// A requirement that a run has violated.
 struct Violation {
   std::string requirement;
   Grade grade = Grade::weak;

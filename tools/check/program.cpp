@@ -38,7 +38,7 @@ void Program::write_line() {
   const Sent& send = record_.sends.back();
   const std::string line = send.topic + " " + record_.body_of(record_.sends.size() - 1) +
                            (send.key.empty() ? "" : " " + send.key) + "\n";
-  boost::system::error_code ignored;  // a program that does not get the line does not answer it
+  boost::system::error_code ignored;  // a program that does not get the line prints no result
   child_.in.write_some(boost::asio::buffer(line), ignored);
 }
 
@@ -57,7 +57,7 @@ void Program::read(Output& output) {
         for (; (end = output.rest.find('\n', end)) != std::string::npos; begin = ++end) {
           const std::string_view line =
               std::string_view(output.rest).substr(begin, end + 1 - begin);
-          if (&output != &out_ || !take_answer(line)) record_.note(line);
+          if (&output != &out_ || !take_result(line)) record_.note(line);
         }
         output.rest.erase(0, begin);
         if ((output_size_ += size) > kMostOutput)
@@ -66,20 +66,20 @@ void Program::read(Output& output) {
       });
 }
 
-bool Program::take_answer(std::string_view line) {
+bool Program::take_result(std::string_view line) {
   line = line.substr(0, line.find_last_not_of(" \r\n") + 1);
   const std::string_view result = take_word(line), body = take_word(line);
   const bool is_result = result == "ok" || result == "error" || result == "unsupported";
   if (!is_result || !body.starts_with(kBodyPrefix)) return false;
   const std::optional<std::size_t> number = send_named_in(body, record_);
   if (!number) return false;
-  has_answered_ = true;
+  has_result_ = true;
   Sent& send = record_.sends[*number];
-  if (++send.answers > 1) return true;
+  if (++send.results > 1) return true;
   send.ended = record_.now();
   send.is_ok = result == "ok";
   if (!send.is_ok) send.error = in_brief(line, 300);
-  // Every client must support the other sends, so for them this answer is an error.
+  // Every client must support the other sends, so for them this result is an error.
   const bool is_optional =
       !send.key.empty() || record_.has_two_name_servers || record_.has_host_names;
   if (result == "unsupported" && is_optional) record_.unsupported = send.error;

@@ -1,15 +1,15 @@
-// The user's program: gets a line for each message, and answers `ok BODY` or `error BODY TEXT`.
+// The user's program: gets a line for each message, and prints `ok BODY` or `error BODY TEXT`.
 // Spec: spec/check.md, "The program".
 #pragma once
 
 #include <array>
 
-#include "check/play.h"
+#include "check/runner.h"
 #include "common/child.h"
 
 namespace sidestep::check {
 
-/// Writes answers, logs and faults to the record.
+/// Writes results, logs and faults to the record.
 class Program : public std::enable_shared_from_this<Program> {
  public:
   /// Throws support::StartError.
@@ -26,7 +26,7 @@ class Program : public std::enable_shared_from_this<Program> {
   /// Kills all processes, also those that have left the process group.
   void stop();
 
-  bool has_answered() const { return has_answered_; }
+  bool has_result() const { return has_result_; }
 
  private:
   struct Output {
@@ -36,7 +36,7 @@ class Program : public std::enable_shared_from_this<Program> {
   };
 
   void read(Output& output);
-  bool take_answer(std::string_view line);
+  bool take_result(std::string_view line);
   void fail(const std::string& failure);
 
   const ProgramOptions& options_;
@@ -45,7 +45,7 @@ class Program : public std::enable_shared_from_this<Program> {
   support::Child child_;
   Output out_{child_.out}, err_{child_.err};
   std::size_t output_size_ = 0;
-  bool has_answered_ = false, is_stopped_ = false;
+  bool has_result_ = false, is_stopped_ = false;
   std::optional<Millis> closed_at_;  ///< stdout
   Millis inspected_at_;
   const Millis started_at_ = inspected_at_;

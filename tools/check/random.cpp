@@ -36,7 +36,7 @@ const char* requirement_for(State state) {
   }
 }
 
-/// A send must succeed if one broker is in fault. With more, only the requirements for every send
+/// A send must succeed if one broker is unhealthy. With more, only the requirements forevery send
 /// hold.
 Episodes random_episodes(support::Random& random, const std::vector<State>& faults) {
   Episodes episodes(static_cast<std::size_t>(random.between(2, 6)));
@@ -70,7 +70,7 @@ Verdict shrink(const Check& check, Episodes episodes, Verdict failure) {
     std::vector<Verdict> verdicts(rests.size());
     check.in_parallel([&](std::size_t n) {
       if (n < rests.size() && !rests[n].empty())
-        verdicts[n] = check.decide(case_of(rests[n], failure.played.id));
+        verdicts[n] = check.decide(case_of(rests[n], failure.definition.id));
       return n < rests.size();
     });
     std::vector<bool> fails(rests.size());
@@ -80,7 +80,7 @@ Verdict shrink(const Check& check, Episodes episodes, Verdict failure) {
     fails[static_cast<std::size_t>(same - verdicts.begin())] = true;
     failure = std::move(*same);
     check.options().progress("it also fails with " +
-                             support::counted(failure.played.steps.size(), "step"));
+                             support::counted(failure.definition.steps.size(), "step"));
     return fails;
   };
   support::delete_parts(episodes, still_fail, std::chrono::steady_clock::now() + kShrinkTime);
@@ -107,9 +107,9 @@ Verdict check_at_random(const Check& check, const RandomOptions& options,
     const Episodes episodes = random_episodes(random, faults);
     const Verdict verdict =
         check.decide(case_of(episodes, "random-" + std::to_string(seed) + "-" + std::to_string(n)));
-    if (are_plays_interrupted()) return false;
+    if (are_runs_interrupted()) return false;
     const std::lock_guard lock(mutex);
-    check.options().progress(verdict.played.id + " is " + word(verdict.judgement.grade));
+    check.options().progress(verdict.definition.id + " is " + word(verdict.judgement.grade));
     if (verdict.has_failed()) failures[n] = {episodes, verdict};
     ++(verdict.judgement.grade == Grade::not_judged ? not_judged : good);
     const bool has_time = !options.time || std::chrono::steady_clock::now() - begin < *options.time;

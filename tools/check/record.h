@@ -1,5 +1,5 @@
-// What was seen in one play of a case, on the wire and in the program's answers. All times are in
-// ms since the play began.
+// What was seen in one run of a case, on the wire and in the program's results. All times are in
+// ms since the run began.
 #pragma once
 
 #include <algorithm>
@@ -23,14 +23,14 @@ struct Attempt {
   std::string id{};       ///< the client's message id, if it gives one
   bool is_intact = true;  ///< the body is the one that the program has read
   bool is_stored = false;
-  std::optional<Millis> confirmed_at{};  ///< when the broker begins to answer that it has stored it
+  std::optional<Millis> confirmed_at{};  ///< when the broker begins its confirmation
   bool was_offered = false;  ///< a route that the client has read lets it write to this queue
   bool is_in_route = false;  ///< the current route does
   /// The route that the client has read last, as an index of Record::routes.
   std::optional<std::size_t> route{};
 };
 
-/// The part of a play to which a send belongs.
+/// The part of a run to which a send belongs.
 enum class Phase : std::uint8_t { burst, warm_up, step, ending };
 
 /// One line for the program, and what became of it.
@@ -39,15 +39,15 @@ struct Sent {
   Phase phase = Phase::warm_up;
   std::optional<std::size_t> step{};  ///< its index, in the phase `step`
   std::size_t size = 0;               ///< of the body, at least
-  Millis began = 0, ended = 0;        ///< a send without an answer ends with the play
+  Millis began = 0, ended = 0;        ///< a send without a result ends with the run
   int process = 0;                    ///< how many have started
-  int answers = 0;
+  int results = 0;
   bool is_ok = false;
   std::string error{};
   std::vector<Attempt> attempts{};
 
   Millis took() const { return ended - began; }
-  bool has_failed() const { return answers > 0 && !is_ok; }
+  bool has_failed() const { return results > 0 && !is_ok; }
   std::ptrdiff_t copies() const { return std::ranges::count_if(attempts, &Attempt::is_stored); }
 };
 
@@ -98,13 +98,13 @@ struct StepCounts {
   std::ptrdiff_t left_open = 0;  ///< how many more connections are open than before the step
 };
 
-/// The lines that the program has written within one ms, apart from its answers.
+/// The lines that the program has written within one ms, apart from its results.
 struct LogPart {
   Millis at = 0;
   std::string lines;
 };
 
-/// Why a play has ended early.
+/// Why a run has ended early.
 struct ProgramFailure {
   enum class Kind : std::uint8_t { crash, hang, no_success };
   Kind kind = Kind::crash;

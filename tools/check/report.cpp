@@ -22,7 +22,7 @@ std::string explanation_of(const Report& report, const Occurrence& occurrence) {
 }
 
 std::string explanation_of(const Report& report, const Verdict& failure) {
-  std::string text = steps_of(failure.played);
+  std::string text = steps_of(failure.definition);
   for (const Violation& violation : failure.judgement.violations)
     text += explanation_of(report, Occurrence{&failure, &violation});
   return text;
@@ -30,11 +30,11 @@ std::string explanation_of(const Report& report, const Verdict& failure) {
 
 /// One example, and the names of the other cases.
 std::string explanation_of(const Report& report, const Problem& problem) {
-  std::string text = steps_of(problem[0].verdict->played) + explanation_of(report, problem[0]);
+  std::string text = steps_of(problem[0].verdict->definition) + explanation_of(report, problem[0]);
   for (const Grade grade : {Grade::broken, Grade::weak}) {
     std::vector<std::string> ids;
     for (const Occurrence& other : std::span(problem).subspan(1))
-      if (other.violation->grade == grade) ids.push_back(other.verdict->played.id);
+      if (other.violation->grade == grade) ids.push_back(other.verdict->definition.id);
     if (!ids.empty()) text += "Also " + word(grade) + ": " + support::join(ids, ", ") + "\n";
   }
   return text;
@@ -54,7 +54,7 @@ std::string whole_log(const Record& record) {
 }
 
 std::string stale_words(const Verdict& verdict) {
-  const std::string& id = verdict.played.id;
+  const std::string& id = verdict.definition.id;
   return id + " is good now; remove it from the known failures, or write: " + id + " sometimes";
 }
 
@@ -67,7 +67,7 @@ std::vector<std::string> other_results(const Report& report) {
     if (verdict.has_failed() && !report.is_known(verdict)) continue;
     const bool has_reason = verdict.judgement.grade == Grade::not_judged;
     const std::string reason = has_reason ? " (" + verdict.judgement.figures + ")" : "";
-    ids[report.grade_of(verdict) + reason].push_back(verdict.played.id);
+    ids[report.grade_of(verdict) + reason].push_back(verdict.definition.id);
   }
   for (const auto& [result, own] : ids) lines.push_back(result + ": " + support::join(own, ", "));
   return lines;
@@ -127,7 +127,7 @@ std::vector<Problem> Report::problems() const {
   // A case that was written for the requirement is the clearest example.
   std::ranges::stable_sort(all, std::greater(), [](const Occurrence& one) {
     return std::pair(one.violation->grade,
-                     one.violation->requirement == one.verdict->played.requirement);
+                     one.violation->requirement == one.verdict->definition.requirement);
   });
   std::vector<Problem> found;
   std::map<std::string, std::size_t> places;  // by requirement
@@ -140,12 +140,12 @@ std::vector<Problem> Report::problems() const {
 }
 
 bool Report::is_stale(const Verdict& verdict) const {
-  const auto known = known_failures.find(verdict.played.id);
+  const auto known = known_failures.find(verdict.definition.id);
   const bool must_fail = known != known_failures.end() && known->second == Shows::always;
   return must_fail && verdict.judgement.grade == Grade::good;
 }
 
-bool Report::has_news() const {
+bool Report::has_unexpected_result() const {
   return std::ranges::any_of(verdicts, [&](const Verdict& verdict) {
     const bool is_new_failure = verdict.judgement.grade >= fail_on && !is_known(verdict);
     return is_new_failure || is_stale(verdict);
@@ -184,7 +184,7 @@ std::string Report::advice(const std::string& id) const {
 }
 
 std::string evidence_of(const Violation& violation, const Record& record) {
-  constexpr Millis kLateLines = 100;  // stderr may be read after the answer
+  constexpr Millis kLateLines = 100;  // stderr may be read after the result
   const std::string figure = "=> " + violation.figure + "\n";
   if (violation.sends.empty())
     return figure + (record.failure ? log_excerpt(record, {0, record.end}) : "");
@@ -197,7 +197,7 @@ std::string evidence_of(const Violation& violation, const Record& record) {
 std::string report_text(const Report& report) {
   std::string text;
   for (const Problem& problem : report.problems()) {
-    const Case& example = problem[0].verdict->played;
+    const Case& example = problem[0].verdict->definition;
     text += word(problem[0].violation->grade) + ": " + example.title + " (" + example.id + ")\n";
     std::istringstream lines(explanation_of(report, problem));
     for (std::string line; std::getline(lines, line);) text += "  " + line + "\n";
@@ -211,7 +211,7 @@ void write_junit(const Report& report, const std::string& file) {
   std::vector<support::JUnitTest> tests;
   for (const Verdict& verdict : report.verdicts) {
     const Grade grade = verdict.judgement.grade;
-    support::JUnitTest test{"check", verdict.played.id};
+    support::JUnitTest test{"check", verdict.definition.id};
     const std::string result = report.grade_of(verdict) + ": " + verdict.judgement.figures;
     if (report.is_stale(verdict)) {
       test.failure = stale_words(verdict);
@@ -236,13 +236,14 @@ void write_json(const Report& report, const std::string& file) {
                        {"grade", word(violation.grade)},
                        {"figure", violation.figure},
                        {"evidence", printable(evidence_of(violation, verdict.record))}});
-    cases.push_back(json::object{{"id", verdict.played.id},
-                                 {"title", printable(verdict.played.title)},
-                                 {"grade", word(verdict.judgement.grade)},
-                                 {"known", report.is_known(verdict)},
-                                 {"figures", printable(verdict.judgement.figures)},
-                                 {"violations", violations},
-                                 {"played", json::parse(write_case(verdict.played)).at(0)}});
+    cases.push_back(
+        json::object{{"id", verdict.definition.id},
+                     {"title", printable(verdict.definition.title)},
+                     {"grade", word(verdict.judgement.grade)},
+                     {"known", report.is_known(verdict)},
+                     {"figures", printable(verdict.judgement.figures)},
+                     {"violations", violations},
+                     {"definition", json::parse(write_case(verdict.definition)).at(0)}});
   }
   const json::object all{{"protocol", report.is_grpc ? "gRPC" : "remoting"}, {"cases", cases}};
   support::write_file(file, json::serialize(all) + "\n");
@@ -253,7 +254,7 @@ void write_markdown(const Report& report, const std::string& file) {
   for (const Problem& problem : report.problems()) {
     const auto& [verdict, violation] = problem[0];
     text += foldable(
-        word(violation->grade) + ": " + violation->requirement + " in " + verdict->played.id,
+        word(violation->grade) + ": " + violation->requirement + " in " + verdict->definition.id,
         explanation_of(report, problem));
   }
   for (const std::string& line : other_results(report)) text += "\n" + in_markdown(line) + "\n";
@@ -265,8 +266,8 @@ std::vector<std::string> save_failures(const Report& report, const std::string& 
   for (const Verdict* failure : report.failures()) {
     if (report.is_known(*failure)) continue;
     std::filesystem::create_directories(folder);
-    const std::string stem = (std::filesystem::path(folder) / failure->played.id).string();
-    support::save_file(files.emplace_back(stem + ".json"), write_case(failure->played));
+    const std::string stem = (std::filesystem::path(folder) / failure->definition.id).string();
+    support::save_file(files.emplace_back(stem + ".json"), write_case(failure->definition));
     support::save_file(files.emplace_back(stem + ".log"), whole_log(failure->record));
   }
   return files;

@@ -28,12 +28,12 @@ struct Report {
   /// The violations of the cases that are not known, by requirement, the worst first.
   std::vector<Problem> problems() const;
   bool is_known(const Verdict& verdict) const {
-    return verdict.has_failed() && known_failures.contains(verdict.played.id);
+    return verdict.has_failed() && known_failures.contains(verdict.definition.id);
   }
   /// Whether the case is good, although it is listed as always failing.
   bool is_stale(const Verdict& verdict) const;
   /// Whether a case is stale, or has at least the grade `fail_on` and is not known.
-  bool has_news() const;
+  bool has_unexpected_result() const;
   /// "weak (known)"
   std::string grade_of(const Verdict& verdict) const;
   /// "30 good, 2 weak, 1 broken"
@@ -52,7 +52,7 @@ std::string evidence_of(const Violation& violation, const Record& record);
 
 std::string report_text(const Report& report);
 
-/// All throw std::runtime_error if a file can't be written.
+/// All throw std::runtime_error if a file cannot be written.
 void write_junit(const Report& report, const std::string& file);
 void write_json(const Report& report, const std::string& file);
 void write_markdown(const Report& report, const std::string& file);

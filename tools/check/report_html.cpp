@@ -13,11 +13,11 @@ namespace {
 /// Without < > and &, which a browser does not unescape in a style sheet.
 constexpr const char* kStyle = R"(
 :root { color-scheme: light dark; --text: #1c2430; --page: #fff; --line: #cdd3dc; --good: #146c2e;
-  --bad: #c01818; --skipped: #6b5800; --up: #e4f4e8; --silent: #e3e5ea; --busy: #fdeec4;
+  --bad: #c01818; --skipped: #6b5800; --up: #e4f4e8; --absent: #e3e5ea; --busy: #fdeec4;
   --other: #8a93a1; }
 @media (prefers-color-scheme: dark) {
   :root { --text: #e4e8ee; --page: #14181e; --line: #414a57; --good: #7fd497; --bad: #ff9c92;
-    --skipped: #e3c95b; --up: #173523; --silent: #343a44; --busy: #473a10; }
+    --skipped: #e3c95b; --up: #173523; --absent: #343a44; --busy: #473a10; }
 }
 body { font: 16px/1.5 system-ui, sans-serif; max-width: 60rem; margin: 2rem auto; padding: 0 1rem;
   color: var(--text); background: var(--page); }
@@ -30,7 +30,7 @@ pre { white-space: pre-wrap; overflow-wrap: anywhere; font: 14px/1.45 ui-monospa
 summary, p { overflow-wrap: anywhere; } summary span { display: block; color: var(--text); }
 svg { width: 100%; font-size: 13px; } svg text { fill: var(--text); }
 svg .lane { fill: var(--up); } svg .fault { fill: var(--busy); }
-svg .absent { fill: var(--silent); } svg .other { fill: var(--other); }
+svg .absent { fill: var(--absent); } svg .other { fill: var(--other); }
 svg .good { fill: var(--good); } svg .bad { fill: var(--bad); }
 )";
 
@@ -130,7 +130,7 @@ class TimeLine {
     }
   }
 
-  /// A red mark is taller, for readers who can't tell the colours apart. Of equal marks at one
+  /// A red mark is taller, for readers who cannot tell the colours apart. Of equal marks at one
   /// place, only the first is drawn.
   void mark(int lane, const Span& span, const std::string& style, const std::string& words) {
     if (marks_.emplace(lane, place_of(span.begin), place_of(span.end), style).second)
@@ -196,14 +196,14 @@ void add_case(pugi::xml_node body, const Report& report, const Verdict& verdict,
   const Judgement& judgement = verdict.judgement;
   pugi::xml_node details = body.append_child("details");
   if (is_open) details.append_attribute("open") = "open";
-  pugi::xml_node summary = add_text(
-      details, "summary",
-      report.grade_of(verdict) + ": " + verdict.played.title + " (" + verdict.played.id + ")",
-      style_of(judgement.grade));
-  summary.append_attribute("id") = verdict.played.id.c_str();
+  pugi::xml_node summary = add_text(details, "summary",
+                                    report.grade_of(verdict) + ": " + verdict.definition.title +
+                                        " (" + verdict.definition.id + ")",
+                                    style_of(judgement.grade));
+  summary.append_attribute("id") = verdict.definition.id.c_str();
   add_text(summary, "span", judgement.figures);
   if (!verdict.record.sends.empty()) TimeLine(details, verdict);
-  add_text(details, "pre", steps_of(verdict.played));
+  add_text(details, "pre", steps_of(verdict.definition));
   for (const Violation& violation : judgement.violations) {
     add_text(details, "pre", evidence_of(violation, verdict.record));
     add_text(details, "p",

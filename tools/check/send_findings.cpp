@@ -1,4 +1,4 @@
-// The requirements for every send. Spec: spec/check.md, "In every case".
+// The requirements forevery send. Spec: spec/check.md, "In every case".
 #include "check/findings.h"
 
 namespace sidestep::check {
@@ -14,21 +14,21 @@ SendTest has_attempt(const std::function<bool(const Attempt&)>& test) {
 
 /// Whether the attempt may have waited in a socket, long after the client has given it up.
 bool may_be_stale(const Record& record, const Sent& send, const Attempt& attempt) {
-  bool was_silent = false;
+  bool was_unresponsive = false;
   for (const StateChange& change : record.changes) {
     if (change.server != attempt.queue.broker_name || change.at > attempt.at) continue;
-    if (change.at < send.began) was_silent = false;  // the state before has ended in time
-    was_silent |= change.state == State::frozen || change.state == State::gone;
+    if (change.at < send.began) was_unresponsive = false;  // the state before has ended in time
+    was_unresponsive |= change.state == State::frozen || change.state == State::gone;
   }
-  return was_silent;
+  return was_unresponsive;
 }
 
-/// Whether the broker has answered OK at once.
+/// Whether the broker has returned OK at once.
 bool is_prompt_ok(const Attempt& attempt) {
   return attempt.confirmed_at == attempt.at && attempt.met != State::unflushed;
 }
 
-/// [DL-11]
+/// [DL-11] A false success hides a lost message from the application.
 bool is_ok_unconfirmed(const Sent& send) {
   const auto is_confirmed = [&](const Attempt& attempt) {
     return attempt.confirmed_at && *attempt.confirmed_at <= send.ended;
@@ -36,7 +36,7 @@ bool is_ok_unconfirmed(const Sent& send) {
   return send.is_ok && std::ranges::none_of(send.attempts, is_confirmed);
 }
 
-/// [DL-11] The warm-up may fail: the client's first answer can take long to read.
+/// [DL-11] The warm-up may fail: the client's first response can take long to read.
 bool fails_though_confirmed(const Sent& send) {
   const Millis in_time = std::min(send.ended, send.began + kSafelyInTime);
   const auto is_confirmed = [&](const Attempt& attempt) {
@@ -46,7 +46,7 @@ bool fails_though_confirmed(const Sent& send) {
          std::ranges::any_of(send.attempts, is_confirmed);
 }
 
-/// [DL-14]
+/// [DL-14] Another attempt after a prompt OK stores a needless duplicate.
 bool goes_on_after_ok(const Record& record, const Sent& send) {
   bool is_confirmed = false;
   for (const Attempt& attempt : send.attempts) {
@@ -71,7 +71,7 @@ bool is_in_other_topic(const Sent& send) {
                              [&](const Attempt& attempt) { return attempt.topic != send.topic; });
 }
 
-/// [DL-19]
+/// [DL-19] Consumers that deduplicate by id would drop such a message.
 SendTest has_id_of_earlier_message(const Record& record) {
   std::map<std::string, const Sent*> owners;
   for (const Sent& send : record.sends)
@@ -120,7 +120,7 @@ std::vector<Finding> findings_of_every_send(const Record& record) {
   forbid("DL-11", "sends say ok, but no broker has confirmed them", is_ok_unconfirmed);
   forbid("DL-11", "sends fail, but were confirmed", fails_though_confirmed, Grade::broken,
          Excuse::slow_sends);
-  forbid("DL-11", "sends have several results", [](const Sent& send) { return send.answers > 1; });
+  forbid("DL-11", "sends have several results", [](const Sent& send) { return send.results > 1; });
   forbid(
       "DL-14", "messages are sent again after an OK",
       [&](const Sent& send) { return goes_on_after_ok(record, send); }, Grade::broken,

@@ -7,7 +7,7 @@
 namespace sidestep::check {
 namespace {
 
-constexpr Millis kLongWait = 500;  ///< [DL-13] a healthy broker answers much sooner
+constexpr Millis kLongWait = 500;  ///< [DL-13] a healthy broker responds much sooner
 /// [DL-20] connections that a client may keep, eight for a broker
 constexpr std::ptrdiff_t kPool = 24;
 
@@ -28,8 +28,8 @@ Finding are_stored(const Sends& sends) {
   return with_slowest(count_of(sends, &Sent::has_failed, "sends fail"), sends);
 }
 
-/// [DL-13] A sender with one thread can't send while it waits.
-Finding are_quick(const Sends& sends) {
+/// [DL-13] A sender with one thread cannot send while it waits.
+Finding are_fast(const Sends& sends) {
   Finding finding =
       count_of(sends, [](const Sent& send) { return send.took() > kLongWait; }, "sends wait");
   Millis lost = 0;
@@ -40,14 +40,14 @@ Finding are_quick(const Sends& sends) {
   return at_most_weak(finding, "DL-13", Excuse::slow_sends);
 }
 
-/// [DL-23]
+/// [DL-23] A slow or unflushed response is not a reason to send again.
 Finding have_one_copy(const Sends& sends) {
-  const auto is_copied = [](const Sent& send) { return send.copies() > 1; };
-  return at_most_weak(count_of(sends, is_copied, "messages are stored twice"), "DL-23",
+  const auto is_duplicated = [](const Sent& send) { return send.copies() > 1; };
+  return at_most_weak(count_of(sends, is_duplicated, "messages are stored twice"), "DL-23",
                       Excuse::slow_sends);
 }
 
-/// [DL-25]
+/// [DL-25] Consumers recognize a duplicate by its id.
 Finding have_one_id(const Sends& sends) {
   const auto changes_its_id = [](const Sent& send) {
     return std::ranges::any_of(
@@ -87,7 +87,7 @@ Finding are_spread(const Sends& sends, const std::set<MessageQueue>& usable,
       {figure, used < usable.size() || is_uneven ? fullest : Sends{}}, "DL-12", Excuse::all_sends));
 }
 
-/// [DL-9] A few keys can't fill all queues, but chance does not put them all into one.
+/// [DL-9] A few keys cannot fill all queues, but chance does not put them all into one.
 Finding keys_are_spread(const Sends& sends, const std::string& noun) {
   const std::size_t used = by_queue(sends).size();
   const std::string figure = "the keys go to " + support::counted(used, noun);
@@ -110,7 +110,7 @@ Finding start_elsewhere(const Record& record) {
       {figure, queues.size() == 1 && first.size() > 1 ? first : Sends{}}, "DL-10", Excuse::none));
 }
 
-/// [DL-8]
+/// [DL-8] An empty text or a runtime error does not tell the user why the send failed.
 bool has_unclear_error(const Sent& send) {
   static const std::regex kRuntimeError(
       "by zero|divisor of zero|ZeroDivision|properties of (undefined|null)|index ?(out|error)|"
@@ -149,7 +149,7 @@ class StepJudge {
   void judge(Expect expectation) {
     switch (expectation) {
       case Expect::stored: return add(are_stored(sends_));
-      case Expect::quick: return findings_.push_back(are_quick(sends_));
+      case Expect::fast: return findings_.push_back(are_fast(sends_));
       case Expect::one_copy: return findings_.push_back(have_one_copy(sends_));
       case Expect::one_id: return findings_.push_back(have_one_id(sends_));
       case Expect::spread: return judge_spread();
@@ -215,7 +215,7 @@ class StepJudge {
     limit(counts_.route_queries, most, "cause route queries", "DL-30");
   }
 
-  /// [DL-20]
+  /// [DL-20] Connections and route queries must not grow with the number of sends.
   void judge_growth() {
     limit(counts_.left_open, kPool, "leave connections open", "DL-20", Grade::broken);
     // After a fault or a failure, a client has reasons to connect and to ask again.

@@ -6,7 +6,7 @@
 namespace sidestep::check {
 
 /// The case with a burst at the start, further topics or host names. The choice depends only on the
-/// case, so each run plays the same. The result names all that was added, and can be saved.
+/// case, so every run is the same. The result names all that was added, and can be saved.
 Case with_varied_work(Case c);
 
 }  // namespace sidestep::check

@@ -15,9 +15,9 @@ namespace sidestep::cli {
 namespace {
 
 constexpr const char* kCheckFooter =
-    R"(COMMAND is any client in a loop. It takes the name server's address from NAMESRV_ADDR, reads
+    R"(COMMAND wraps your client. It takes the name server's address from NAMESRV_ADDR, reads
 lines `TOPIC BODY [KEY]`, sends each, and prints `ok BODY` or `error BODY TEXT`.
-The check plays the cluster, for about two minutes. Ctrl-C gives the report so far.
+The check emulates a cluster for about two minutes. Ctrl-C prints a partial report.
 
 Example: sidestep check --html report.html -- python3 my_program.py
 
@@ -40,7 +40,7 @@ struct ReportFile {
   void (*write)(const check::Report&, const std::string&);
 };
 
-/// Throws FormError if one of the files can't be written.
+/// Throws FormError if one of the files cannot be written.
 std::vector<ReportFile> report_files(const CheckArguments& arguments) {
   std::vector<ReportFile> all = {{"--junit", arguments.junit, check::write_junit},
                                  {"--json", arguments.json, check::write_json},
@@ -71,8 +71,8 @@ check::KnownFailures known_failures(const CheckArguments& arguments) {
 }
 
 /// The cases of --cases, or else those of this program; of these, the ones in --only.
-std::vector<check::Case> cases_to_play(const CheckArguments& arguments,
-                                       const check::KnownFailures& known_failures) {
+std::vector<check::Case> cases_to_run(const CheckArguments& arguments,
+                                      const check::KnownFailures& known_failures) {
   const bool built_in = arguments.saved.empty();
   std::vector<check::Case> cases = check::read_cases(
       built_in ? built_in_check_cases()
@@ -81,7 +81,7 @@ std::vector<check::Case> cases_to_play(const CheckArguments& arguments,
   std::vector<std::string> ids;
   for (const check::Case& c : cases) ids.push_back(c.id);
   const auto unknown = [&ids](const std::string& option, const std::string& id) {
-    return FormError(option + ": there is no case " + id +
+    return FormError(option + ": unknown case " + id +
                      ". The cases are: " + support::join(ids, ", "));
   };
   for (const std::string& id : arguments.only)
@@ -92,7 +92,7 @@ std::vector<check::Case> cases_to_play(const CheckArguments& arguments,
   std::erase_if(cases, [&](const check::Case& c) {
     return !arguments.only.empty() && std::ranges::count(arguments.only, c.id) == 0;
   });
-  if (cases.empty()) throw FormError("--cases: the files have no case");
+  if (cases.empty()) throw FormError("--cases: the files contain no cases");
   return cases;
 }
 
@@ -107,20 +107,20 @@ void require_advice(const check::Report& report, const check::Case& c) {
       throw FormError(c.id + ".requirement: " + id + " is not in spec/check.md");
 }
 
-/// The first Ctrl-C ends the plays, so that the report so far is written. The second one ends this
+/// The first Ctrl-C ends the runs, so that the report so far is written. The second one ends this
 /// program.
 void report_on_interrupt() {
   struct sigaction action{};
   ::sigaction(SIGINT, nullptr, &action);
   if (action.sa_handler == SIG_IGN) return;
-  action.sa_handler = [](int) { check::interrupt_plays(); };
+  action.sa_handler = [](int) { check::interrupt_runs(); };
   action.sa_flags = static_cast<int>(SA_RESETHAND | SA_RESTART);
   ::sigaction(SIGINT, &action, nullptr);
 }
 
 int list_cases(const CheckArguments& arguments) {
   std::vector<std::vector<std::string>> rows{{"case", "what happens"}};
-  for (const check::Case& c : cases_to_play(arguments, {})) rows.push_back({c.id, c.title});
+  for (const check::Case& c : cases_to_run(arguments, {})) rows.push_back({c.id, c.title});
   std::cout << support::table(rows, 2);
   return kExitSuccess;
 }
@@ -136,7 +136,7 @@ int run_check(const CheckArguments& arguments) {
                        known_failures(arguments),
                        specification(),
                        arguments.fail_on == "weak" ? check::Grade::weak : check::Grade::broken};
-  const std::vector<check::Case> cases = cases_to_play(arguments, report.known_failures);
+  const std::vector<check::Case> cases = cases_to_run(arguments, report.known_failures);
   for (const check::Case& c : cases) require_advice(report, c);
   check::ProgramOptions program{.command = arguments.command,
                                 .memory = arguments.memory_limit_mib << 20U};
@@ -145,8 +145,8 @@ int run_check(const CheckArguments& arguments) {
       {program, arguments.jobs, [](const std::string& line) { std::cerr << line << "\n"; }});
   report_on_interrupt();
   report.is_grpc = check.is_grpc();
-  std::cerr << "The program works, and speaks " << (report.is_grpc ? "gRPC" : "remoting")
-            << ". Now the cases run.\n";
+  std::cerr << "The program works and uses " << (report.is_grpc ? "gRPC" : "remoting")
+            << ". Running the cases.\n";
   const check::RandomOptions random{arguments.seed, arguments.random, arguments.time};
   if (random.sequences == 0)
     report.verdicts = check.run(cases);
@@ -163,10 +163,10 @@ int run_check(const CheckArguments& arguments) {
   if (!arguments.out.empty())
     for (const std::string& file : check::save_failures(report, arguments.out))
       std::cout << "written to " << file << "\n";
-  if (arguments.out.empty() && report.has_news())
+  if (arguments.out.empty() && report.has_unexpected_result())
     std::cerr << "--out DIR saves each failure with its whole log.\n";
-  if (check::are_plays_interrupted()) return 128 + SIGINT;
-  if (report.has_news()) return kExitFailure;
+  if (check::are_runs_interrupted()) return 128 + SIGINT;
+  if (report.has_unexpected_result()) return kExitFailure;
   return was_too_busy && !arguments.allow_skips ? kExitCouldNotRun : kExitSuccess;
 }
 
@@ -187,7 +187,7 @@ void add_check(CLI::App& app, int& exit_code) {
       ->check(not_empty())
       ->type_name("DIR");
   command->get_option("COMMAND")->required(false);  // --list needs none
-  command->add_flag("--list", arguments->list, "list the cases, and play none");
+  command->add_flag("--list", arguments->list, "list the cases without running them");
   command
       ->add_option("--fail-on", arguments->fail_on, "the mildest grade that gives the exit code 1")
       ->check(CLI::IsMember({"weak", "broken"}))
@@ -197,7 +197,7 @@ void add_check(CLI::App& app, int& exit_code) {
   add_file(*command, "--html", arguments->html, "write an HTML report");
   add_file(*command, "--markdown", arguments->markdown, "write a summary for a pull request");
   CLI::Option* random = add_random(*command, arguments->random, 1, 1'000'000,
-                                   "play N random sequences of faults, and shrink a failure")
+                                   "run N random sequences of faults, and shrink a failure")
                             ->excludes("--cases", "--only");
   for (const char* name : {"--seed", "--time"}) command->get_option(name)->needs(random);
   command->add_option("--jobs", arguments->jobs, "cases that run at once")

@@ -1,5 +1,5 @@
-// sidestep conform: judges a port by the guarantees, on fixed cases, saved failures, the fuzz
-// corpus and random cases.
+// sidestep conform: judges a port by the guarantees, on fixed scenarios, saved failures, the fuzz
+// corpus and random scenarios.
 #include <algorithm>
 #include <iostream>
 #include <memory>
@@ -17,7 +17,7 @@
 namespace sidestep::cli {
 namespace {
 
-constexpr std::uint64_t kMaxRandomCases = 1'000'000'000'000;
+constexpr std::uint64_t kMaxRandomScenarios = 1'000'000'000'000;
 
 const std::vector<std::string> kParts{"vectors", "saved", "corpus", "random"};
 
@@ -25,19 +25,19 @@ constexpr const char* kConformFooter =
     R"(COMMAND is the adapter of a port, which is judged by seven guarantees
 (docs/test-your-port.md). A finding is the port's own, or inherited from the Java release of --rule.
 
-The adapter gets four parts:
-  vectors  the fixed test cases of the specification
+A run has four parts:
+  vectors  the fixed scenarios of the specification
   saved    the failures that earlier runs have saved in the folder of --out
   corpus   the inputs that the fuzzers of sidestep have found
-  random   new cases for each run; the seed and the number determine a case
-A case that fails is shrunk and saved.
+  random   new scenarios for each run; the seed and the number determine a scenario
+A scenario that fails is shrunk and saved.
 
 Example: sidestep conform --rule modern --clock -- python3 my_adapter.py
 
-Exit code: 0 the port conforms; 1 it has an own finding; 2 the command could not run, or
+Exit code: 0 the port conforms; 1 it has a bug of its own; 2 the command could not run, or
 judged nothing.)";
 
-/// It fixes the seed of each run in a script, also of runs without random cases.
+/// It fixes the seed of each run in a script, also of runs without random scenarios.
 constexpr const char* kSeedVariable = "SIDESTEP_SEED";
 
 struct ConformArguments : JudgeArguments {
@@ -82,7 +82,7 @@ conform::VerdictOptions verdict_options(const ConformArguments& arguments) {
                        : conform::parse_tables(arguments.tables, options.release.behaviour);
   }
   options.has_clock = arguments.has_clock;
-  options.plays_fixed_scenarios = arguments.has_part("vectors");
+  options.runs_fixed_scenarios = arguments.has_part("vectors");
   if (arguments.has_part("saved"))
     options.saved = support::without_empty_files(conform::load_findings(arguments.out));
   if (arguments.has_part("corpus")) options.corpus = built_in_guarantees_corpus();
@@ -107,7 +107,7 @@ int run_conform(const ConformArguments& arguments) {
   }
   Progress progress;
   options.progress = [&](std::uint64_t done) {
-    progress.print([&] { return support::counted(done, "random case"); });
+    progress.print([&] { return support::counted(done, "random scenario"); });
   };
   const conform::Verdict verdict = conform::judge_port(options);
   if (verdict.never_isolates)
@@ -124,7 +124,7 @@ int run_conform(const ConformArguments& arguments) {
   if (!report.failures().empty())
     return say("Does not conform: " + support::join(report.failures(), ", ") + ".", kExitFailure);
   if (verdict.judged.total() <= verdict.too_slow)
-    return say("Too little was judged, so nothing is known about the port.", kExitCouldNotRun);
+    return say("Too few scenarios were judged to give a verdict.", kExitCouldNotRun);
   // A single part may miss a known finding.
   if (!report.stale().empty() && arguments.parts.size() == kParts.size())
     return say("Not found any more, so remove from " + arguments.known_failures_file + ": " +
@@ -152,11 +152,11 @@ void add_guarantee_options(CLI::App& command, ConformArguments& arguments) {
 }
 
 void add_random_options(CLI::App& command, ConformArguments& arguments) {
-  add_random(command, arguments.random, 0, kMaxRandomCases,
-             "the number of random cases; with --time, no limit")
+  add_random(command, arguments.random, 0, kMaxRandomScenarios,
+             "the number of random scenarios; with --time, no limit")
       ->capture_default_str();
-  command.add_option("--from", arguments.from, "the number of the first random case")
-      ->check(within<std::uint64_t>(0, kMaxRandomCases, "a number"))
+  command.add_option("--from", arguments.from, "the number of the first random scenario")
+      ->check(within<std::uint64_t>(0, kMaxRandomScenarios, "a number"))
       ->type_name("N");
 }
 
@@ -166,9 +166,9 @@ void choose_parts(const CLI::App& command, ConformArguments& arguments) {
   for (const char* option : {"--random", "--time", "--seed", "--from"}) {
     if (option == std::string_view("--seed") && std::getenv(kSeedVariable) != nullptr) continue;
     if (command.count(option) > 0 && !arguments.has_part("random"))
-      throw FormError(std::string(option) + " is about random cases; add --part random");
+      throw FormError(std::string(option) + " applies only to random scenarios; add --part random");
   }
-  if (arguments.time && command.count("--random") == 0) arguments.random = kMaxRandomCases;
+  if (arguments.time && command.count("--random") == 0) arguments.random = kMaxRandomScenarios;
 }
 
 }  // namespace
@@ -179,7 +179,7 @@ void add_conform(CLI::App& app, int& exit_code) {
   const auto arguments = std::make_shared<ConformArguments>();
   command
       ->add_option("--rule", arguments->rule,
-                   "what the port copies: classic, modern, a Java release, round-robin")
+                   "the ported rule: classic, modern, a Java release, round-robin")
       ->required()
       ->check(not_empty())
       ->type_name("NAME");

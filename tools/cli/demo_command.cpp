@@ -54,7 +54,7 @@ void run_demo(const std::string& rule) {
   for (std::size_t from = 0; from < kEnd; from += kRowSeconds)
     rows.push_back(row(statistics.seconds(), from));
   std::cout << "One producer sends to three brokers, in simulated time.\n"
-            << simulator::switch_note(client) << support::table(rows, 2);
+            << simulator::isolation_note(client) << support::table(rows, 2);
 }
 
 }  // namespace

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "simulator/play.h"
+#include "simulator/runner.h"
 
 namespace sidestep::cli {
 

@@ -1,4 +1,4 @@
-// sidestep simulate: what clients do under load while brokers are in fault.
+// sidestep simulate: what clients do under load while brokers are unhealthy.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <charconv>
@@ -16,9 +16,9 @@
 #include "cli/scenarios.h"
 #include "cli/terminal.h"
 #include "simulator/balancers.h"
-#include "simulator/play.h"
 #include "simulator/random_scenario.h"
 #include "simulator/report.h"
+#include "simulator/runner.h"
 
 namespace sidestep::cli {
 namespace {
@@ -27,23 +27,25 @@ namespace fs = std::filesystem;
 using simulator::NamedScenario;
 
 constexpr const char* kSimulateFooter =
-    R"(The figures count from the first fault on. Failed sends are among the times; in the mean
-they count as their timeout.
+    R"(Statistics start at the first fault. Percentiles include failed sends, and the mean counts
+a failed send as its full timeout.
   recovery  seconds after the last change until each second's p99 is at most 100 ms
   twice     messages that are stored more than once
   queues    the fullest queue minus the emptiest one, in % of the average
 
---rule also takes the balancers round-robin, kafka, envoy and peak-ewma: our simple versions of
-published algorithms, in the send loop of strict. The balancer oracle knows the true state of every
-broker. The default is strict, round-robin, modern and modern-off.
+--rule also accepts the load balancers round-robin, kafka, envoy and peak-ewma, which are
+simplified versions of published algorithms in the send loop of strict, and oracle, which knows
+the true state of every broker. classic-off and modern-off disable sendLatencyFaultEnable.
+The default is strict, round-robin, modern and modern-off. Java's detector is not simulated, and
+sendMsgMaxTimeoutPerRequest is unset unless --clients sets attempt_timeout.
 
---random plays the scenarios random-1, random-2 and so on of the seed, by default with strict and
+--random runs the scenarios random-1, random-2 and so on of the seed, by default with strict and
 all balancers. It compares each rule with modern-off, modern and the oracle, and lists the scenarios
-that the first rule loses. Two columns count scenarios, against modern-off/modern:
+in which the first rule does worse. Two columns count scenarios, against modern-off/modern:
   fails more  the rule fails more messages
-  needless    it stores more duplicates, even if each send that it saves excuses one
+  needless    it stores more duplicates, after allowing one for each send that it saves
 
-Scenarios and clients of your own: docs/simulator.md.
+To write your own scenarios and clients, see docs/simulator.md.
 Examples: sidestep simulate pause grey --rule modern --rule modern-off
           sidestep simulate --random 300 --seed 7
           sidestep simulate random-12 --seed 7 --print)";
@@ -121,12 +123,12 @@ std::vector<simulator::ClientConfig> clients_of(const SimulateArguments& argumen
 }
 
 void write_csv(const std::string& file,
-               void (*write)(std::ostream&, const std::vector<simulator::PlayedScenario>&),
-               const std::vector<simulator::PlayedScenario>& played) {
+               void (*write)(std::ostream&, const std::vector<simulator::ScenarioRuns>&),
+               const std::vector<simulator::ScenarioRuns>& results) {
   if (file.empty()) return;
   std::ofstream out(file);
-  write(out, played);
-  if (!out.flush()) throw FormError(file + ": can't be written");
+  write(out, results);
+  if (!out.flush()) throw FormError(file + ": cannot be written");
 }
 
 void print_scenarios(const std::vector<NamedScenario>& scenarios) {
@@ -138,22 +140,22 @@ void run_simulate(const SimulateArguments& arguments) {
   const std::vector<NamedScenario> scenarios = scenarios_of(arguments);
   if (arguments.print) return print_scenarios(scenarios);
   Progress progress;
-  const simulator::PlayOptions options{
+  const simulator::RunOptions options{
       .seed = arguments.seed,
       .jobs = arguments.jobs,
       .keep_seconds = !arguments.seconds_file.empty(),
       .progress = [&](std::size_t done, std::size_t all) { progress.at("runs", done, all); }};
-  const std::vector<simulator::PlayedScenario> played =
-      simulator::play(scenarios, clients_of(arguments), options);
+  const std::vector<simulator::ScenarioRuns> results =
+      simulator::run_all(scenarios, clients_of(arguments), options);
   if (arguments.random > 0) {
-    for (const auto& run : played.front().runs) std::cout << simulator::switch_note(run.client);
-    std::cout << simulator::comparison_report(simulator::compare(played));
+    for (const auto& run : results.front().runs) std::cout << simulator::isolation_note(run.client);
+    std::cout << simulator::comparison_report(simulator::compare(results));
   } else {
-    for (const simulator::PlayedScenario& one : played)
+    for (const simulator::ScenarioRuns& one : results)
       std::cout << simulator::scenario_report(one) << "\n";
   }
-  write_csv(arguments.summary_file, simulator::write_summaries, played);
-  write_csv(arguments.seconds_file, simulator::write_seconds, played);
+  write_csv(arguments.summary_file, simulator::write_summaries, results);
+  write_csv(arguments.seconds_file, simulator::write_seconds, results);
 }
 
 }  // namespace
@@ -177,30 +179,28 @@ std::optional<NamedScenario> find_scenario(const std::string& name, std::uint64_
 
 void add_simulate(CLI::App& app, int& exit_code) {
   CLI::App* command =
-      app.add_subcommand("simulate", "Compare rules under load while brokers are in fault");
+      app.add_subcommand("simulate", "Compare rules under load while brokers are unhealthy");
   const auto arguments = std::make_shared<SimulateArguments>();
   command->footer(kSimulateFooter);
   command
       ->add_option("SCENARIO", arguments->scenarios,
                    "names of scenarios, or files; default: every scenario")
       ->type_name("");
-  command->add_flag("--print", arguments->print, "only print each scenario as a file");
+  command->add_flag("--print", arguments->print, "print the scenarios as JSON and exit");
   add_repeated(*command, "--rule", arguments->clients, "see: sidestep list rules")
       ->type_name("NAME");
   add_file(*command, "--clients", arguments->clients_file, "rules with settings of your own");
-  command
-      ->add_option("--brokers", arguments->brokers, "instead of the scenario's number of brokers")
+  command->add_option("--brokers", arguments->brokers, "override the scenario's number of brokers")
       ->type_name("N");
   command
-      ->add_option("--load", arguments->load,
-                   "instead of the scenario's load, in % of the capacity")
+      ->add_option("--load", arguments->load, "override the scenario's load, in % of the capacity")
       ->type_name("N");
   add_seed(*command, arguments->seed);
   add_file(*command, "--csv", arguments->summary_file, "write the tables as CSV");
   add_file(*command, "--timeline", arguments->seconds_file, "write a line for each second as CSV");
-  add_random(*command, arguments->random, 1, 100'000, "play N random scenarios, and sum them up")
+  add_random(*command, arguments->random, 1, 100'000, "run N random scenarios and summarize them")
       ->excludes("SCENARIO", "--brokers", "--load", "--timeline");
-  command->add_option("--jobs", arguments->jobs, "runs at once; default: one for each core")
+  command->add_option("--jobs", arguments->jobs, "parallel runs; default: one per core")
       ->check(within<std::size_t>(1, 1024, "a number"))
       ->type_name("N");
   command->callback([arguments, &exit_code] {

@@ -93,7 +93,7 @@ Child::Child(boost::asio::io_context& io, const std::vector<std::string>& comman
     out = std::move(from_out).source();
     err = std::move(from_err).source();
   } catch (const bp::process_error& error) {
-    throw StartError(command.front() + ": can't be started: " + error.code().message());
+    throw StartError(command.front() + ": cannot be started: " + error.code().message());
   }
 }
 

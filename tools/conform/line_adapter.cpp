@@ -51,13 +51,14 @@ std::string quoted_output(const std::string& stream, const std::string& text) {
 
 }  // namespace
 
-LineAdapter::Played LineAdapter::play(const Script& script, milliseconds timeout) {
+LineAdapter::Transcript LineAdapter::run(const Script& script, milliseconds timeout) {
   if (!process_) start();
   const auto selections = std::ranges::count_if(
       script.calls, [](const Call& call) { return std::holds_alternative<Select>(call); });
   const std::string lines = lines_of(script);
-  Played played = exchange(lines + kEndMark, static_cast<std::size_t>(selections) + 1, timeout);
-  Answers& answers = played.answers;
+  Transcript transcript =
+      exchange(lines + kEndMark, static_cast<std::size_t>(selections) + 1, timeout);
+  Answers& answers = transcript.answers;
   const bool is_complete = std::ssize(answers) > selections;
   const bool has_failed = !queue_of(answers.back());
   if (!has_failed && (!is_complete || !is_end_mark(answers.back()))) {
@@ -68,7 +69,7 @@ LineAdapter::Played LineAdapter::play(const Script& script, milliseconds timeout
   }
   // A failure at the end mark counts for the last selection.
   if (is_complete) answers.erase(answers.end() - (has_failed ? 2 : 1));
-  return played;
+  return transcript;
 }
 
 std::string LineAdapter::finish() {
@@ -101,14 +102,14 @@ void LineAdapter::start() {
                      "\n" + kHowToAnswer);
 }
 
-LineAdapter::Played LineAdapter::exchange(const std::string& lines, std::size_t selections,
-                                          milliseconds timeout) {
+LineAdapter::Transcript LineAdapter::exchange(const std::string& lines, std::size_t selections,
+                                              milliseconds timeout) {
   const Stopwatch stopwatch;
-  Played played;
+  Transcript transcript;
   other_output_.clear();
   process_->send(lines);
-  while (played.answers.size() < selections) {
-    std::string& answer = played.answers.emplace_back(next_answer(timeout));
+  while (transcript.answers.size() < selections) {
+    std::string& answer = transcript.answers.emplace_back(next_answer(timeout));
     if (!queue_of(answer)) {
       process_->finish(milliseconds(0));
       answer +=
@@ -118,9 +119,9 @@ LineAdapter::Played LineAdapter::exchange(const std::string& lines, std::size_t 
       break;
     }
     if (is_end_mark(answer)) break;
-    played.time = stopwatch.elapsed();
+    transcript.time = stopwatch.elapsed();
   }
-  return played;
+  return transcript;
 }
 
 std::string LineAdapter::next_answer(milliseconds timeout) {
@@ -137,7 +138,7 @@ std::string LineAdapter::next_answer(milliseconds timeout) {
       std::ranges::replace(answer, '\0', '?');  // it would end the text of an exception
       answer.erase(answer.find_last_not_of(" \t") + 1);
       return queue_of(answer) ? answer
-                              : "the adapter answered \"" + answer + "\", which is no queue";
+                              : "the adapter answered \"" + answer + "\", which is not a queue";
     }
     other_output_ =
         support::last_lines(other_output_ + reply.text.substr(0, kShownBytes) + "\n", kShownLines);

@@ -1,4 +1,4 @@
-// Plays scripts on a port, through its adapter. Spec: spec/guarantees.md, "The five lines".
+// Runs scripts on a port, through its adapter. Spec: spec/guarantees.md, "The five lines".
 #pragma once
 
 #include <chrono>
@@ -28,13 +28,14 @@ class LineAdapter {
   /// The adapter starts with the first script, and again after each crash or hang.
   explicit LineAdapter(AdapterOptions options) : options_(std::move(options)) {}
 
-  struct Played {
+  struct Transcript {
     guarantees::Answers answers;
     std::chrono::milliseconds time{};  ///< of the machine's clocks, until the last queue
   };
-  /// Waits up to `timeout` for each answer. Throws AdapterError if the adapter can't be started, or
-  /// does not answer two simple selections after its start, or gives too many or too few answers.
-  Played play(const guarantees::Script& script, std::chrono::milliseconds timeout);
+  /// Waits up to `timeout` for each answer. Throws AdapterError if the adapter cannot be started,
+  /// or does not answer two simple selections after its start, or gives too many or too few
+  /// answers.
+  Transcript run(const guarantees::Script& script, std::chrono::milliseconds timeout);
 
   /// Throws AdapterError if an isolation ends although no line `wait` has moved the clock.
   void check_that_the_clock_stands_still(const guarantees::IsolationRule& rule);
@@ -51,13 +52,13 @@ class LineAdapter {
 
  private:
   void start();
-  Played exchange(const std::string& lines, std::size_t selections,
-                  std::chrono::milliseconds timeout);
+  Transcript exchange(const std::string& lines, std::size_t selections,
+                      std::chrono::milliseconds timeout);
   std::string next_answer(std::chrono::milliseconds timeout);
 
   AdapterOptions options_;
   std::unique_ptr<support::Process> process_;
-  std::string other_output_;  ///< the last lines of stdout that were no answers
+  std::string other_output_;  ///< the last lines of stdout that were not answers
   std::size_t failures_ = 0;
   bool has_hung_ = false;
 };

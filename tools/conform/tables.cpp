@@ -13,8 +13,8 @@ using namespace guarantees;
 
 namespace {
 
-/// So many selections show an available broker, even if the port chooses at random.
-constexpr std::size_t kSelectionsOfALook = 32;
+/// This many selections reveal an available broker, even if the port chooses at random.
+constexpr std::size_t kSelectionsPerProbe = 32;
 /// Above this latency, no tables are expected to have a further level.
 constexpr Millis kLongestLatency = 1'000'000;
 constexpr std::size_t kMostLevels = 32;
@@ -23,10 +23,10 @@ constexpr std::size_t kMostLevels = 32;
 struct NoTables {};
 
 /// Whether the broker a gets no message after these calls, while b is healthy.
-bool avoids_a(const Runner& play, std::vector<Call> calls) {
+bool avoids_a(const Runner& runner, std::vector<Call> calls) {
   calls.insert(calls.begin(), Route{"T", {{"a", 1}, {"b", 1}}});
-  calls.insert(calls.end(), kSelectionsOfALook, Select{"T"});
-  const std::optional<Answers> answers = play({true, calls});
+  calls.insert(calls.end(), kSelectionsPerProbe, Select{"T"});
+  const std::optional<Answers> answers = runner({true, calls});
   const auto is_known = [](const std::string& answer) {
     return answer == "a/0" || answer == "b/0";
   };
@@ -36,11 +36,11 @@ bool avoids_a(const Runner& play, std::vector<Call> calls) {
 
 class Measurement {
  public:
-  Measurement(const Runner& play, const IsolationRule& expected, bool has_clock)
-      : play_(play), expected_(expected), has_clock_(has_clock) {}
+  Measurement(const Runner& runner, const IsolationRule& expected, bool has_clock)
+      : runner_(runner), expected_(expected), has_clock_(has_clock) {}
 
   IsolationRule run() {
-    if (avoids_a(play_, {})) throw NoTables{};
+    if (avoids_a(runner_, {})) throw NoTables{};
     std::set<Millis> latencies{0, kLongestLatency};
     for (const auto& level : expected_.levels)
       latencies.insert({std::max<Millis>(level.first - 1, 0), level.first});
@@ -64,11 +64,11 @@ class Measurement {
     return isolation_after({"a", latency}, expected_.after_latency(latency));
   }
 
-  /// Mostly the guess is right, and two more looks confirm it.
+  /// Mostly the guess is right, and two more probes confirm it.
   Millis isolation_after(const Update& update, Millis guess) {
-    if (!avoids_a(play_, {update})) return 0;
+    if (!avoids_a(runner_, {update})) return 0;
     if (!has_clock_) return std::max(guess, shortest_isolation(expected_));
-    const auto lasts_beyond = [&](Millis time) { return avoids_a(play_, {update, Wait{time}}); };
+    const auto lasts_beyond = [&](Millis time) { return avoids_a(runner_, {update, Wait{time}}); };
     if (guess > 0 && lasts_beyond(guess - 1) && !lasts_beyond(guess)) return guess;
     if (lasts_beyond(kLongestWait)) throw NoTables{};
     Millis isolated = 0, available = kLongestWait;
@@ -93,7 +93,7 @@ class Measurement {
     find_levels(middle, isolation, high, isolation_at_high);
   }
 
-  const Runner& play_;
+  const Runner& runner_;
   const IsolationRule& expected_;
   bool has_clock_;
   IsolationRule measured_{.levels = {}, .is_modern = expected_.is_modern};
@@ -120,6 +120,9 @@ IsolationRule parse_tables(const std::string& text, model::Behaviour release) {
                             ? !std::exchange(after_failure, isolation)
                             : rule.levels.emplace(std::stoll(parts[1]), isolation).second;
     if (!is_new) throw FormError("--tables: " + parts[1].str() + " occurs twice");
+    if (parts[1] != "failure" && std::stoll(parts[1]) < rule.levels.rbegin()->first)
+      throw FormError("--tables: the latencies must ascend, but " + parts[1].str() + " follows " +
+                      std::to_string(rule.levels.rbegin()->first));
   }
   rule.after_failure = after_failure.value_or(rule.after_latency(latency_of_a_failure(release)));
   return rule;
@@ -132,28 +135,28 @@ std::string tables_as_text(const IsolationRule& rule) {
   return text + "failure:" + std::to_string(rule.after_failure);
 }
 
-IsolationRule measure_tables(const Runner& play, const IsolationRule& expected, bool has_clock) {
+IsolationRule measure_tables(const Runner& runner, const IsolationRule& expected, bool has_clock) {
   try {
-    return Measurement(play, expected, has_clock).run();
+    return Measurement(runner, expected, has_clock).run();
   } catch (const NoTables&) {
     return expected;
   }
 }
 
-bool isolates_for_ever(const Runner& play) {
+bool isolates_forever(const Runner& runner) {
   try {
-    return !avoids_a(play, {}) && avoids_a(play, {Update{"a", 0, true}, Wait{kLongestWait}});
+    return !avoids_a(runner, {}) && avoids_a(runner, {Update{"a", 0, true}, Wait{kLongestWait}});
   } catch (const NoTables&) {
     return false;
   }
 }
 
-bool never_isolates(const Runner& play) {
+bool never_isolates(const Runner& runner) {
   try {
     // If a gets no message while b has failed, the port isolates the wrong broker.
-    return !avoids_a(play, {Update{"a", kLongestLatency}}) &&
-           !avoids_a(play, {Update{"a", 0, true, false}}) &&
-           !avoids_a(play, {Update{"b", 0, true, false}});
+    return !avoids_a(runner, {Update{"a", kLongestLatency}}) &&
+           !avoids_a(runner, {Update{"a", 0, true, false}}) &&
+           !avoids_a(runner, {Update{"b", 0, true, false}});
   } catch (const NoTables&) {
     return false;
   }

@@ -14,14 +14,14 @@ std::string tables_as_text(const guarantees::IsolationRule& rule);
 /// The tables that the port follows. Without a clock, the answers show only which updates isolate,
 /// and the times come from `expected`. If the answers fit no tables, because the selection is
 /// wrong, the result is `expected`.
-guarantees::IsolationRule measure_tables(const guarantees::Runner& play,
+guarantees::IsolationRule measure_tables(const guarantees::Runner& runner,
                                          const guarantees::IsolationRule& expected, bool has_clock);
 
 /// Whether a failure still isolates a broker after the longest Wait.
-bool isolates_for_ever(const guarantees::Runner& play);
+bool isolates_forever(const guarantees::Runner& runner);
 
 /// Whether a broker keeps getting messages after the worst updates.
-bool never_isolates(const guarantees::Runner& play);
+bool never_isolates(const guarantees::Runner& runner);
 
 /// Says in one sentence where the tables first differ. nullopt: they isolate alike.
 std::optional<std::string> first_difference(const guarantees::IsolationRule& port,

@@ -12,10 +12,10 @@ using namespace guarantees;
 
 namespace {
 
-/// A port may start at a random queue, so one play of a scenario may miss a breach.
-constexpr std::size_t kPlaysOfAFixedScenario = 4, kPlaysOfASavedScenario = 30, kReplays = 100;
-/// A scenario is too slow only if it is so in each of these plays.
-constexpr int kPlaysOnASlowMachine = 3;
+/// A port may start at a random queue, so one run of a scenario may miss a breach.
+constexpr std::size_t kRunsOfAFixedScenario = 4, kRunsOfASavedScenario = 30, kReplays = 100;
+/// A scenario is too slow only if it is so in each of these runs.
+constexpr int kRunsOnASlowMachine = 3;
 /// Each crash or hang costs a new start of the adapter.
 constexpr std::size_t kMostFailuresToShrink = 30, kMostFailuresAfterAFinding = 20;
 /// The timeout once the port is known to hang. A finding is confirmed with the user's timeout.
@@ -37,19 +37,19 @@ class Trial {
 
   Verdict run() {
     const std::vector<NamedScenario> saved = saved_scenarios();
-    verdict_.never_isolates = options_.rule.isolates() && never_isolates(player_);
+    verdict_.never_isolates = options_.rule.isolates() && never_isolates(runner_);
     if (verdict_.never_isolates) return verdict_;
     if (options_.has_clock) adapter_.check_that_the_clock_stands_still(options_.rule);
-    verdict_.ignores_the_clock = options_.has_clock && isolates_for_ever(player_);
+    verdict_.ignores_the_clock = options_.has_clock && isolates_forever(runner_);
     compare_tables();
     if (verdict_.better_rule) return verdict_;
 
     auto& judged = verdict_.judged;
     for (const auto& [file, scenario] : saved)
-      judged.saved += examine(scenario, file, kPlaysOfASavedScenario);
-    if (options_.plays_fixed_scenarios) {
+      judged.saved += examine(scenario, file, kRunsOfASavedScenario);
+    if (options_.runs_fixed_scenarios) {
       for (const auto& [name, scenario] : fixed_scenarios(verdict_.rule, options_.has_clock))
-        judged.fixed += examine(scenario, "the scenario \"" + name + "\"", kPlaysOfAFixedScenario);
+        judged.fixed += examine(scenario, "the scenario \"" + name + "\"", kRunsOfAFixedScenario);
     }
     for (const auto& [name, text] : options_.corpus) {
       const proptests::InputReader bytes(reinterpret_cast<const std::uint8_t*>(text.data()),
@@ -96,7 +96,7 @@ class Trial {
 
   /// Wrong tables would make a right selection look wrong. So the port's own tables count.
   void compare_tables() {
-    const IsolationRule measured = measure_tables(player_, options_.rule, options_.has_clock);
+    const IsolationRule measured = measure_tables(runner_, options_.rule, options_.has_clock);
     verdict_.other_tables = first_difference(measured, options_.rule, options_.has_clock);
     if (!verdict_.other_tables) return;
     verdict_.rule = measured;
@@ -131,13 +131,13 @@ class Trial {
   }
 
   /// Without a clock of the adapter, an isolation could end in real time while a script runs.
-  std::optional<Answers> play(const Script& script) {
+  std::optional<Answers> run_script(const Script& script) {
     const auto timeout = is_impatient_ ? std::min(kShortTimeout, options_.adapter.timeout)
                                        : options_.adapter.timeout;
-    for (int plays = 0; plays < kPlaysOnASlowMachine; ++plays) {
-      LineAdapter::Played played = adapter_.play(script, timeout);
-      if (options_.has_clock || 2 * played.time.count() <= shortest_isolation(verdict_.rule))
-        return std::move(played.answers);
+    for (int runs = 0; runs < kRunsOnASlowMachine; ++runs) {
+      LineAdapter::Transcript transcript = adapter_.run(script, timeout);
+      if (options_.has_clock || 2 * transcript.time.count() <= shortest_isolation(verdict_.rule))
+        return std::move(transcript.answers);
     }
     return std::nullopt;
   }
@@ -149,12 +149,12 @@ class Trial {
   }
 
   /// Returns whether the scenario was judged.
-  bool examine(const Scenario& scenario, const std::string& source, std::size_t plays) {
+  bool examine(const Scenario& scenario, const std::string& source, std::size_t runs) {
     const Script script = script_of(scenario).value();
-    for (std::size_t done = 0; done < plays; ++done) {
+    for (std::size_t done = 0; done < runs; ++done) {
       verdict_.was_cut_short = adapter_.failures() > most_failures_;
       if (verdict_.was_cut_short) return done > 0;
-      const std::optional<Answers> answers = play(script);
+      const std::optional<Answers> answers = run_script(script);
       if (!answers) {
         if (done == 0) ++verdict_.too_slow;
         return done > 0;
@@ -184,7 +184,7 @@ class Trial {
     const auto has_same_origin = [&](const Script& other, const Breach& found) {
       return is_inherited(java, verdict_.rule, other, found) == inherited;
     };
-    const Search search{player_, verdict_.rule, guarantee, has_same_origin};
+    const Search search{runner_, verdict_.rule, guarantee, has_same_origin};
     const std::optional<Evidence> again = search.in(script, kReplays);
     if (!again) {
       ++verdict_.not_repeated;
@@ -209,7 +209,7 @@ class Trial {
 
   std::optional<Evidence> failure_in_a_new_process(const Script& script) {
     adapter_.restart();
-    return Search{player_, verdict_.rule, Guarantee::answers}.in(script, kPlaysOfASavedScenario);
+    return Search{runner_, verdict_.rule, Guarantee::answers}.in(script, kRunsOfASavedScenario);
   }
 
   /// A crash is always a finding. A hang must come again, because a paused machine looks the same.
@@ -217,7 +217,7 @@ class Trial {
                     const std::string& source) {
     const std::size_t most_failures = adapter_.failures() + kMostFailuresToShrink;
     const Runner for_a_while = [&](const Script& script) {
-      return adapter_.failures() < most_failures ? play(script) : std::nullopt;
+      return adapter_.failures() < most_failures ? run_script(script) : std::nullopt;
     };
     is_impatient_ = has_hung;
     const Evidence shrunk =
@@ -242,7 +242,7 @@ class Trial {
 
   const VerdictOptions& options_;
   LineAdapter adapter_;
-  const Runner player_ = [this](const Script& script) { return play(script); };
+  const Runner runner_ = [this](const Script& script) { return run_script(script); };
   Verdict verdict_;
   std::size_t most_failures_ = kMostFailuresToShrink + kMostFailuresAfterAFinding;
   bool is_impatient_ = false;

@@ -16,7 +16,7 @@ struct VerdictOptions {
   guarantees::IsolationRule rule;     ///< the release's tables, or the port's own
   bool has_clock = false;             ///< the adapter executes the line `wait`
 
-  bool plays_fixed_scenarios = true;
+  bool runs_fixed_scenarios = true;
   std::vector<support::TextFile> saved;   ///< the lines of earlier findings
   std::vector<support::TextFile> corpus;  ///< inputs of the guarantees' fuzzer
   std::uint64_t seed = 1, from = 0;       ///< the first random scenario is number `from`
@@ -54,7 +54,7 @@ struct Verdict {
   } judged;
   std::uint64_t next = 0;          ///< the number of the next random scenario
   std::uint64_t too_slow = 0;      ///< scenarios that were not judged, because real time had passed
-  std::uint64_t need_a_clock = 0;  ///< saved scenarios that were not played
+  std::uint64_t need_a_clock = 0;  ///< saved scenarios that were not run
   std::uint64_t not_repeated = 0;  ///< breaches that no replay has shown again
   bool ignores_the_clock = false;  ///< an isolation outlasts the longest `wait`
   bool was_cut_short = false;      ///< the adapter failed too often

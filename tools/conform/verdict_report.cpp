@@ -68,8 +68,8 @@ std::string VerdictReport::tables_text() const {
   text += "If the difference is intended, name the tables";
   text += options_.has_clock ? ":\n--tables " + tables_as_text(verdict_.rule)
                              : " with --tables. A run with --clock shows them.";
-  return "own finding, " + std::string(kTablesFinding) + ": the port follows other tables\n" +
-         indented(text);
+  return "own finding, " + std::string(kTablesFinding) +
+         ": the port uses different latency tables\n" + indented(text);
 }
 
 std::string VerdictReport::later_releases(const PortFinding& finding) const {
@@ -113,9 +113,9 @@ std::string VerdictReport::summary() const {
   const auto& judged = verdict_.judged;
   std::string text = scenarios(judged.total()) + ": " + std::to_string(judged.fixed) + " fixed, " +
                      std::to_string(judged.saved) + " saved, " + std::to_string(judged.corpus) +
-                     " of the corpus, " + std::to_string(judged.random) + " random";
+                     " from the corpus, " + std::to_string(judged.random) + " random";
   if (judged.random > 0)
-    text += "; to go on: --seed " + std::to_string(options_.seed) + " --from " +
+    text += "; to continue: --seed " + std::to_string(options_.seed) + " --from " +
             std::to_string(verdict_.next);
   text += "\n";
   if (!verdict_.failed_exit.empty())
@@ -131,9 +131,9 @@ std::string VerdictReport::summary() const {
             " took so long that an isolation could have ended.\n";
   if (verdict_.not_repeated > 0)
     text += "Not counted: " + scenarios(verdict_.not_repeated) +
-            " went wrong once, and in no replay.\n";
+            " failed once, but could not be reproduced.\n";
   if (verdict_.need_a_clock > 0)
-    text += "Not played: " + scenarios(verdict_.need_a_clock) +
+    text += "Not run: " + scenarios(verdict_.need_a_clock) +
             " of the saved ones can run only with --clock.\n";
   if (!options_.has_clock && verdict_.rule.isolates())
     text +=
@@ -153,7 +153,12 @@ std::string VerdictReport::text() const {
   std::vector<std::vector<std::string>> rows{{"guarantee", "verdict"}};
   for (const GuaranteeText& one : kGuarantees)
     rows.push_back({std::string(one.name), result_of(one.guarantee)});
-  return text + support::table(rows, 2) + "\n" + summary();
+  text += support::table(rows, 2) + "\n";
+  if (std::ranges::count(verdict_.findings, false, &PortFinding::is_inherited) > 0)
+    text += "own: a bug in the port, which the reference rule does not have\n";
+  if (std::ranges::count(verdict_.findings, true, &PortFinding::is_inherited) > 0)
+    text += "inherited: a defect that the port shares with the Java release of --rule\n";
+  return text + summary();
 }
 
 std::vector<std::string> VerdictReport::save(const std::string& folder) const {

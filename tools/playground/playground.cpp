@@ -49,7 +49,7 @@ extern "C" {
 
 [[noreturn, clang::import_module("page"), clang::import_name("fail")]] void fail(const char* text);
 
-// The C++ library for WebAssembly can't unwind the stack. So an exception goes straight to the
+// The C++ library for WebAssembly cannot unwind the stack. So an exception goes straight to the
 // page, which starts the module anew for each call.
 void* __cxa_allocate_exception(std::size_t size) { return std::malloc(size); }
 void __cxa_throw(void* thrown, void*, void*) { fail(static_cast<std::exception*>(thrown)->what()); }
@@ -65,15 +65,15 @@ int __cxa_thread_atexit(void (*)(void*), void*, void*) { return 0; }
 }
 
 /// Does what `sidestep simulate scenario.json --clients clients.json` does with these two texts.
-[[clang::export_name("play")]] const char* play(const char* scenario, const char* clients) {
-  simulator::PlayedScenario played{{"scenario", simulator::read_scenario(scenario)}, {}};
+[[clang::export_name("run")]] const char* run(const char* scenario, const char* clients) {
+  simulator::ScenarioRuns results{{"scenario", simulator::read_scenario(scenario)}, {}};
   json::array runs;
   for (const simulator::ClientConfig& client : simulator::read_clients(clients)) {
     const simulator::Statistics statistics =
-        simulator::simulate(played.scenario, client, simulator::PlayOptions{}.seed);
-    played.runs.push_back({client, statistics.summary()});
+        simulator::simulate(results.scenario, client, simulator::RunOptions{}.seed);
+    results.runs.push_back({client, statistics.summary()});
     runs.push_back(figures_of(statistics));
   }
-  return respond({{"report", simulator::scenario_report(played)}, {"runs", runs}});
+  return respond({{"report", simulator::scenario_report(results)}, {"runs", runs}});
 }
 }

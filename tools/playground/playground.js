@@ -32,7 +32,7 @@ function callSimulator(name, ...texts) {
 
 const javaRules = (await callSimulator("java_rules")).result;
 
-/** A text that is no number stays a text, so that the simulator refuses it. */
+/** A text that is not a number stays a text, so that the simulator refuses it. */
 const number = (text, factor = 1) => (/^-?\d+(\.\d+)?$/.test(text) ? text * factor : text);
 const milliseconds = (seconds) => number(seconds, 1000);
 
@@ -52,14 +52,17 @@ function scenario() {
 function client(side) {
   const rule = fields[side].value;
   if (!(rule in javaRules)) return { name: rule, rule };
+  const java = { name: rule, rule };
+  if (hasAttemptTimeout(side)) java.attempt_timeout = number(fields[side + "_cap"].value);
   if (!fields[side + "_switch"].checked)
-    return { name: rule + "-off", rule, settings: { send_latency_fault_enable: false } };
+    return { ...java, name: rule + "-off", settings: { send_latency_fault_enable: false } };
   const [latency, isolation] = tableFields(side).map((field) =>
     field.value.split(/[\s,]+/).filter(Boolean).map((entry) => number(entry)),
   );
-  return { name: rule, rule, settings: { latency_max: latency, not_available_duration: isolation } };
+  return { ...java, settings: { latency_max: latency, not_available_duration: isolation } };
 }
 
+const hasAttemptTimeout = (side) => fields[side].value === "modern";
 const tableFields = (side) => [fields[side + "_latency"], fields[side + "_isolation"]];
 
 function resetTables(side) {
@@ -101,6 +104,7 @@ function showControls() {
     const isJava = fields[side].value in javaRules;
     const latencySwitch = fields[side + "_switch"];
     showField(latencySwitch, isJava);
+    showField(fields[side + "_cap"], hasAttemptTimeout(side));
     for (const field of tableFields(side)) showField(field, isJava && latencySwitch.checked);
   }
 }
@@ -122,22 +126,22 @@ function sentence(clients, runs) {
     const failures = `${counts.join(" of ")} messages fail (${percent} %)`;
     return `${clients[side].name}, ${failures} and a send takes ${mean} ms`;
   });
-  return `With ${left}; with ${right}.`;
+  return `Simulated with ${left}; with ${right}.`;
 }
 
 let redraw = () => {};
 
 async function update() {
   showControls();
-  const [played, clients] = [scenario(), SIDES.map(client)];
-  const texts = [played, clients].map((value) => JSON.stringify(value));
+  const [simulated, clients] = [scenario(), SIDES.map(client)];
+  const texts = [simulated, clients].map((value) => JSON.stringify(value));
   part("command").textContent = command(...texts);
   form.ariaBusy = "true";
-  const { result, error } = await callSimulator("play", ...texts);
+  const { result, error } = await callSimulator("run", ...texts);
   part("sentence").textContent = error ?? sentence(clients, result.runs);
   part("sentence").classList.toggle("error", !result);
   part("report").textContent = result?.report ?? "";
-  redraw = () => drawPlots(form.querySelectorAll(".plots"), result?.runs ?? [], played.faults);
+  redraw = () => drawPlots(form.querySelectorAll(".plots"), result?.runs ?? [], simulated.faults);
   redraw();
   form.ariaBusy = "false";
 }

@@ -5,7 +5,7 @@ export const BROKERS = ["a", "b", "c"];
 
 /** How a broker ends an attempt, and after how many ms. A click takes the next entry. */
 export const HEALTH = {
-  quick: { latency: 5, failed: false },
+  fast: { latency: 5, failed: false },
   slow: { latency: 600, failed: false },
   dead: { latency: 10, failed: true },
 };
@@ -83,12 +83,12 @@ function isolationOf(broker, failed, before, after) {
 
 /** The module has one strategy, so a new Producer ends the one before. */
 export class Producer {
-  health = Object.fromEntries(BROKERS.map((name) => [name, "quick"]));
+  health = Object.fromEntries(BROKERS.map((name) => [name, "fast"]));
   /** The broker whose failure the next attempt retries; null: the next attempt is a first one. */
   last = null;
   /** What the latest action has done: {reason, result}, and for an attempt {search, row}. */
   event = {
-    reason: "Send a message, or play a scenario.",
+    reason: "Send a message, or run a scenario.",
     result: "Click a broker to make it slow or dead.",
   };
   #attempts = 0;
@@ -139,11 +139,11 @@ export class Producer {
 
   #resultAt(broker, before) {
     const { latency, failed } = HEALTH[this.health[broker]];
-    const answer = failed
+    const response = failed
       ? `Broker ${broker} refuses the connection.`
       : `Broker ${broker} stores the message in ${latency} ms.`;
     const isolation = isolationOf(broker, failed, before, this.state);
     const end = failed && !this.last ? ` The send fails after ${MOST_ATTEMPTS} attempts.` : "";
-    return answer + isolation + end;
+    return response + isolation + end;
   }
 }

@@ -1,5 +1,5 @@
 // The scenarios of the stepper. A step is a function of the Producer. A message may need retries:
-// the player makes them before the next step, so each scenario fits each rule.
+// the stepper makes them before the next step, so each scenario fits each rule.
 
 const send = (messages) => Array(messages).fill((producer) => producer.attempt());
 const wait = (ms) => (producer) => producer.wait(ms);
@@ -10,7 +10,7 @@ export const SCENARIOS = {
   "Isolation and return": [
     make("a", "slow"),
     ...send(3),
-    make("a", "quick"),
+    make("a", "fast"),
     wait(30000),
     ...send(4),
   ],

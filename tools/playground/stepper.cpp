@@ -130,7 +130,7 @@ std::variant<Stepper<Classic>, Stepper<Modern>> stepper(std::in_place_index<0>, 
 
 extern "C" {
 
-// The C++ library for WebAssembly can't unwind the stack. Only a defect of the page throws here.
+// The C++ library for WebAssembly cannot unwind the stack. Only a defect of the page throws here.
 void* __cxa_allocate_exception(std::size_t) { std::abort(); }
 void __cxa_throw(void*, void*, void*) { std::abort(); }
 

@@ -1,4 +1,4 @@
-// Connects stepper.html with the Producer, and plays the scenarios.
+// Connects stepper.html with the Producer, and runs the scenarios.
 import { BROKERS, HEALTH, Producer, brokerOf, seconds } from "./producer.js";
 import { SCENARIOS } from "./scenarios.js";
 
@@ -11,7 +11,7 @@ const fields = form.elements;
 const part = (name) => form.querySelector("." + name);
 
 let producer;
-/** The scenario that a change of the rule plays again: {name, steps}, with the steps that are left. */
+/** The scenario that a change of the rule runs again: {name, steps}, with the steps that are left. */
 let scenario = null;
 let timer = null;
 
@@ -100,19 +100,19 @@ function pause() {
   timer = null;
 }
 
-function playStep() {
+function runStep() {
   if (producer.last) producer.attempt();
   else scenario.steps.shift()(producer);
-  timer = isScenarioOpen() ? setTimeout(playStep, STEP_TIME) : null;
+  timer = isScenarioOpen() ? setTimeout(runStep, STEP_TIME) : null;
   show();
 }
 
-/** Starts anew, and plays the scenario if there is a name. */
+/** Starts anew, and runs the scenario if there is a name. */
 function start(name) {
   pause();
   producer = new Producer(fields.rule.value, fields.latencySwitch.checked);
   scenario = name ? { name, steps: [...SCENARIOS[name]] } : null;
-  if (scenario) playStep();
+  if (scenario) runStep();
 }
 
 /** The reader takes over from the scenario. */
@@ -127,7 +127,7 @@ const ACTIONS = {
     fields.latencySwitch.checked = true;
     start(name);
   },
-  pause: () => (timer === null ? playStep() : pause()),
+  pause: () => (timer === null ? runStep() : pause()),
   restart: () => start(),
   send() {
     leaveScenario();

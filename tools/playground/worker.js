@@ -1,4 +1,4 @@
-// Runs the simulator beside the page, so that a long run blocks no control.
+// Runs the simulator in the background, so that a long run blocks no control.
 // A message is {module, name, texts}: it calls a function of playground.cpp.
 // The reply is {result}, or {error} with a text.
 

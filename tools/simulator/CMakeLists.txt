@@ -6,7 +6,7 @@ add_library(sidestep_simulator STATIC
   client.cpp
   cluster.cpp
   comparison.cpp
-  play.cpp
+  runner.cpp
   producer.cpp
   random_scenario.cpp
   report.cpp

@@ -35,12 +35,12 @@ BalancerRule::Send& BalancerRule::send_of(std::int32_t slot) {
 }
 
 /// Each turn starts at random, so that the producers do not move in step.
-BalancerRule::Turn& BalancerRule::route_of(std::int32_t topic) {
-  Turn& route = routes_[topic];
+BalancerRule::Rotation& BalancerRule::route_of(std::int32_t topic) {
+  Rotation& route = routes_[topic];
   if (!route.brokers.empty()) return route;
   for (std::int32_t b = 0; b < context_->cluster.size(); ++b)
     route.brokers.push_back({0, static_cast<std::int32_t>(random_.below(INT32_MAX))});
-  route.turn = random_.below(route.brokers.size());
+  route.next_broker = random_.below(route.brokers.size());
   return route;
 }
 
@@ -121,8 +121,8 @@ core::SendAction BalancerRule::select_and_step(Time now, Send& send) {
   const core::Queue queue{broker, queues.next % queues.count};
   const core::SendAction action =
       step_loop(now, send, core::send_selected(queue, marks_[broker].tried));
-  if (action.kind == core::SendActionKind::attempt) {  // [ST-15]
-    send.route->turn = broker + 1;
+  if (action.kind == core::SendActionKind::attempt) {  // [ST-15] only an attempt advances
+    send.route->next_broker = broker + 1;
     queues.next = queue.id + 1;
   }
   return action;
@@ -131,14 +131,14 @@ core::SendAction BalancerRule::select_and_step(Time now, Send& send) {
 /// [ST-14] As in `strict`: the brokers that the send has not tried, or else the broker that it
 /// tried longest ago.
 void BalancerRule::find_candidates(const Send& send) {
-  const Turn& route = *send.route;
+  const Rotation& route = *send.route;
   const std::size_t size = route.brokers.size();
   marks_.assign(size, {});
   std::int32_t number = 0, oldest = INT32_MAX;
   for (const core::AttemptState& attempt : send.attempts)
     marks_[attempt.queue.broker] = core::mark_after(attempt, ++number);
   candidates_.clear();
-  for (std::size_t i = route.turn; i < route.turn + size; ++i) {
+  for (std::size_t i = route.next_broker; i < route.next_broker + size; ++i) {
     const std::size_t broker = i < size ? i : i - size;
     const core::Mark& mark = marks_[broker];
     if (route.brokers[broker].count == 0 || mark.excluded || mark.tried > oldest) continue;
@@ -149,7 +149,7 @@ void BalancerRule::find_candidates(const Send& send) {
 }
 
 /// The oracle must not lose by what the loop has not seen. So the forecast replaces the fault item,
-/// and the send waits for the answer.
+/// and the send waits for the response.
 void BalancerRule::trust_forecast(Time now, Send& send, std::size_t broker, Time forecast) {
   items_[broker] = {.last = core::AttemptResult::stored,
                     .latest = std::min(forecast / kMillisecond, core::kMaxCost),

@@ -30,23 +30,23 @@ class BalancerRule final : public SimulatedRule {
  private:
   /// What a topic has on one broker.
   struct Queues {
-    std::int32_t count = 0;  ///< 0: the topic can't be written on this broker
+    std::int32_t count = 0;  ///< 0: the topic cannot be written on this broker
     std::int32_t next = 0;
   };
-  struct Turn {
+  struct Rotation {
     std::vector<Queues> brokers;
-    std::size_t turn = 0;  ///< the broker that comes next
+    std::size_t next_broker = 0;
   };
   struct Send {
     core::SendState state;
-    Turn* route = nullptr;
+    Rotation* route = nullptr;
     std::vector<core::AttemptState> attempts;
-    /// by attempt; kNever: the balancer expects no answer to it, or no longer
+    /// by attempt; kNever: the balancer expects no response to it, or no longer
     std::vector<Time> awaited_since;
   };
 
   Send& send_of(std::int32_t slot);
-  Turn& route_of(std::int32_t topic);
+  Rotation& route_of(std::int32_t topic);
   /// Steps the send loop until its next action needs the caller.
   Step drive(Time now, Send& send, const core::SendEvent& event);
   /// Steps the send loop once, and shows the balancer the attempts that begin and end.
@@ -59,12 +59,12 @@ class BalancerRule final : public SimulatedRule {
   const SimulationContext* context_;
   support::SeededRandom random_;
   std::unique_ptr<Balancer> balancer_;
-  std::map<std::int32_t, Turn> routes_;  ///< by topic
-  std::vector<Send> sends_;              ///< by caller slot
-  std::vector<core::FaultItem> items_;   ///< by broker
-  core::Millis usual_wait_ = 0;          ///< [ST-36]
-  std::vector<core::Mark> marks_;        ///< by broker: a buffer for a selection
-  Candidates candidates_;                ///< another one
+  std::map<std::int32_t, Rotation> routes_;  ///< by topic
+  std::vector<Send> sends_;                  ///< by caller slot
+  std::vector<core::FaultItem> items_;       ///< by broker
+  core::Millis usual_wait_ = 0;              ///< [ST-36]
+  std::vector<core::Mark> marks_;            ///< by broker: a buffer for a selection
+  Candidates candidates_;                    ///< another one
 };
 
 }  // namespace sidestep::simulator

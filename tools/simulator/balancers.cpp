@@ -159,7 +159,7 @@ class PeakEwma final : public BalancerWith<PeakLatency> {
 };
 
 /// Knows the true state of every broker, takes the broker that confirms first, and waits for that
-/// answer. The oracle does not plan ahead, so it is a yardstick, and no proved limit.
+/// response. The oracle does not plan ahead, so it is a yardstick, not a proven bound.
 class Oracle final : public Balancer {
  public:
   using Balancer::Balancer;
@@ -176,7 +176,8 @@ class Oracle final : public Balancer {
     }
     // a hopeless attempt would take time from the other messages
     if (best || context().scenario.busy_cost > 0) return best;
-    avoid(candidates, [&](std::int32_t broker) { return cluster.broker(broker).silent(now); });
+    avoid(candidates,
+          [&](std::int32_t broker) { return cluster.broker(broker).unresponsive(now); });
     return BalancerChoice{candidates.front(), kNever};
   }
 };

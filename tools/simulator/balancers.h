@@ -43,7 +43,7 @@ class Balancer {
   /// choice.
   virtual std::optional<BalancerChoice> choose(Time now, Candidates& candidates) = 0;
 
-  /// An attempt that expects an answer has begun.
+  /// An attempt that expects a response has begun.
   void attempt_began(std::int32_t broker) { ++in_flight_[static_cast<std::size_t>(broker)]; }
   /// That attempt has ended after the time `took`. `stored`: the broker has confirmed the message.
   void attempt_ended(Time now, std::int32_t broker, bool stored, Time took) {

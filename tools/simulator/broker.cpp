@@ -48,7 +48,7 @@ BrokerReply SimulatedBroker::send(Time now, std::int32_t address, const BrokerRe
 
 Time SimulatedBroker::forecast(Time now) const {
   const Time arrived = now + network_delay();
-  if (!registered(arrived) || silent(arrived)) return kNever;
+  if (!registered(arrived) || unresponsive(arrived)) return kNever;
   const Time read = resumes_at(arrived), start = resumes_at(std::max(idle_at_, read));
   if (start == kNever || start - read > max_wait() || has(FaultKind::busy, read) || !writable(read))
     return kNever;

@@ -1,5 +1,5 @@
 // A broker as a queue: it stores one message after the other, and refuses those that waited too
-// long. The scenario has all its faults, so the answer to a request is known when the request
+// long. The scenario has all its faults, so the response to a request is known when the request
 // arrives.
 #pragma once
 
@@ -19,7 +19,7 @@ struct BrokerRequest {
   std::int32_t refusal = 0;  ///< the code with which every broker refuses this message; 0: none
 };
 
-/// What a producer sees of a request, and when. `at` is kNever if no answer comes.
+/// What a producer sees of a request, and when. `at` is kNever if no response comes.
 struct BrokerReply {
   Time at = kNever;
   core::ObservationKind what = core::ObservationKind::response;
@@ -39,8 +39,10 @@ class SimulatedBroker {
   /// For the oracle: how long a message that is sent at `now` waits for its confirmation, on
   /// average. kNever: no confirmation comes.
   Time forecast(Time now) const;
-  /// Whether the broker leaves sends without an answer.
-  bool silent(Time now) const { return has(FaultKind::grey, now) || has(FaultKind::mute, now); }
+  /// Whether the broker leaves sends without a response.
+  bool unresponsive(Time now) const {
+    return has(FaultKind::grey, now) || has(FaultKind::mute, now);
+  }
 
   /// Whether the name server lists the broker.
   bool registered(Time now) const {
@@ -66,7 +68,7 @@ class SimulatedBroker {
   /// The code with which the broker refuses a request at once; 0: none.
   std::int32_t error_code(Time read, const BrokerRequest& request);
   BrokerReply store(Time start);
-  /// Adds the time of the way back. If the process ends before it has answered, the connection is
+  /// Adds the time of the way back. If the process ends before it has responded, the connection is
   /// closed instead.
   BrokerReply deliver(Time arrived, BrokerReply reply) const;
 

@@ -12,10 +12,12 @@ namespace sidestep::simulator {
 
 namespace {
 
-void check_rule_name(const ClientConfig& client, const std::string& path) {
+/// `java_names`: how Java's rules can be named here. A file has a setting instead of "-off".
+void check_rule_name(const ClientConfig& client, const std::string& path,
+                     const std::string& java_names) {
   if (client.java() || client.balancer() || client.rule == "strict") return;
-  reject(path, "no such rule; give classic, modern, strict, or a balancer: " +
-                   support::join(balancer_names(), ", "));
+  reject(path,
+         "no such rule; use " + java_names + ", strict, " + support::join(balancer_names(), ", "));
 }
 
 void check_settings(const ClientConfig& client, const std::string& path) {
@@ -34,7 +36,7 @@ void check_settings(const ClientConfig& client, const std::string& path) {
 }
 
 void check_client(const ClientConfig& client, const std::string& path) {
-  check_rule_name(client, path + ".rule");
+  check_rule_name(client, path + ".rule", "classic, modern");
   check_settings(client, path + ".settings");
   if (client.attempt_timeout < 0 || client.attempt_timeout > 3'600'000)
     reject(path + ".attempt_timeout", "must be from 0 to 3600000 ms");
@@ -58,11 +60,11 @@ ClientConfig client_named(const std::string& name) {
     client.rule = name.substr(0, name.find('-'));
     client.settings.send_latency_fault_enable = false;
   }
-  check_rule_name(client, name);
+  check_rule_name(client, name, "classic, classic-off, modern, modern-off");
   return client;
 }
 
-std::string switch_note(const ClientConfig& client) {
+std::string isolation_note(const ClientConfig& client) {
   if (!client.java() || !client.settings.send_latency_fault_enable) return "";
   return client.name + ": sendLatencyFaultEnable is on (Java's default: off)\n";
 }

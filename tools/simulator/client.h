@@ -11,7 +11,7 @@
 
 namespace sidestep::simulator {
 
-/// The settings of the public classes, in ms. Unlike there, the switch is on by default.
+/// The settings of the public classes, in ms. Unlike there, isolation is on by default.
 struct RuleSettings {
   bool send_latency_fault_enable = true;
   std::optional<std::vector<std::int64_t>> latency_max{}, not_available_duration{};
@@ -36,12 +36,12 @@ struct ClientConfig {
   bool closes_on_timeout() const { return close_on_timeout.value_or(rule == "modern"); }
 };
 
-/// `name`: a rule or a balancer. `classic-off` and `modern-off` have the switch off. Throws
+/// `name`: a rule or a balancer. `classic-off` and `modern-off` disable isolation. Throws
 /// FormError.
 ClientConfig client_named(const std::string& name);
 
-/// A line that says so if the client has Java's latency switch on. Otherwise empty.
-std::string switch_note(const ClientConfig& client);
+/// A line that says so if the client has sendLatencyFaultEnable on. Otherwise empty.
+std::string isolation_note(const ClientConfig& client);
 
 /// Reads a JSON array of clients. Throws FormError naming the offending part.
 std::vector<ClientConfig> read_clients(std::string_view text);

@@ -9,8 +9,8 @@ namespace {
 
 constexpr std::int64_t kModerateLoad = 60;  ///< %
 
-const Summary& summary_of(const PlayedScenario& played, const char* client) {
-  return std::ranges::find(played.runs, client_named(client), &SimulationRun::client)->summary;
+const Summary& summary_of(const ScenarioRuns& results, const char* client) {
+  return std::ranges::find(results.runs, client_named(client), &SimulationRun::client)->summary;
 }
 
 /// Threads that wait send fewer messages while sends are slow, so their throughput counts. The
@@ -21,7 +21,7 @@ double times_slower(const Scenario& scenario, const Summary& mine, const Summary
   return std::max(1.0, mine.mean) / std::max(1.0, oracle.mean);
 }
 
-bool is_calm(const Scenario& scenario) {
+bool is_fault_free(const Scenario& scenario) {
   return scenario.faults.empty() && scenario.threads == 0 && scenario.load <= kModerateLoad;
 }
 
@@ -31,27 +31,28 @@ std::optional<double> median(std::vector<double> values) {
   return values[values.size() / 2];
 }
 
-void add_losses(Standing& standing, const PlayedScenario& played, const Summary& mine,
+void add_losses(Standing& standing, const ScenarioRuns& results, const Summary& mine,
                 const char* java) {
-  const Summary& theirs = summary_of(played, java);
+  const Summary& theirs = summary_of(results, java);
   const double more_failed = mine.failed_percent() - theirs.failed_percent();
   const double saved = std::max(0.0, -more_failed);
   const double needless = mine.stored_twice_percent() - theirs.stored_twice_percent() - saved;
-  if (more_failed > kNoise) standing.more_failures.push_back({&played, java, more_failed});
-  if (needless > kNoise) standing.needless_duplicates.push_back({&played, java, needless});
+  if (more_failed > kNoise) standing.more_failures.push_back({&results, java, more_failed});
+  if (needless > kNoise) standing.needless_duplicates.push_back({&results, java, needless});
 }
 
-Standing standing_of(const std::vector<PlayedScenario>& played, std::size_t client) {
-  Standing standing{played.front().runs[client].client.name};
-  const double weight = 1 / static_cast<double>(played.size());
+Standing standing_of(const std::vector<ScenarioRuns>& results, std::size_t client) {
+  Standing standing{results.front().runs[client].client.name};
+  const double weight = 1 / static_cast<double>(results.size());
   std::vector<double> differences;
-  for (const PlayedScenario& one : played) {
+  for (const ScenarioRuns& one : results) {
     const Summary& mine = one.runs[client].summary;
     standing.time *= std::pow(times_slower(one.scenario, mine, summary_of(one, kOracle)), weight);
     standing.failed_percent += weight * mine.failed_percent();
     standing.stored_twice_percent += weight * mine.stored_twice_percent();
     for (const char* java : kJavaClients) add_losses(standing, one, mine, java);
-    if (is_calm(one.scenario) && mine.queues_differ) differences.push_back(*mine.queues_differ);
+    if (is_fault_free(one.scenario) && mine.queues_differ)
+      differences.push_back(*mine.queues_differ);
   }
   std::ranges::stable_sort(standing.more_failures, std::greater(), &Loss::points);
   std::ranges::stable_sort(standing.needless_duplicates, std::greater(), &Loss::points);
@@ -67,10 +68,10 @@ std::vector<ClientConfig> with_baselines(std::vector<ClientConfig> clients) {
   return clients;
 }
 
-std::vector<Standing> compare(const std::vector<PlayedScenario>& played) {
+std::vector<Standing> compare(const std::vector<ScenarioRuns>& results) {
   std::vector<Standing> standings;
-  for (std::size_t client = 0; client < played.front().runs.size(); ++client)
-    standings.push_back(standing_of(played, client));
+  for (std::size_t client = 0; client < results.front().runs.size(); ++client)
+    standings.push_back(standing_of(results, client));
   return standings;
 }
 

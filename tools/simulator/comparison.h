@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "simulator/play.h"
+#include "simulator/runner.h"
 
 namespace sidestep::simulator {
 
@@ -42,8 +42,8 @@ struct Standing {
 /// Adds kJavaClients and kOracle to the clients that lack them.
 std::vector<ClientConfig> with_baselines(std::vector<ClientConfig> clients);
 
-/// A standing for each client; its losses point into `played`. `played` must not be empty, and its
-/// clients must be with_baselines().
-std::vector<Standing> compare(const std::vector<PlayedScenario>& played);
+/// A standing for each client; its losses point into `results`. `results` must not be empty, and
+/// its clients must be with_baselines().
+std::vector<Standing> compare(const std::vector<ScenarioRuns>& results);
 
 }  // namespace sidestep::simulator

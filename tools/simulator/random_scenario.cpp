@@ -63,8 +63,8 @@ void draw_topics(support::Random& random, Scenario& scenario) {
       if (!includes(some.brokers, broker_name(b))) others.brokers.push_back(broker_name(b));
     scenario.topics.insert(scenario.topics.end(), {some, others});
   }
-  // Oneway sends come only beside sends that get answers. Without answers, no rule but the oracle
-  // could notice a fault.
+  // Oneway sends come only together with sends that get responses. Without responses, no rule but
+  // the oracle could notice a fault.
   if (scenario.threads == 0 && random.percent(10))
     scenario.topics.push_back({.mode = core::Mode::oneway});
 }

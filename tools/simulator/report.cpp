@@ -64,9 +64,9 @@ std::string quoted(const std::string& text) {
   return out.str();
 }
 
-void write_run(std::ostream& out, const PlayedScenario& played, const SimulationRun& run) {
-  out << quoted(played.name) << ',' << played.scenario.brokers << ',' << played.scenario.load << ','
-      << quoted(run.client.name);
+void write_run(std::ostream& out, const ScenarioRuns& results, const SimulationRun& run) {
+  out << quoted(results.name) << ',' << results.scenario.brokers << ',' << results.scenario.load
+      << ',' << quoted(run.client.name);
 }
 
 void write_summary(std::ostream& out, const Summary& summary) {
@@ -121,18 +121,18 @@ std::string losses_report(const std::string& claim, const std::vector<Loss>& los
 
 }  // namespace
 
-std::string scenario_report(const PlayedScenario& played) {
-  const Scenario& scenario = played.scenario;
+std::string scenario_report(const ScenarioRuns& results) {
+  const Scenario& scenario = results.scenario;
   const std::size_t brokers = std::min(kShownBrokers, static_cast<std::size_t>(scenario.brokers));
-  std::string report = support::wrapped(played.name + ": " + scenario.about) +
+  std::string report = support::wrapped(results.name + ": " + scenario.about) +
                        counted(scenario.brokers, "broker") + ", " + senders(scenario) + "\n";
-  for (const SimulationRun& run : played.runs) report += switch_note(run.client);
+  for (const SimulationRun& run : results.runs) report += isolation_note(run.client);
   // Each client has a column. Those that do not fit go to a further table.
-  for (auto run = played.runs.begin(); run != played.runs.end();) {
+  for (auto run = results.runs.begin(); run != results.runs.end();) {
     std::vector<std::vector<std::string>> rows;
     for (const std::string& label : labels(brokers)) rows.push_back({label});
     std::string table;
-    for (; run != played.runs.end(); ++run) {
+    for (; run != results.runs.end(); ++run) {
       const std::vector<std::string> column = figures(*run, brokers);
       for (std::size_t i = 0; i < rows.size(); ++i) rows[i].push_back(column[i]);
       const std::string wider = support::table(rows, 1);
@@ -160,29 +160,29 @@ std::string comparison_report(const std::vector<Standing>& standings) {
          losses_report(first.client + " stores needless duplicates", first.needless_duplicates);
 }
 
-void write_summaries(std::ostream& out, const std::vector<PlayedScenario>& all) {
+void write_summaries(std::ostream& out, const std::vector<ScenarioRuns>& all) {
   out << "scenario,brokers,load,client,messages,failed,attempts,p50_ms,p90_ms,p99_ms,recovery_s,"
          "share_of_a,stored_90_ms,"
          "copies,stored_twice,mean_ms,per_second,queues_differ,threads\n";
-  for (const PlayedScenario& played : all) {
-    for (const SimulationRun& run : played.runs) {
-      write_run(out, played, run);
+  for (const ScenarioRuns& results : all) {
+    for (const SimulationRun& run : results.runs) {
+      write_run(out, results, run);
       write_summary(out, run.summary);
-      out << ',' << played.scenario.threads << '\n';
+      out << ',' << results.scenario.threads << '\n';
     }
   }
 }
 
-void write_seconds(std::ostream& out, const std::vector<PlayedScenario>& all) {
+void write_seconds(std::ostream& out, const std::vector<ScenarioRuns>& all) {
   std::int64_t brokers = 0;
-  for (const PlayedScenario& played : all) brokers = std::max(brokers, played.scenario.brokers);
+  for (const ScenarioRuns& results : all) brokers = std::max(brokers, results.scenario.brokers);
   out << "scenario,brokers,load,client,second,messages,failed,p50_ms,p90_ms,p99_ms";
   for (std::int64_t b = 0; b < brokers; ++b) out << ",to_" << broker_name(b);
   out << '\n';
-  for (const PlayedScenario& played : all) {
-    for (const SimulationRun& run : played.runs) {
+  for (const ScenarioRuns& results : all) {
+    for (const SimulationRun& run : results.runs) {
       for (std::size_t i = 0; i < run.seconds.size(); ++i) {
-        write_run(out, played, run);
+        write_run(out, results, run);
         out << ',' << i;
         write_second(out, run.seconds[i], static_cast<std::size_t>(brokers));
         out << '\n';

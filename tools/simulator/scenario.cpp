@@ -94,9 +94,9 @@ void check_brokers(const Scenario& scenario, const std::vector<std::string>& nam
                    const std::string& path) {
   for (std::size_t i = 0; i < names.size(); ++i) {
     if (!is_broker(names[i], scenario.brokers))
-      reject(
-          path + "[" + std::to_string(i) + "]",
-          "\"" + names[i] + "\" is no broker: they are a to " + broker_name(scenario.brokers - 1));
+      reject(path + "[" + std::to_string(i) + "]", "\"" + names[i] +
+                                                       "\" is not a broker: the brokers are a to " +
+                                                       broker_name(scenario.brokers - 1));
   }
 }
 
@@ -119,7 +119,7 @@ void check_topic(const Scenario& scenario, const Topic& topic, const std::string
            "async sends are not simulated; give sync or oneway");
   if (topic.mode.value_or(scenario.mode) == core::Mode::oneway && scenario.threads > 0)
     reject(topic.mode ? path + ".mode" : "mode",
-           "threads can't wait for oneway sends; use load instead of threads");
+           "threads cannot wait for oneway sends; use load instead of threads");
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// What a simulation plays: brokers, their load, and the faults that happen to them. JSON form:
+// What a simulation runs: brokers, their load, and the faults that happen to them. JSON form:
 // docs/simulator.md.
 #pragma once
 
@@ -19,11 +19,11 @@ enum class FaultKind : std::uint8_t {
   /// broker joins later
   down,
   new_master,  ///< as `down`; afterwards the broker has another address
-  grey,        ///< answers heartbeats, but neither stores nor answers sends
-  mute,        ///< stores messages and answers heartbeats, but answers no sends
-  busy,        ///< answers every send with "system busy"
-  error,       ///< answers with `code`: every send, or one in `one_in`
-  slow,        ///< answers `delay` ms late: every answer, or one in `one_in`
+  grey,        ///< responds to heartbeats, but ignores sends
+  mute,        ///< stores messages and responds to heartbeats, but not to sends
+  busy,        ///< responds to every send with "system busy"
+  error,       ///< responds with `code`: every send, or one in `one_in`
+  slow,        ///< responds `delay` ms late: every response, or one in `one_in`
   weak,        ///< stores only `rate` messages a second
   read_only,   ///< no topic can be written on these brokers
   queues,      ///< each topic has `queues` queues on these brokers
@@ -64,8 +64,8 @@ struct Scenario {
   std::int64_t rate = 500;   ///< messages a second that a broker stores
   /// % of the time for storing a message that is exponentially distributed; the rest is fixed
   std::int64_t spread = 0;
-  std::int64_t busy_after = 200;  ///< ms in a broker's queue after which it answers "system busy"
-  /// what this answer costs the broker, in % of the time for storing a message
+  std::int64_t busy_after = 200;  ///< ms in a broker's queue after which it returns "system busy"
+  /// what this response costs the broker, in % of the time for storing a message
   std::int64_t busy_cost = 0;
   std::int64_t round_trip_us = 500;  ///< from a producer to a broker and back
   std::int64_t producers = 20;

@@ -63,7 +63,7 @@ void SimulatedSends::begin(Time now, const Message& message) {
   at(slot) = {.message = message,
               .oneway = options_.oneway,
               .began = now,
-              .answers = at(slot).answers,
+              .responses = at(slot).responses,
               .timers = at(slot).timers};
   if (message.refusal == 0) context_->statistics.begun(now);
   advance(now, slot, rule_->start(now, slot, message.topic, options_));
@@ -71,7 +71,7 @@ void SimulatedSends::begin(Time now, const Message& message) {
 
 void SimulatedSends::on_response(Time now, const Task& task) {
   Send& send = at(task.subject);
-  if (send.answers != task.generation) return;
+  if (send.responses != task.generation) return;
   send.connection.reset();
   advance(now, task.subject, rule_->report(now, task.subject, task.attempt, task.what, task.code));
 }
@@ -79,8 +79,8 @@ void SimulatedSends::on_response(Time now, const Task& task) {
 void SimulatedSends::timer(Time now, const Task& task) {
   Send& send = at(task.subject);
   if (send.timers != task.generation) return;
-  const std::optional<std::int32_t> silent = std::exchange(send.connection, std::nullopt);
-  if (silent && closes_on_timeout_) close_connection(now, *silent);
+  const std::optional<std::int32_t> unresponsive = std::exchange(send.connection, std::nullopt);
+  if (unresponsive && closes_on_timeout_) close_connection(now, *unresponsive);
   advance(now, task.subject, rule_->timer(now, task.subject));
 }
 
@@ -90,9 +90,9 @@ void SimulatedSends::close_connection(Time now, std::int32_t broker) {
   for (std::int32_t slot = 0; slot < std::ssize(sends_); ++slot) {
     if (at(slot).connection != broker) continue;
     at(slot).connection.reset();
-    ++at(slot).answers;
+    ++at(slot).responses;
     ++at(slot).timers;
-    add_answer(slot, at(slot).attempt, {now, core::ObservationKind::send_failed});
+    add_response(slot, at(slot).attempt, {now, core::ObservationKind::send_failed});
   }
 }
 
@@ -108,7 +108,7 @@ void SimulatedSends::advance(Time now, std::int32_t slot, Step step) {
     } else if (step.query != Query::none) {
       step = query_route(now, slot, step.query);
     } else {
-      return set_timer(deadline_of(step, now), slot);  // [ST-26]
+      return set_timer(deadline_of(step, now), slot);  // [ST-26] the rule asks to wait
     }
   }
 }
@@ -118,7 +118,8 @@ std::optional<Step> SimulatedSends::attempt(Time now, std::int32_t slot, const S
     return rule_->report(now, slot, step.attempt, what, 0);
   };
   const Time deadline = deadline_of(step, now);
-  if (deadline <= now) return ends_with(ObservationKind::no_time);  // [SL-22]
+  // [SL-22] With no time left, the attempt fails before anything reaches the broker.
+  if (deadline <= now) return ends_with(ObservationKind::no_time);
   const std::int32_t broker = broker_number(step.broker);
   Send& send = at(slot);
   send.attempt = step.attempt;
@@ -132,8 +133,8 @@ std::optional<Step> SimulatedSends::attempt(Time now, std::int32_t slot, const S
     if (java_) send.connection = broker;
   }
   const bool in_time = reply.at < deadline;
-  // [ST-34] only Java ignores a late answer
-  if (in_time || (!java_ && reply.at != kNever)) add_answer(slot, step.attempt, reply);
+  // [ST-34] only Java ignores a late response
+  if (in_time || (!java_ && reply.at != kNever)) add_response(slot, step.attempt, reply);
   if (!in_time) set_timer(deadline, slot);
   return std::nullopt;
 }
@@ -156,7 +157,7 @@ BrokerReply SimulatedSends::transmit(Time now, Send& send, std::int32_t broker,
   return reply;
 }
 
-/// The name server answers at once. It has no route that could stand in for the topic's.
+/// The name server responds at once. It has no route that could stand in for the topic's.
 Step SimulatedSends::query_route(Time now, std::int32_t slot, Query query) {
   if (query == Query::topic && routes_->query_route(now, at(slot).message.topic))
     return rule_->looked_up(now, slot, std::nullopt);
@@ -167,7 +168,7 @@ Step SimulatedSends::query_route(Time now, std::int32_t slot, Query query) {
 /// message.
 void SimulatedSends::finish(Time now, std::int32_t slot, bool is_confirmed) {
   Send& send = at(slot);
-  ++send.answers;
+  ++send.responses;
   const bool oneway_stored = send.oneway && send.copies > 0;
   const bool stored = oneway_stored || is_confirmed;
   if (send.message.refusal == 0)
@@ -178,9 +179,10 @@ void SimulatedSends::finish(Time now, std::int32_t slot, bool is_confirmed) {
     context_->tasks.add(next, {.kind = TaskKind::message, .producer = producer_});
 }
 
-void SimulatedSends::add_answer(std::int32_t slot, std::int32_t attempt, const BrokerReply& reply) {
+void SimulatedSends::add_response(std::int32_t slot, std::int32_t attempt,
+                                  const BrokerReply& reply) {
   context_->tasks.add(reply.at, {TaskKind::response, reply.what, reply.code, attempt, producer_,
-                                 slot, at(slot).answers});
+                                 slot, at(slot).responses});
 }
 
 void SimulatedSends::set_timer(Time due, std::int32_t slot) {

@@ -40,10 +40,10 @@ class SimulatedSends {
     Time began = 0;
     std::int32_t copies = 0;  ///< how many of its attempts the brokers store
     Time stored_at = kNever;  ///< the first of these copies
-    /// Java: the broker on whose connection the send waits for an answer
+    /// Java: the broker on whose connection the send waits for a response
     std::optional<std::int32_t> connection{};
-    /// the generation of its answers; it grows when the send gives up all open attempts
-    std::uint32_t answers = 0;
+    /// the generation of its responses; it grows when the send gives up all open attempts
+    std::uint32_t responses = 0;
     /// the generation of its timer; it grows with each action of the rule
     std::uint32_t timers = 0;
   };
@@ -63,7 +63,7 @@ class SimulatedSends {
   void close_connection(Time now, std::int32_t broker);
   Step query_route(Time now, std::int32_t slot, Query query);
   void finish(Time now, std::int32_t slot, bool is_confirmed);
-  void add_answer(std::int32_t slot, std::int32_t attempt, const BrokerReply& reply);
+  void add_response(std::int32_t slot, std::int32_t attempt, const BrokerReply& reply);
   void set_timer(Time due, std::int32_t slot);
 
   SimulationContext* context_;

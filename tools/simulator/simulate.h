@@ -1,4 +1,4 @@
-// Plays one scenario, in which all producers are the same client.
+// Runs one scenario, in which all producers are the same client.
 #pragma once
 
 #include <cstdint>

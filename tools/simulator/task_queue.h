@@ -20,13 +20,13 @@ enum class TaskKind : std::uint8_t { message, refused_message, response, timer, 
 /// the member.
 struct Task {
   TaskKind kind = TaskKind::message;
-  core::ObservationKind what = core::ObservationKind::response;  ///< answer
-  std::int32_t code = 0;                                         ///< answer
-  std::int32_t attempt = 0;  ///< answer: the number of the attempt; 0: the last one
+  core::ObservationKind what = core::ObservationKind::response;  ///< response
+  std::int32_t code = 0;                                         ///< response
+  std::int32_t attempt = 0;  ///< response: the number of the attempt; 0: the last one
   std::uint32_t producer = 0;
-  /// refused_message: the fault; answer, timer: the caller slot; query_route: the topic
+  /// refused_message: the fault; response, timer: the caller slot; query_route: the topic
   std::int32_t subject = 0;
-  /// answer, timer, query_route: the task is stale unless it has the subject's generation
+  /// response, timer, query_route: the task is stale unless it has the subject's generation
   std::uint32_t generation = 0;
 };
 

@@ -66,7 +66,7 @@ top.document.body.append("[[" + btoa(encodeURIComponent(JSON.stringify(found))) 
 
 
 def measured(page, width, *options):
-    """What Chromium draws for this text. The page is in a frame, because a window can't be as
+    """What Chromium draws for this text. The page is in a frame, because a window cannot be as
     narrow as a phone."""
     with tempfile.TemporaryDirectory() as home:
         file = pathlib.Path(home, "page.html")

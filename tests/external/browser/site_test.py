@@ -19,7 +19,7 @@ from playwright.sync_api import expect, sync_playwright
 SITE, SCREENSHOTS, BIN = (pathlib.Path(sys.argv.pop(1)).resolve() for _ in range(3))
 PHONE, DESKTOP = {"width": 360, "height": 740}, {"width": 1400, "height": 900}
 LAPTOP = {"width": 1366, "height": 650}  # what a browser leaves of 768 lines
-README = pathlib.Path(__file__).resolve().parents[3] / "README.md"
+PLAYGROUND = pathlib.Path(__file__).resolve().parents[3] / "docs/playground.md"
 PAGES = sorted(
     str(file.relative_to(SITE)) for file in SITE.rglob("*.html") if file.name != "404.html"
 )
@@ -31,7 +31,7 @@ SHOWN = (
     "docs/test-your-client.html",
     "docs/java-advice.html",
 )
-# The theme draws each diagram into a closed shadow tree, which a test can't read.
+# The theme draws each diagram into a closed shadow tree, which a test cannot read.
 OPEN_SHADOWS = (
     "const attach = Element.prototype.attachShadow; Element.prototype.attachShadow = function () {"
     " return attach.call(this, {mode: 'open'}); };"
@@ -153,7 +153,7 @@ class Site(unittest.TestCase):
             tab.clock.fast_forward(10_000)
         self.fail("the scenario does not end")
 
-    def test_the_stepper_plays_each_scenario_with_both_rules(self):
+    def test_the_stepper_runs_each_scenario_with_both_rules(self):
         tab = self.stepper()
         in_turn = "a/0 a/1 b/0 b/1 c/0 c/1 a/0"
         # The queues, a part of the last reason, and the broken guarantees.
@@ -228,7 +228,7 @@ class Site(unittest.TestCase):
         press("Pause")
         tab.clock.fast_forward(10_000)
         self.assertEqual(tab.locator(".chosen").text_content(), "a/0")
-        press("a is quick")
+        press("a is fast")
         press("Send a message")
         self.assertEqual(tab.locator(".taken").text_content(), "1a/1")
         self.assertEqual(cells(".applies"), ["from 550 ms", "30 s"])
@@ -238,7 +238,7 @@ class Site(unittest.TestCase):
         self.assertEqual(cells("tr.isolated"), [])
 
         tab.get_by_role("checkbox", name="sendLatencyFaultEnable").first.press("Space")
-        for name in "a is quick", "a is slow", "Send a message", "Retry the message":
+        for name in "a is fast", "a is slow", "Send a message", "Retry the message":
             press(name)
         self.assertEqual(tab.locator(".chosen").text_content(), "a/0 b/0")
         self.assertEqual(cells("tr.isolated") + cells(".applies"), [])
@@ -280,6 +280,7 @@ class Site(unittest.TestCase):
         sentences = [self.settled(tab)]
         for change in (
             lambda: tab.get_by_role("slider", name="Load").fill("70"),
+            lambda: tab.fill("#left_cap", "0"),
             lambda: tab.select_option("#fault", "slow"),
             lambda: tab.select_option("#left", "classic"),
             lambda: tab.fill("#left_isolation", "0 0 500 500 500 500 500"),
@@ -295,12 +296,14 @@ class Site(unittest.TestCase):
         link.goto(tab.url)
         self.assertEqual(self.settled(link), sentences[-1])
 
-    def test_the_playground_starts_with_the_figures_of_the_readme(self):
+    def test_the_playground_starts_with_the_figures_of_its_page(self):
         tab = self.tab(DESKTOP)
         tab.goto(self.address + "docs/playground.html")
-        java, strict = re.findall(r"\((\S+ %)\)", self.settled(tab))
-        self.assertIn(java, README.read_text(encoding="utf-8"))
-        self.assertEqual(strict, "0.00 %")
+        java, strict = re.findall(r"\(0\.00 %\) and a send takes (\S+ ms)", self.settled(tab))
+        self.assertIn(
+            f"{java} for Java and {strict} for `strict`", PLAYGROUND.read_text(encoding="utf-8")
+        )
+        expect(tab.locator("#right_cap")).to_be_hidden()
         expect(tab.locator("#left_latency")).to_be_visible()
         expect(tab.locator("#right_latency")).to_be_hidden()
         expect(tab.locator("#right_switch")).to_be_hidden()
@@ -317,7 +320,7 @@ class Site(unittest.TestCase):
         ):
             with self.subTest(settings):
                 tab.goto(f"{self.address}docs/playground.html?{settings}")
-                # The command adds the path to a strategy's error, which WebAssembly can't catch.
+                # The command adds the path to a strategy's error, which WebAssembly cannot catch.
                 path = "[0].settings." if settings.startswith("left_latency") else ""
                 self.assertIn(f".json: {path}{self.settled(tab)}\n", self.native(tab).stderr)
                 expect(tab.locator(".plots canvas")).to_have_count(0)

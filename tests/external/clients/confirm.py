@@ -1,4 +1,4 @@
-"""Plays the cases in which clients failed again, on real servers, and says whether the same symptom
+"""Runs the cases in which clients failed again, on real servers, and says whether the same symptom
 shows.
 
 confirm() is the interface. It runs this file in new namespaces, each with a cluster: stdin has a
@@ -40,7 +40,7 @@ UNCLEAR = re.compile(
 )
 # a crash and a hang are one kind: a Java program may end long after its exception
 FAILURES = re.compile("fails each|MiB")
-OWN_REQUIREMENTS = {"quick": "DL-13", "spread": "DL-12", "one_id": "DL-25"}
+OWN_REQUIREMENTS = {"fast": "DL-13", "spread": "DL-12", "one_id": "DL-25"}
 MOVES = "messages leave their key's queue"
 UNNOTICED = "while the name server still lists the killed broker"
 
@@ -52,7 +52,7 @@ def ending(suspect):
         return []
     states = {
         server: step["state"]
-        for step in suspect["played"]["steps"]
+        for step in suspect["definition"]["steps"]
         if step["do"] == "state" and not step.get("once")
         for server in step["servers"]
     }
@@ -74,13 +74,13 @@ def kills_a_broker(suspect):
     )
 
 
-def why_unplayable(suspect):
-    """None if real servers can play the case for this client."""
+def why_unsupported(suspect):
+    """None if real servers can run the case for this client."""
     states = {step.get("state") for step in changes(suspect)}
     if "busy" in states and suspect["grpc"]:
-        return 'we found no way to make a real proxy answer "too many requests"'
+        return 'we found no way to make a real proxy return "too many requests"'
     if "pieces" in states:
-        return "we found no way to make a real server pause within an answer"
+        return "we found no way to make a real server pause within a response"
     return None
 
 
@@ -92,17 +92,17 @@ class Send:
     key: str
     began: float
     ended: float = 0
-    answers: int = 0
+    results: int = 0
     error: str = None
     order: str = ""  # of the brokers in the route
 
 
 class ProgramFailure(Exception):
-    """The program has crashed, hangs, or can't send at all [DL-16]."""
+    """The program has crashed, hangs, or cannot send at all [DL-16]."""
 
 
-class Play:
-    """One client in one case. steps() pauses before each change of the cluster, so that many plays
+class Run:
+    """One client in one case. steps() pauses before each change of the cluster, so that many runs
     can share the change."""
 
     numbers = itertools.count()
@@ -111,12 +111,12 @@ class Play:
     def __init__(self, suspect, cluster, suffix):
         self.suspect, self.case, self.cluster, self.suffix = (
             suspect,
-            suspect["played"],
+            suspect["definition"],
             cluster,
             suffix,
         )
         self.process, self.failure, self.changed_at = None, None, time.monotonic()
-        self.sends, self.answered = {}, threading.Condition()
+        self.sends, self.result_arrived = {}, threading.Condition()
         # requirement, the words that name the symptom, figure, whether the symptom shows
         self.findings = []
         self.offered, self.of_processes = collections.defaultdict(set), []
@@ -170,8 +170,10 @@ class Play:
             burst = [self.write(TOPICS[0]) for _ in range(step.get("burst", 0))]
             topics = [*step.get("other_topics", []), TOPICS[0]]
             first = burst[0] if burst else self.write(topics[0])
-            with self.answered:
-                self.answered.wait_for(lambda: first.answers or self.process.poll() is not None, 10)
+            with self.result_arrived:
+                self.result_arrived.wait_for(
+                    lambda: first.results or self.process.poll() is not None, 10
+                )
         self.wait()
         failed = self.count(burst, "first sends fail", lambda send: send.error is not None)
         self.findings.append(("DL-26", *failed))
@@ -197,16 +199,16 @@ class Play:
         for line in open(
             process.stdout.fileno(), encoding="utf-8", errors="replace", closefd=False
         ):
-            if (answer := re.match(r"(ok|error) (msg-\d+)x* ?(.*)", line)) and (
-                send := self.sends.get(answer[2])
+            if (result := re.match(r"(ok|error) (msg-\d+)x* ?(.*)", line)) and (
+                send := self.sends.get(result[2])
             ):
-                with self.answered:
-                    if not send.answers:
+                with self.result_arrived:
+                    if not send.results:
                         send.ended, send.error = time.monotonic(), (
-                            None if answer[1] == "ok" else answer[3].strip()[:300]
+                            None if result[1] == "ok" else result[3].strip()[:300]
                         )
-                    send.answers += 1
-                    self.answered.notify()
+                    send.results += 1
+                    self.result_arrived.notify()
 
     def write(self, topic, key="", size=0):
         name = f"msg-{next(self.numbers)}"
@@ -227,15 +229,15 @@ class Play:
         return send
 
     def wait(self):
-        with self.answered:
-            while not all(send.answers for send in self.sends.values()):
-                if not self.answered.wait(1) and self.process.poll() is not None:
+        with self.result_arrived:
+            while not all(send.results for send in self.sends.values()):
+                if not self.result_arrived.wait(1) and self.process.poll() is not None:
                     raise ProgramFailure(f"ends with the status {self.process.returncode}")
                 if (
                     time.monotonic() - max(send.ended or send.began for send in self.sends.values())
                     > SILENCE
                 ):
-                    raise ProgramFailure(f"gives no answer within {SILENCE} s")
+                    raise ProgramFailure(f"prints no result within {SILENCE} s")
 
     def places(self, send):
         """A proxy chooses the queue, so only the broker counts for gRPC."""
@@ -328,7 +330,7 @@ class Play:
                 slowest,
             )
         if expectation == "one_copy":
-            time.sleep(3)  # late copies
+            time.sleep(3)  # late duplicates
             return self.count(
                 sends, "messages are stored twice", lambda send: len(self.places(send)) > 1
             )
@@ -342,7 +344,7 @@ class Play:
             return self.count(
                 sends, "sends use the old route", lambda send: self.leaves(send, route)
             )
-        if expectation == "quick":
+        if expectation == "fast":
             waits = [
                 send.ended - send.began for send in sends if send.ended - send.began > LONG_WAIT
             ]
@@ -425,8 +427,8 @@ class Play:
         """The status and the figure. Only the symptom of the figure `suspicion` counts."""
         if suspicion.startswith("the program"):
             if not self.failure:
-                # the failure may have come in the ending, which was not played
-                return "not shown", "the program answers each send"
+                # the failure may have come in the ending, which was not run
+                return "not shown", "the program reports each send"
             is_same = FAILURES.findall(self.failure)[:1] == FAILURES.findall(suspicion)[:1]
             return "confirmed" if is_same else "not shown", self.failure
         same = [
@@ -448,14 +450,14 @@ class Play:
         }
 
 
-def play_together(cluster, suspects, suffix, other_way):
-    """Plays cases whose changes all begin the same list. `suffix` makes the names of special topics
+def run_together(cluster, suspects, suffix, other_way):
+    """Runs cases whose changes all begin the same list. `suffix` makes the names of special topics
     new. Returns the verdicts."""
     script = max((changes(suspect) for suspect in suspects), key=len)
     cluster.heal([topic + suffix for step in script for topic in step.get("topics", [])])
-    plays = [Play(suspect, cluster, suffix) for suspect in suspects]
-    running, timer = [play.steps() for play in plays], None
-    with concurrent.futures.ThreadPoolExecutor(len(plays)) as pool:
+    runs = [Run(suspect, cluster, suffix) for suspect in suspects]
+    running, timer = [run.steps() for run in runs], None
+    with concurrent.futures.ThreadPoolExecutor(len(runs)) as pool:
         for step in [*script, None]:
             if not any(list(pool.map(lambda steps: next(steps, False), running))):
                 break
@@ -476,11 +478,11 @@ def play_together(cluster, suspects, suffix, other_way):
                 time.sleep(SETTLE)
     if timer:
         timer.join()
-    return [play.verdicts() for play in plays]
+    return [run.verdicts() for run in runs]
 
 
 def work(folder, scenes):
-    """Plays again what the first play has not confirmed."""
+    """Runs again what the first run has not confirmed."""
     cluster = real_cluster.Cluster(folder)
     for number, suspects in enumerate(scenes):
         for is_last in (False, True):
@@ -489,7 +491,7 @@ def work(folder, scenes):
             other_way = is_last or suspects[0]["case"] == "rolling-restart"
             try:
                 verdicts, again = (
-                    play_together(cluster, suspects, f"{number}x{is_last:d}", other_way),
+                    run_together(cluster, suspects, f"{number}x{is_last:d}", other_way),
                     [],
                 )
             except Failed as error:
@@ -534,7 +536,7 @@ def scenes_of(suspects):
     return scenes
 
 
-def play_scenes(waiting, lock):
+def run_scenes(waiting, lock):
     """Starts a cluster, and gives it scenes until `waiting` has no more."""
     command = [*real_cluster.ISOLATED_PYTHON, os.path.abspath(__file__)]
     with (
@@ -560,17 +562,17 @@ def play_scenes(waiting, lock):
 
 def confirm(suspects, afresh=False):
     """Returns {(client, case, requirement): (status, figure)}. A suspect has a client, a case, the
-    case as it was played, and the figure of each violated requirement. Plays only what the cache
+    case as it was run, and the figure of each violated requirement. Runs only what the cache
     lacks, or everything with `afresh`. Raises Failed."""
     if afresh and os.path.exists(CACHE):
         os.remove(CACHE)
     names = {name_of(each, own): each for each in suspects for own in each["figures"]}
-    unplayable = {
+    unsupported = {
         name: ("not shown", reason)
         for name, each in names.items()
-        if (reason := why_unplayable(each))
+        if (reason := why_unsupported(each))
     }
-    known = cached() | unplayable
+    known = cached() | unsupported
     waiting = [
         each for each in suspects if any(name_of(each, own) not in known for own in each["figures"])
     ]
@@ -578,8 +580,8 @@ def confirm(suspects, afresh=False):
         real_cluster.jars()
         count = min(CLUSTERS, len(scenes))
         with concurrent.futures.ThreadPoolExecutor(count) as pool:
-            list(pool.map(play_scenes, [iter(scenes)] * count, [threading.Lock()] * count))
-    known = cached() | unplayable
+            list(pool.map(run_scenes, [iter(scenes)] * count, [threading.Lock()] * count))
+    known = cached() | unsupported
     if missing := [name for name in names if name not in known]:
         raise Failed(
             f"the real servers gave no verdict for: {', '.join(missing)}. Read the error above, and"

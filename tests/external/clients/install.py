@@ -123,7 +123,7 @@ def maven(client, program, out):
     ]
     # A check starts about 50 processes. They start faster from an archive of the classes that one
     # case has loaded.
-    play = [
+    check_command = [
         SIDESTEP,
         "check",
         "--only",
@@ -134,7 +134,7 @@ def maven(client, program, out):
         program.stem,
     ]
     # the grade does not matter here
-    subprocess.run(play, cwd=out, stdout=subprocess.DEVNULL, check=False)
+    subprocess.run(check_command, cwd=out, stdout=subprocess.DEVNULL, check=False)
     run(
         [
             *java,

@@ -31,8 +31,12 @@ from processes import Failed
 
 VERSION = "5.4.0"
 # Starts Python in the namespaces that a Cluster needs.
-ISOLATED_PYTHON = [*"unshare --map-root-user --net --pid --kill-child --mount-proc".split(), sys.executable, "-B"]
-# The name server and the entry listen on all addresses, so each also plays a second server.
+ISOLATED_PYTHON = [
+    *"unshare --map-root-user --net --pid --kill-child --mount-proc".split(),
+    sys.executable,
+    "-B",
+]
+# The name server and the entry listen on all addresses, so each also acts as a second server.
 NAME_SERVER_HOSTS = {"name-server": "127.0.0.1", "name-server-2": "127.0.2.1"}
 NAME_SERVER_PORT, PROXY_PORT = 9876, 8081
 NAME_SERVER = f"127.0.0.1:{NAME_SERVER_PORT}"
@@ -273,11 +277,11 @@ class Broker(servers.Server):
                 + frame(1, 4, 1, headers)
                 + frame(0, 1, 1, struct.pack(">BI", 0, len(message)) + message)
             )
-            answers = b""
-            while PROXY_OK not in answers:
+            responses = b""
+            while PROXY_OK not in responses:
                 if not (more := connection.recv(1 << 16)):
-                    raise Failed(f"the proxy {self.name} answers a send with {answers}")
-                answers += more
+                    raise Failed(f"the proxy {self.name} responds to a send with {responses}")
+                responses += more
 
     def tamper(self, prefix, call, change):
         """Changes a system call of the threads whose names have this prefix."""
@@ -627,7 +631,7 @@ class Cluster:
             )
 
     def fault_once(self, letters, state):
-        """Holds back the answers until the fault has ended, so that only the first attempt of a
+        """Holds back the responses until the fault has ended, so that only the first attempt of a
         send meets it. Returns the timer."""
         hosts = [self.brokers[letter].host for letter in letters]
 
@@ -637,10 +641,10 @@ class Cluster:
             else:
                 for letter in letters:
                     self.brokers[letter].configure(**NORMAL)
-            self.firewall("answers")
+            self.firewall("responses")
 
         self.set_state(letters, state)
-        self.firewall("answers", *(f"ip saddr {host} tcp flags psh drop" for host in hosts))
+        self.firewall("responses", *(f"ip saddr {host} tcp flags psh drop" for host in hosts))
         timer = threading.Timer(0.7, end)
         timer.start()
         return timer

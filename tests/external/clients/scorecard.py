@@ -22,7 +22,7 @@ REPLAYS = 3  # some faults of published clients show only by chance
 
 
 def check(client, cases=()):
-    """Plays these cases, or all, and returns their verdicts by id."""
+    """Runs these cases, or all, and returns their verdicts by id."""
     out = OUT / client["name"]
     print(f"== {client['title']} {' '.join(cases)}", flush=True)
     command = [SIDESTEP, "check", "--json", out / "newest.json"]
@@ -43,7 +43,7 @@ def grades_of(rows):
 
 
 def judge(client, reuse, expected):
-    """Returns the client's rows. A case is played again if the machine was too busy, or if it has
+    """Returns the client's rows. A case is run again if the machine was too busy, or if it has
     another grade than in `expected`, which may be None."""
     name, file = client["name"], OUT / client["name"] / "result.json"
     verdicts = json.loads(file.read_bytes()) if reuse and file.exists() else check(client)
@@ -70,13 +70,13 @@ def judge(client, reuse, expected):
     return rows
 
 
-def played_case(row):
+def definition_of(row):
     """The case with the work that `sidestep check` has added to it."""
-    return json.loads((OUT / row.client / "result.json").read_bytes())[row.case]["played"]
+    return json.loads((OUT / row.client / "result.json").read_bytes())[row.case]["definition"]
 
 
 def with_real_servers(rows, recorded, reuse):
-    """Adds the verdict of real servers to each failure. They play only what `recorded` lacks, or
+    """Adds the verdict of real servers to each failure. They run only what `recorded` lacks, or
     has with another grade."""
     failures = {row[:4] for row in rows}
     known = {
@@ -90,7 +90,7 @@ def with_real_servers(rows, recorded, reuse):
         suspect = {
             "client": row.client,
             "case": row.case,
-            "played": played_case(row),
+            "definition": definition_of(row),
             "figures": {},
         }
         suspect |= {"command": install(client), "grpc": client.get("grpc", False)}

@@ -108,7 +108,7 @@ std::optional<std::size_t> Cluster::send_of(const std::string& topic,
                                             const Arrival& message) const {
   if (const auto named = send_named_in(message.body.value_or(""), record_)) return named;
   if (!known_.contains(topic) || record_.sends.empty()) return std::nullopt;
-  const auto open = std::ranges::find(record_.sends, 0, &Sent::answers);
+  const auto open = std::ranges::find(record_.sends, 0, &Sent::results);
   return record_.number_of(open == record_.sends.end() ? record_.sends.back() : *open);
 }
 

@@ -1,4 +1,4 @@
-// What the servers of one play know and decide, whatever protocol the client speaks. No I/O.
+// What the servers of one run know and decide, whatever protocol the client speaks. No I/O.
 #pragma once
 
 #include "check/record.h"
@@ -28,7 +28,7 @@ struct Reply {
 
 /// A message as a request carries it.
 struct Arrival {
-  std::optional<std::string> body;  ///< absent: compressed in a way that the check can't read
+  std::optional<std::string> body;  ///< absent: compressed in a way that the check cannot read
   std::string id;                   ///< the client's message id; may be empty
 };
 
@@ -49,13 +49,13 @@ class Cluster {
 
   /// From now on only brokers count, not queues: a real proxy chooses the queue itself.
   void note_grpc() { record_.is_grpc = true; }
-  /// The client has sent bytes that the server can't read.
+  /// The client has sent bytes that the server cannot read.
   void note_violation(const std::string& server, const std::string& what) {
     record_.note("sidestep: " + server + " closes a connection: " + what + "\n");
   }
-  /// How long the answer to a route query takes. Call it once for each query.
+  /// How long the response to a route query takes. Call it once for each query.
   Millis route_delay(const std::string& topic);
-  /// Answers a client's route query. Null: there is no such topic.
+  /// Responds to a client's route query. Null: there is no such topic.
   const std::vector<RouteEntry>* query_route(const std::string& topic);
   /// `messages` has one element, or those of a batch.
   Reply receive(const std::string& topic, const MessageQueue& queue,

@@ -138,7 +138,7 @@ class Grpc final : public Protocol {
     if (nghttp2_session_mem_recv(
             session_.get(), reinterpret_cast<const std::uint8_t*>(bytes.data()), bytes.size()) < 0)
       throw std::runtime_error("not HTTP/2");
-    // first, because an answer can close a stream
+    // first, because a response can close a stream
     std::vector<std::pair<std::int32_t, std::string>> requests;
     for (auto& [id, stream] : streams_)
       while (std::optional<std::string> request = take_message(stream.input))
@@ -174,14 +174,14 @@ class Grpc final : public Protocol {
 
   void call(std::int32_t id, const std::string method, const std::string& request) {
     site_.cluster.note_grpc();
-    if (method == "QueryRoute") return answer_route_query(id, request);
+    if (method == "QueryRoute") return serve_route_query(id, request);
     if (method == "SendMessage") return store(id, request);
     if (method != "Telemetry") return respond(id, status(kOk));  // heartbeats
     for (const std::string& settings : all_fields(request, 2))
       respond(id, settings_response(settings), false);
   }
 
-  void answer_route_query(std::int32_t id, const std::string& request) {
+  void serve_route_query(std::int32_t id, const std::string& request) {
     const std::string response = route_response(site_.cluster, request);
     link_.after(site_.cluster.route_delay(field_at(request, {1, 2})),
                 [this, id, response] { respond(id, response); });

@@ -19,17 +19,17 @@ using boost::system::error_code;
 namespace {
 
 constexpr int kVipOffset = 2;  ///< clients with the VIP channel send to a lower port
-/// With host names, each play has a block of ports.
+/// With host names, each run has a block of ports.
 constexpr int kFirstBlock = 20000, kBlocks = 99, kPortsOfBlock = 128, kPortsOfServer = 4;
 
 /// The kernel discards each packet for this socket, and so acknowledges none. A socket that listens
-/// answers no connect. Unlike a firewall, such a filter needs no root.
+/// ignores connects. Unlike a firewall, such a filter needs no root.
 void discard_packets(int socket) {
   sock_filter discard{BPF_RET | BPF_K, 0, 0, 0};
   const sock_fprog program{1, &discard};
   if (::setsockopt(socket, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program) != 0)
     throw boost::system::system_error(errno, boost::system::system_category(),
-                                      "a test server can't discard packets");
+                                      "a test server cannot discard packets");
 }
 
 }  // namespace
@@ -77,7 +77,7 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
     is_closing_ = true;
   }
 
-  /// A dropped connection gets a reset. An orderly close could wait for ever for an acknowledgement
+  /// A dropped connection gets a reset. An orderly close could wait forever for an acknowledgement
   /// that the filter discards, and the client would never learn of it.
   void abort() {
     error_code ignored;
@@ -157,7 +157,7 @@ Sockets::Sockets(asio::io_context& io, Cluster& cluster, bool has_host_names)
   }
 }
 
-/// Other programs hardly use such addresses, so they can't take the port of a killed broker. The
+/// Other programs hardly use such addresses, so they cannot take the port of a killed broker. The
 /// ports are below those of clients.
 void Sockets::choose_addresses() {
   std::random_device random;
@@ -200,7 +200,7 @@ void Sockets::accept(const std::string& server, const Acceptor& acceptor) {
     if (!acceptor->is_open()) return;
     if (error)
       throw boost::system::system_error(error,
-                                        "a test server can't accept a connection; lower --jobs");
+                                        "a test server cannot accept a connection; lower --jobs");
     ++accepted_;
     connections_[server].remove_if([](const auto& connection) { return !connection->is_open(); });
     connections_[server]

@@ -44,7 +44,7 @@ class Sockets {
   boost::asio::io_context& io_;
   Cluster& cluster_;
   const bool has_host_names_;
-  /// keeps other plays away from our ports of kHostName, also while a server is killed
+  /// keeps other runs away from our ports of kHostName, also while a server is killed
   boost::asio::ip::udp::socket port_lock_{io_};
   std::string network_;  ///< the first three numbers of all addresses
   std::uint16_t port_ = 0;

@@ -14,7 +14,7 @@ namespace {
 
 template <class T>
 auto owned(T* object, void (*free)(T*)) {
-  if (object == nullptr) throw std::runtime_error("OpenSSL can't create an object");
+  if (object == nullptr) throw std::runtime_error("OpenSSL cannot create an object");
   return std::unique_ptr<T, void (*)(T*)>(object, free);
 }
 
@@ -47,7 +47,7 @@ auto make_context() {
   auto context = owned(SSL_CTX_new(TLS_server_method()), SSL_CTX_free);
   if (SSL_CTX_use_certificate(context.get(), signed_by_itself) != 1 ||
       SSL_CTX_use_PrivateKey(context.get(), key.get()) != 1)
-    throw std::runtime_error("OpenSSL can't use the certificate");
+    throw std::runtime_error("OpenSSL cannot use the certificate");
   SSL_CTX_set_alpn_select_cb(context.get(), choose_http2, nullptr);
   return context;
 }

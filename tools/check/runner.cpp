@@ -1,4 +1,4 @@
-#include "check/play.h"
+#include "check/runner.h"
 
 #include <algorithm>
 #include <boost/asio/executor_work_guard.hpp>
@@ -13,7 +13,7 @@ namespace sidestep::check {
 namespace {
 
 constexpr Millis kTick = 100, kLateTick = 450;
-/// for a client to notice closed connections, and for late copies to arrive
+/// for a client to notice closed connections, and for late duplicates to arrive
 constexpr Millis kSettle = 300;
 /// a process that takes longer to start probably waits for something else than a processor
 constexpr Millis kLongestTurn = 5000;
@@ -26,7 +26,7 @@ constexpr Millis kShortestEnding = 5000;
 
 std::atomic<bool> is_interrupted = false;
 
-/// The right to start a process. A start needs a whole processor, for Java for seconds. Plays get
+/// The right to start a process. A start needs a whole processor, for Java for seconds. Runs get
 /// their turns in order.
 class StartTurn {
  public:
@@ -51,25 +51,25 @@ class StartTurn {
   static inline std::size_t tickets_ = 0, ended_ = 0;
 };
 
-class Player {
+class CaseRunner {
  public:
-  Player(const Case& c, const ProgramOptions& options, const std::atomic<bool>& is_cancelled)
+  CaseRunner(const Case& c, const ProgramOptions& options, const std::atomic<bool>& is_cancelled)
       : case_(c), options_(options), is_cancelled_(is_cancelled) {
     record_.has_host_names = c.host_names;
   }
-  ~Player() { stop_program(); }
-  Player(const Player&) = delete;
-  Player& operator=(const Player&) = delete;
+  ~CaseRunner() { stop_program(); }
+  CaseRunner(const CaseRunner&) = delete;
+  CaseRunner& operator=(const CaseRunner&) = delete;
 
-  Record play() {
+  Record run() {
     for (; step_ < case_.steps.size() && !has_ended(); ++step_)
       std::visit([this](const auto& step) { perform(step); }, case_.steps[step_]);
-    if (!has_ended() && !record_.steps.empty()) play_ending();
+    if (!has_ended() && !record_.steps.empty()) run_ending();
     wait(kSettle);
     stop_program();
     record_.end = record_.now();
     for (Sent& send : record_.sends)
-      if (send.answers == 0) send.ended = record_.end;
+      if (send.results == 0) send.ended = record_.end;
     return std::move(record_);
   }
 
@@ -89,7 +89,7 @@ class Player {
     program_->start();
     ++processes_;
     for (int sends = 0; sends < start.burst; ++sends) write({kTopic, "", Phase::burst});
-    if (start.burst > 0) wait_for_answers();
+    if (start.burst > 0) wait_for_results();
     for (const std::string& topic : start.other_topics) send_until_success(topic);
     if (start.warm_up > 0) send_until_success(kTopic);
     for (int sends = 1; sends < start.warm_up && !has_ended(); ++sends) send_one({kTopic, ""});
@@ -134,10 +134,10 @@ class Player {
              step.keys.empty() ? "" : step.keys[n % step.keys.size()], Phase::step, step_,
              static_cast<std::size_t>(step.size)});
       if (step.at_once) continue;
-      wait_for_answers();
+      wait_for_results();
       wait(step.pause);
     }
-    wait_for_answers();
+    wait_for_results();
     if (has_ended()) return;
     const StepCounts after = counts();
     record_.steps[step_] = {.usable = cluster_.usable(step.topics.front()),
@@ -148,7 +148,7 @@ class Player {
   }
 
   /// [DL-29] Ends when each topic works, or with a send that does harm although the time is over.
-  void play_ending() {
+  void run_ending() {
     std::map<std::string, std::vector<std::string>> keys = keys_by_topic();
     if (const auto unhealthy = cluster_.unhealthy_servers(); !unhealthy.empty())
       perform(SetState{.servers = unhealthy});
@@ -180,7 +180,7 @@ class Player {
     return keys;
   }
 
-  /// The counts since the play began.
+  /// The counts since the run began.
   StepCounts counts() const {
     return {{},
             std::ssize(record_.route_queries),
@@ -189,7 +189,7 @@ class Player {
             sockets_.open()};
   }
 
-  /// The wait for the first turn is no part of the play.
+  /// The wait for the first turn is not part of the run.
   void begin_record() {
     record_.origin = std::chrono::steady_clock::now();
     for (StateChange& change : record_.changes) change.at = 0;
@@ -202,22 +202,22 @@ class Player {
     program_->write_line();
   }
 
-  /// Waits for the answer. The result is valid until the next send.
+  /// Waits for the result. The reference is valid until the next send.
   const Sent& send_one(Sent send) {
     write(std::move(send));
-    wait_for_answers();
+    wait_for_results();
     return record_.sends.back();
   }
 
-  /// The time limit begins anew with each answer, because a program may send one message after the
+  /// The time limit begins anew with each result, because a program may send one message after the
   /// other.
-  void wait_for_answers() {
-    const auto open = [this] { return std::ranges::count(record_.sends, 0, &Sent::answers); };
+  void wait_for_results() {
+    const auto open = [this] { return std::ranges::count(record_.sends, 0, &Sent::results); };
     for (std::ptrdiff_t before = 0; !has_ended() && (before = open()) > 0;) {
       run_until(record_.now() + options_.timeout, [&] { return open() < before; });
       if (open() == before)
         give_up(ProgramFailure::Kind::hang,
-                "gives no answer within " + in_seconds(options_.timeout));
+                "prints no result within " + in_seconds(options_.timeout));
     }
   }
 
@@ -231,7 +231,7 @@ class Player {
       if (program_) program_->inspect();
       const Millis before = std::exchange(now, record_.now());
       if (now - before > kLateTick) record_.held_up.push_back({before, now});
-      if (turn_ && (program_->has_answered() || now - started_at_ > kLongestTurn)) turn_.reset();
+      if (turn_ && (program_->has_result() || now - started_at_ > kLongestTurn)) turn_.reset();
     }
   }
 
@@ -266,12 +266,13 @@ class Player {
 
 }  // namespace
 
-Record play(const Case& c, const ProgramOptions& options, const std::atomic<bool>& is_cancelled) {
-  return Player(c, options, is_cancelled).play();
+Record run_case(const Case& c, const ProgramOptions& options,
+                const std::atomic<bool>& is_cancelled) {
+  return CaseRunner(c, options, is_cancelled).run();
 }
 
-void interrupt_plays() { is_interrupted = true; }
+void interrupt_runs() { is_interrupted = true; }
 
-bool are_plays_interrupted() { return is_interrupted; }
+bool are_runs_interrupted() { return is_interrupted; }
 
 }  // namespace sidestep::check

@@ -1,4 +1,4 @@
-// Plays one case in real time, with a cluster and a process of its own.
+// Runs one case in real time, with a cluster and a process of its own.
 #pragma once
 
 #include <atomic>
@@ -9,18 +9,18 @@ namespace sidestep::check {
 
 struct ProgramOptions {
   std::vector<std::string> command;
-  Millis timeout = 60000;  ///< [DL-16] the longest wait for an answer, also for the first one
+  Millis timeout = 60000;  ///< [DL-16] the longest wait for a result, also for the first one
   std::size_t memory = std::size_t{2} << 30U;  ///< bytes
 };
 
 /// Blocks until the case has ended, or until `is_cancelled` is true. Many threads may call it at
 /// once; then the processes start one after the other. Throws support::StartError, and
 /// std::exception if the machine lacks a resource.
-Record play(const Case& c, const ProgramOptions& options,
-            const std::atomic<bool>& is_cancelled = false);
+Record run_case(const Case& c, const ProgramOptions& options,
+                const std::atomic<bool>& is_cancelled = false);
 
-/// Ends all plays, also later ones. A signal handler may call it.
-void interrupt_plays();
-bool are_plays_interrupted();
+/// Ends all runs, also later ones. A signal handler may call it.
+void interrupt_runs();
+bool are_runs_interrupted();
 
 }  // namespace sidestep::check

@@ -1,4 +1,4 @@
-#include "simulator/play.h"
+#include "simulator/runner.h"
 
 #include <algorithm>
 #include <atomic>
@@ -11,30 +11,30 @@ namespace sidestep::simulator {
 namespace {
 
 /// The runs of a scenario, without their results.
-PlayedScenario prepare(const NamedScenario& named, const std::vector<ClientConfig>& clients) {
+ScenarioRuns prepare(const NamedScenario& named, const std::vector<ClientConfig>& clients) {
   try {
     check_ranges(named.scenario);
   } catch (const FormError& error) {
     throw FormError(named.name + ": " + error.what());
   }
-  PlayedScenario played{named, {}};
-  for (const ClientConfig& client : clients) played.runs.push_back({client});
-  return played;
+  ScenarioRuns results{named, {}};
+  for (const ClientConfig& client : clients) results.runs.push_back({client});
+  return results;
 }
 
 }  // namespace
 
-std::vector<PlayedScenario> play(const std::vector<NamedScenario>& scenarios,
-                                 const std::vector<ClientConfig>& clients,
-                                 const PlayOptions& options) {
-  std::vector<PlayedScenario> played;
-  for (const NamedScenario& named : scenarios) played.push_back(prepare(named, clients));
+std::vector<ScenarioRuns> run_all(const std::vector<NamedScenario>& scenarios,
+                                  const std::vector<ClientConfig>& clients,
+                                  const RunOptions& options) {
+  std::vector<ScenarioRuns> results;
+  for (const NamedScenario& named : scenarios) results.push_back(prepare(named, clients));
   const std::size_t all = scenarios.size() * clients.size();
   std::atomic<std::size_t> taken = 0;
   const auto work = [&](bool reports) {
     for (std::size_t i = taken++; i < all; i = taken++) {
       if (reports) options.progress(i, all);
-      PlayedScenario& one = played[i / clients.size()];
+      ScenarioRuns& one = results[i / clients.size()];
       SimulationRun& run = one.runs[i % clients.size()];
       const Statistics statistics = simulate(one.scenario, run.client, options.seed);
       run.summary = statistics.summary();
@@ -46,7 +46,7 @@ std::vector<PlayedScenario> play(const std::vector<NamedScenario>& scenarios,
     workers.push_back(std::async(std::launch::async, work, false));
   work(options.progress != nullptr);
   for (std::future<void>& worker : workers) worker.get();
-  return played;
+  return results;
 }
 
 }  // namespace sidestep::simulator

@@ -1,4 +1,4 @@
-// Plays many scenarios with many clients, on several threads.
+// Runs many scenarios with many clients, on several threads.
 #pragma once
 
 #include <functional>
@@ -14,30 +14,30 @@ struct NamedScenario {
   Scenario scenario;
 };
 
-/// A scenario played by one client.
+/// A scenario run with one client.
 struct SimulationRun {
   ClientConfig client;
   Summary summary{};
-  std::vector<SecondStats> seconds{};  ///< empty without PlayOptions::keep_seconds
+  std::vector<SecondStats> seconds{};  ///< empty without RunOptions::keep_seconds
 };
 
-/// A scenario played by each client.
-struct PlayedScenario : NamedScenario {
+/// A scenario run with each client.
+struct ScenarioRuns : NamedScenario {
   std::vector<SimulationRun> runs;
 };
 
-struct PlayOptions {
+struct RunOptions {
   std::uint64_t seed = 1;
   std::size_t jobs = 1;       ///< threads, at least 1; the results do not depend on their number
   bool keep_seconds = false;  ///< needs 8 bytes for each message
-  /// counts runs; only the thread that called play() calls it
+  /// counts runs; only the thread that called run_all() calls it
   std::function<void(std::size_t done, std::size_t all)> progress{};
 };
 
-/// Plays each scenario with each client. Throws FormError that starts with the name of a
+/// Runs each scenario with each client. Throws FormError that starts with the name of a
 /// scenario that is out of range.
-std::vector<PlayedScenario> play(const std::vector<NamedScenario>& scenarios,
-                                 const std::vector<ClientConfig>& clients,
-                                 const PlayOptions& options);
+std::vector<ScenarioRuns> run_all(const std::vector<NamedScenario>& scenarios,
+                                  const std::vector<ClientConfig>& clients,
+                                  const RunOptions& options);
 
 }  // namespace sidestep::simulator
