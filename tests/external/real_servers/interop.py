@@ -22,8 +22,9 @@ import tables
 
 HEAD = """# Results with real servers
 
-`./dev slow interop --write` creates this page; \
-[tests/external/real_servers](../tests/external/real_servers/README.md) describes the test."""
+`./dev slow interop --write` generates this page from the \
+[interoperability test](../tests/external/real_servers/README.md). Results listed for the first \
+release also hold for the later one, whose section shows only what is new or different."""
 VERSIONS = ["4.9.7", "5.4.0"]  # of the servers
 READ_AGAIN = 15  # s to wait until all stored messages can be read, including delayed ones
 
@@ -60,7 +61,7 @@ class Run:
                 )
                 return "\n\n".join(
                     [
-                        f"## Servers {self.release.version}",
+                        f"## RocketMQ {self.release.version}",
                         self.with_servers(servers, admin),
                         tables.table(access.HEAD, guarded),
                     ]
@@ -150,10 +151,7 @@ class Run:
                     f"{self.release.version}, proxy, {kind}",
                     tally.complaints + proxy.complaints(record, kind),
                 )
-                report += [
-                    f"Through a proxy, to a topic of the type {kind}:",
-                    tables.of_kinds(record, tally),
-                ]
+                report += [f"Through a proxy, to a {kind} topic:", tables.of_kinds(record, tally)]
             rows = [
                 self.try_access(case, None, server, "interop_proxy_NORMAL")
                 for case in access.THROUGH_PROXY
@@ -256,7 +254,8 @@ def main():
         except processes.Failed as error:
             sys.exit(f"interop: {error}")
         complaints += run.complaints
-    text = "\n\n".join(reports) + "\n"
+    paragraphs = "\n\n".join(reports).split("\n\n")
+    text = "\n\n".join(dict.fromkeys(paragraphs)) + "\n"  # omits results that repeat
     print(text)
     if args.report and not complaints:
         with open(args.report, "w", encoding="utf-8") as stream:

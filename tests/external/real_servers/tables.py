@@ -1,4 +1,4 @@
-"""Formats the results as Markdown tables."""
+"""Formats the results as Markdown."""
 
 
 def table(head, rows):
@@ -13,16 +13,17 @@ def table(head, rows):
 
 
 def of_kinds(record, tally):
-    """The table of healthy servers: the number of messages for each kind of send."""
-    kinds = {}
-    for send in record:
-        if "kind" in send:
-            kinds.setdefault(
-                "named queue" if send["kind"].startswith("queue ") else send["kind"], []
-            ).append(send)
-    rows = []
-    for kind, sends in kinds.items():
-        failed = sum(send["outcome"] == "failed" for send in sends)
-        rows.append([kind, str(len(sends)), str(len(sends) - failed), str(failed)])
-    rows.append(["all", str(tally.sent), str(tally.stored), str(tally.failed)])
-    return table(["kind of send", "sent", "stored", "refused"], rows)
+    """Lists the kinds of send whose messages were stored, and those that were refused."""
+
+    def kinds(failed):
+        names = [
+            "named queue" if send["kind"].startswith("queue ") else send["kind"]
+            for send in record
+            if "kind" in send and (send["outcome"] == "failed") == failed
+        ]
+        return "; ".join(dict.fromkeys(names))
+
+    return (
+        f"- Stored ({tally.stored} messages): {kinds(failed=False)}.\n"
+        f"- Refused ({tally.failed} messages): {kinds(failed=True)}."
+    )
