@@ -1,4 +1,4 @@
-// Gives a case the work of a real service. Spec: spec/check.md, "The program's work".
+// Gives a case the work of a real service. Spec: spec/check.md, "Workload variations".
 #pragma once
 
 #include "check/case.h"

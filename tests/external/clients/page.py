@@ -11,7 +11,7 @@ from real_cluster import VERSION
 KINDS = {
     "a broker is killed": "DL-2 DL-4",
     "a broker refuses messages": "DL-3",
-    "a broker is silent": "DL-22",
+    "a broker hangs": "DL-22",
     "a server is slow": "DL-13 DL-23",
     "a broker returns": "DL-5 DL-6 DL-17 DL-28 DL-29",
     "routes": "DL-1 DL-7",
@@ -31,56 +31,60 @@ SHORTER = {  # for the cells
     "fails each of its first.*": "all fail",
     r"(broker \w|a new queue) gets nothing in": "unused for",
     r"(broker \w|a new queue) gets a message after (\d+)\.\d+": r"unused for \2",
+    "messages leave their key's queue if the route.*": "move if reordered",
     "messages leave their key's queue.*": "move",
-    "sends go to a queue that no route offers": "go astray",
+    "sends go to a queue that no route offers": "are misrouted",
     ".* messages change their id": "a retry has a new id",
     "messages arrive with another body": "are damaged",
-    "sends use the old route": "go astray",
+    "sends use the old route": "are misrouted",
     r"\d+ new processes start at 1 queue": "same first queue",
 }
 RARE = "rare-keys"
+# These cases share a column but not a grade, so their cells name the situation.
+SITUATIONS = {
+    "one-killed": "1 down",
+    "down-at-start": "1 down",
+    "two-killed": "2 down",
+    "rolling-restart": "rolling restart",
+}
 
-TEXT = """# Published producer clients
+TEXT = """# Scorecard of published clients
 
-What do the producers of RocketMQ clients do when brokers fail? [`sidestep \
-check`](test-your-client.md) played [{cases} cases](../spec/check.md) with each client, and \
-real servers played each failure again. `./dev slow clients --write` wrote this page.
+We ran the [{cases} cases](../spec/check.md) of [`sidestep check`](test-your-client.md) against \
+each client and tried to reproduce every failure on real servers. Only our own producer was \
+developed against these cases. `./dev slow clients --write` generates this page.
 
-Each column is a kind of fault, and a cell shows its worst case. ✓ is good, and – is not judged. \
-Plain text is *weak*: users suffer. **Bold text** is *broken*: the client's own maintainers would \
-call it a bug. † marks a failure that real servers have not shown.
+Each cell shows the worst result for one kind of fault, and clients are ranked by how many kinds \
+are broken or weak. ✓ is good, plain text is *weak*, **bold text** is *broken*, – was not judged, \
+and † was not reproduced on real servers.
 
-The counts are kinds of fault, so one missing retry does not count in every case that it spoils. \
-The client with the fewest broken kinds comes first; then the weak kinds decide. \
-Our producer was developed with these cases, and the other clients were not.
+[The grade](../spec/check.md#grades) depends on the violated requirement, not on the count. \
+Failing with one of three brokers down is broken, because a single retry elsewhere would succeed, \
+whereas failing with two down or during a rolling restart is only weak.
 
 {table}
 
-- A send that *fails* returns an error to its caller. The message is not lost silently.
-- A message that *moves* goes to another queue than earlier ones with its key. One that *goes \
-astray* goes to a queue that is not writable.
-- *Throughput* is that of a sender with one thread.
-- A *rare key* has the hash −2^31 in Java, like one key in four billion.
-- A real proxy chooses the queue, so {remoting_only} cases are not played for gRPC.
-- A ✓ was seen only with the servers of `sidestep check`. A few faults show only by chance.
+- A send that *fails* returns an error, so the message is not lost silently.
+- A message *moves* if it goes to a different queue than earlier ones with its key. This is weak \
+if it happens only when the route is reordered.
+- *Throughput* is that of a single-threaded sender.
+- A *rare key* has the hash −2^31 in Java, as one in four billion does.
+- {remoting_only} cases do not apply to gRPC, where the proxy chooses the queue.
+- A ✓ was observed only on emulated servers, and intermittent bugs can be missed.
 
-## Settings, and what is broken
+## Settings and broken cases
 
-Each client has its default settings, unless this list names others. \
-[scorecard.tsv](../tests/external/clients/scorecard.tsv) also has each weak case, and the figures \
-of the real servers.
+Clients use their default settings unless noted here. \
+[scorecard.tsv](../tests/external/clients/scorecard.tsv) has the details of every failure.
 
 {findings}
 
-## The real servers
+## Reproduction on real servers
 
-They confirmed {confirmed} failures, and have not shown {others}. They refuted {refuted}, which \
-this page leaves out.
-
-They are a name server and three brokers {version}, each inside a proxy in local mode. \
-[Signals, a firewall, strace and the admin protocol](../tests/external/clients/real_cluster.py) \
-cause the faults. If a kill shows nothing, the firewall also hides it from the name server, as \
-after a crash of the machine.
+Real servers confirmed {confirmed} failures. Another {others} could not be reproduced, and \
+{refuted} were refuted and are omitted here. The cluster has a name server and three {version} \
+brokers, each inside a proxy in local mode. Faults are injected with [signals, a firewall, strace \
+and the admin protocol](../tests/external/clients/real_cluster.py).
 """
 
 
@@ -96,6 +100,8 @@ def brief(row):
     text = row.figure
     for long, short in SHORTER.items():
         text = re.sub(long, short, text)
+    if row.case in SITUATIONS and text.endswith("fail"):
+        text += f" ({SITUATIONS[row.case]})"
     return text
 
 
