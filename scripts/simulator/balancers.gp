@@ -11,7 +11,7 @@ unset tics
 set key off
 set style fill solid noborder
 
-set multiplot layout 2, 2 margins screen 0.27, 0.99, 0.07, 0.93 spacing screen 0.02, 0.1
+set multiplot layout 2, 2 margins screen 0.32, 0.99, 0.07, 0.93 spacing screen 0.02, 0.1
 set label 2 "Simulated. Java runs without sendMsgMaxTimeoutPerRequest and without its detector." at screen 0.5, 0.025 center font "Helvetica,14"
 do for [i = 1:4] {
   c = int(word(columns, i))

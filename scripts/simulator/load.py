@@ -6,7 +6,7 @@ simulator.
                                         Java's default. FOLDER gets their results; results that it
                                         has already are used again
     load.py … --write                   also updates the tables of docs/simulator.md: with --random
-                                        those of the random scenarios, else the others
+                                        those of the random scenarios, else that of the hard cases
 """
 import argparse
 import json
@@ -14,7 +14,7 @@ import os
 import statistics
 import sys
 
-from results import NOISE, ROOT, markdown, named, output, read, simulate, verdict, write
+from results import NOISE, markdown, named, output, read, simulate, verdict, write
 
 SEEDS, EACH = (101, 102, 103), 300  # never tune the rule with these seeds
 TAIL_SEED, TAIL, PIECE = 104, 3000, 100  # rare losses need many scenarios; nor tune with this seed
@@ -148,44 +148,17 @@ def facts(sidestep):
     }
 
 
-def java_table(sidestep):
-    scenarios, rows = ("pause", "crash", "slow", "busy"), {}
-    for load in (30, 60):
-        for run in simulate(
-            sidestep,
-            *scenarios,
-            "--brokers",
-            6,
-            "--load",
-            load,
-            "--clients",
-            os.path.join(ROOT, "examples/clients.json"),
-        ).values():
-            cells = rows.setdefault(run.client, {}).setdefault(load, [])
-            cells.append(
-                f"{run.failed:.1f} · {run.p90} ·"
-                f" {'never' if run.recovery is None else run.recovery}"
-            )
-    return markdown(
-        ("client", "load", *scenarios),
-        [
-            (client, f"{load} %", *row)
-            for client, loads in rows.items()
-            for load, row in loads.items()
-        ],
-    )
-
-
 def hard_cases_table(sidestep):
-    of = simulate(sidestep, *HARD_CASES, *named(*COMPARED))
+    clients = ("strict", *JAVA_CLIENTS, "peak-ewma", "oracle")  # peak-ewma is the best balancer
+    of = simulate(sidestep, *HARD_CASES, *named(*clients))
     return markdown(
-        ("scenario", *COMPARED),
+        ("scenario", *clients),
         [
             (
                 f"`{name}`",
                 *(
                     f"{of[name, client].failed:.1f} · {of[name, client].mean:.0f}"
-                    for client in COMPARED
+                    for client in clients
                 ),
             )
             for name in HARD_CASES
@@ -354,7 +327,7 @@ def main():
         if args.write:
             write("./dev slow load --write", tables)
     elif args.write:
-        write("./dev update", [java_table(args.sidestep), hard_cases_table(args.sidestep)])
+        write("./dev update", [hard_cases_table(args.sidestep)])
     return verdict(held)
 
 
