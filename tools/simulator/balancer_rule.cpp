@@ -34,7 +34,7 @@ BalancerRule::Send& BalancerRule::send_of(std::int32_t slot) {
   return sends_[static_cast<std::size_t>(slot)];
 }
 
-/// Each turn starts at random, so that the producers do not move in step.
+/// Each rotation starts at random, so that the producers do not move in step.
 BalancerRule::Rotation& BalancerRule::route_of(std::int32_t topic) {
   Rotation& route = routes_[topic];
   if (!route.brokers.empty()) return route;

@@ -15,7 +15,7 @@
 namespace sidestep::simulator {
 
 /// The numbers of the brokers that an attempt may use, at least one. The first one is next in the
-/// topic's turn.
+/// topic's rotation.
 using Candidates = std::vector<std::int32_t>;
 
 struct BalancerChoice {
