@@ -65,7 +65,7 @@ class AsioStream final : public Stream {
   std::shared_ptr<WritingSocket> socket_;
 };
 
-/// Tries the addresses of a host one after the other. They share the time limit, so that a silent
+/// Tries the addresses of a host one after the other. They share the time limit, so that a dead
 /// address leaves time for the next. [PR-4]
 class AsioConnecting final : public Connecting {
  public:

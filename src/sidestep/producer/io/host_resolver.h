@@ -16,7 +16,7 @@ using ResolveResult = std::variant<IoError, IpAddresses>;
 
 /// Resolves names with the system's resolver, which may block for a long time. Asio's own resolver
 /// has one thread for all names. Here each look-up runs on its own thread, which is never joined: a
-/// silent DNS server delays neither other names nor the producer's shutdown. Callers that wait for
+/// hung DNS server delays neither other names nor the producer's shutdown. Callers that wait for
 /// the same name share one look-up. [PR-4]
 class HostResolver {
  public:
