@@ -18,7 +18,7 @@ Definition perform s c := match c with
   end.
 Definition after start history := fold_right (fun c s => value (perform s c)) start history.
 
-(* "Isolated" follows from the updates and the two tables. It does not look at the fault items. *)
+(* [FT-7] "Isolated" follows from the updates and the two tables. It does not look at the fault items. *)
 Definition isolated start history broker now := is_on start = true /\
   exists latency failed reachable time duration, In (Update broker latency failed reachable time) history /\
     earns start (if failed then 10000 else latency) duration /\ 0 < duration /\ now < time + duration.

@@ -23,7 +23,7 @@ def one_selection(history, last, contradiction):
 BUT_IT_IS = "apply H. change (Queue.broker _) with 0. conditions."
 
 BUGS = [
-    # A fast response ends an isolation, as up to 5.1.3.
+    # [FT-7] A fast response ends an isolation, as up to 5.1.3.
     Bug(
         "isolated_broker_is_never_chosen",
         "if (not_available_duration > 0) start = max(start, now + not_available_duration);",
