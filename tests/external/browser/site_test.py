@@ -344,7 +344,7 @@ class Site(unittest.TestCase):
     def test_search(self):
         tab = self.tab(DESKTOP)
         for query, page in {
-            "pickOneAtLeast": "docs/rule.html",
+            "pickOneAtLeast": "spec/classic.html",
             "sendDefaultImpl call timeout": "docs/java-advice.html",
             "隔离": "README.zh-CN.html",
         }.items():
