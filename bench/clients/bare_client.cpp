@@ -1,5 +1,5 @@
 // The limit for every client: one thread writes the same frames again and again, and counts the
-// answers. It has no message ids, no retries, no timeouts and no callbacks.
+// responses. It has no message ids, no retries, no timeouts and no callbacks.
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/write.hpp>
@@ -37,7 +37,7 @@ class BareLink {
     while (unread_.size() < 4 || unread_.size() < first_size()) {
       const std::size_t kept = unread_.size();
       if (kept > 0) std::memmove(buffer_.data(), unread_.data(), kept);
-      if (kept == buffer_.size()) throw std::runtime_error("an answer is too long");
+      if (kept == buffer_.size()) throw std::runtime_error("a response is too long");
       unread_ = {buffer_.data(), kept + socket_.read_some(asio::buffer(buffer_) + kept)};
     }
     const std::string_view frame = unread_.substr(0, first_size());
@@ -115,7 +115,7 @@ class BareClient {
  private:
   struct Broker {
     BareLink link;
-    std::size_t open = 0;  ///< requests without an answer
+    std::size_t open = 0;  ///< requests without a response
   };
 
   Broker& next_broker() { return brokers_[turn_++ % brokers_.size()]; }

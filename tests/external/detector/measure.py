@@ -15,7 +15,7 @@ import real_cluster
 CLIENT = [EXTERNAL / "jars/run.sh", "5.5.1", "Producers", real_cluster.NAME_SERVER]
 # A frozen broker responds to nothing. A grey one stores nothing, but responds to probes.
 STATES = ("frozen", "grey")
-# s into each run. The detector probes every 3 s, so the fault starts at three phases of its cycle.
+# s into each run. The start varies, so that the fault meets different phases of the detector.
 FAULT_STARTS = (4, 5, 6)
 TIMEOUT = 900  # s
 
