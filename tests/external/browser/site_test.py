@@ -18,7 +18,7 @@ from playwright.sync_api import expect, sync_playwright
 
 SITE, SCREENSHOTS, BIN = (pathlib.Path(sys.argv.pop(1)).resolve() for _ in range(3))
 PHONE, DESKTOP = {"width": 360, "height": 740}, {"width": 1400, "height": 900}
-LAPTOP = {"width": 1366, "height": 650}  # what a browser leaves of 768 lines
+LAPTOP = {"width": 1280, "height": 650}  # what a browser leaves of 768 lines
 PLAYGROUND = pathlib.Path(__file__).resolve().parents[3] / "docs/playground.md"
 PAGES = sorted(
     str(file.relative_to(SITE)) for file in SITE.rglob("*.html") if file.name != "404.html"
@@ -119,6 +119,20 @@ class Site(unittest.TestCase):
                     [],
                 )
                 self.assertEqual(RAW_MARKDOWN.findall(tab.evaluate(PROSE)), [])
+
+    def test_the_scorecard_and_the_java_advice_need_no_horizontal_scrolling(self):
+        for page, viewport in (
+            ("docs/findings.html", LAPTOP),
+            ("docs/clients.html", LAPTOP),
+            ("docs/java-advice.html", PHONE),
+        ):
+            with self.subTest(page):
+                tab = self.tab(viewport)
+                self.show(tab, page)
+                for table in tab.locator("article table").all():
+                    self.assertEqual(table.evaluate("(e) => e.scrollWidth - e.clientWidth"), 0)
+                    box = table.bounding_box()
+                    self.assertLessEqual(box["x"] + box["width"], viewport["width"])
 
     def test_main_pages_have_their_pictures_and_tables(self):
         wanted = {
@@ -255,6 +269,8 @@ class Site(unittest.TestCase):
                 shown = tab.locator("#stepper" if viewport == LAPTOP else ".reason").bounding_box()
                 bottom = tab.evaluate("scrollY") + shown["y"] + shown["height"]
                 self.assertLessEqual(bottom, viewport["height"])
+                if (name, scheme) == ("laptop", "light"):  # the picture in the README
+                    tab.locator("#stepper").screenshot(path=SCREENSHOTS / "stepper.png")
                 tab.close()
 
     def settled(self, tab):
