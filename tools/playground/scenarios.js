@@ -16,5 +16,5 @@ export const SCENARIOS = {
   ],
   "A hot queue": [make("a", "slow"), ...send(19)],
   pickOneAtLeast: [make("a", "slow"), make("b", "slow"), make("c", "slow"), ...send(4)],
-  "A retry breaks the invariant": [make("a", "dead"), ...send(1)],
+  "Retrying the failed broker": [make("a", "dead"), ...send(1)],
 };

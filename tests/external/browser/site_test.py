@@ -189,7 +189,7 @@ class Site(unittest.TestCase):
                 ("a/0 b/0 c/0 c/1", "never calls pickOneAtLeast", []),
             ),
             (
-                "A retry breaks the invariant",
+                "Retrying the failed broker",
                 ("a/0 a/1 a/0", "A retry accepts only the last broker", ["moves-on"]),
                 ("a/0 b/0", "skips broker a (lastBrokerName)", []),
             ),
@@ -222,7 +222,7 @@ class Site(unittest.TestCase):
 
     def test_the_stepper_says_when_a_guarantee_broke(self):
         tab = self.stepper()
-        tab.get_by_role("button", name="A retry breaks the invariant").click()
+        tab.get_by_role("button", name="Retrying the failed broker").click()
         tab.get_by_role("button", name="Pause").focus()
         self.finish_scenario(tab)
         tab.keyboard.press("Space")  # too late for Pause
@@ -261,7 +261,7 @@ class Site(unittest.TestCase):
         for name, viewport in {"phone": PHONE, "laptop": LAPTOP}.items():
             for scheme in "light", "dark":
                 tab = self.stepper(viewport, scheme)
-                tab.get_by_role("button", name="A retry breaks the invariant").click()
+                tab.get_by_role("button", name="Retrying the failed broker").click()
                 self.finish_scenario(tab)
                 tab.screenshot(path=SCREENSHOTS / f"stepper-{name}-{scheme}.png")
                 self.assertEqual(tab.evaluate(TOO_WIDE), [])
