@@ -91,7 +91,7 @@ class Send {
       attempt.timeout = std::min(attempt.timeout, *options_.cap);  // [SL-23]
   }
 
-  /// [SL-36] A store status goes before any later error.
+  /// [SL-36] A store status takes precedence over any later error.
   void give_up(End error) { end = stored_.value_or(error); }
 
   /// [SL-20]

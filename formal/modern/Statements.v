@@ -1,7 +1,7 @@
 (* The seven guarantees for src/sidestep/core/modern.h. Read Invariant.v first: it defines histories and "isolated". *)
 From Sidestep Require Export Invariant.
 
-(* The newest update of the broker says that it is not reachable. With sendLatencyFaultEnable off, updates do not count. *)
+(* [FT-8] The newest update of the broker says that it is not reachable. With sendLatencyFaultEnable off, updates do not count. *)
 Fixpoint unreachable start history broker := match history with
   | [] => false
   | Update b _ _ reachable _ :: older => if b =? broker then is_on start && negb reachable else unreachable start older broker

@@ -22,7 +22,7 @@ Proof. exact Proofs.isolated_is_avoided. Qed.
 Theorem moves_on : Statements.moves_on.
 Proof. exact Proofs.last_is_left. Qed.
 
-(* [GU-5] Far from the overflow, a reachable broker other than the last goes before one that is isolated and unreachable. *)
+(* [GU-5] Far from the overflow, a reachable broker other than the last is preferred to one that is isolated and unreachable. *)
 Theorem last_resort : Statements.last_resort.
 Proof. exact Proofs.reachable_goes_first. Qed.
 

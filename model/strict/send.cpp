@@ -91,7 +91,7 @@ Action finish(Producer& producer, const Send& send, Ending ending, std::int32_t 
   return finished;
 }
 
-/// [ST-27] A store status goes before any error.
+/// [ST-27] A store status takes precedence over any error.
 Action finish_unless_stored(Producer& producer, const Send& send, Ending ending,
                             std::int32_t code) {
   if (send.stored_status) return finish(producer, send, Ending::stored, *send.stored_status);

@@ -28,18 +28,18 @@ struct GuaranteeText {
 /// In the order of the enumerators.
 inline constexpr std::array<GuaranteeText, 7> kGuarantees{{
     {Guarantee::answers, "GU-1", "answers",
-     "no call crashes or hangs, and each selection gives a queue"},
+     "no call crashes or hangs, and each selection returns a queue"},
     {Guarantee::exists, "GU-2", "exists", "the queue is in the topic's route"},
     {Guarantee::avoids, "GU-3", "avoids",
      "an isolated broker is never chosen while an alternative exists"},
     {Guarantee::moves_on, "GU-4", "moves-on",
      "a retry leaves the last broker while an alternative exists"},
     {Guarantee::last_resort, "GU-5", "last-resort",
-     "a reachable broker goes before one that is isolated and unreachable"},
+     "a reachable broker other than the last is preferred to an isolated, unreachable one"},
     {Guarantee::returns, "GU-6", "returns",
      "each queue of a broker that is not isolated gets messages"},
     {Guarantee::shares, "GU-7", "shares",
-     "the queues in use get equal shares, also during an isolation"},
+     "the queues in use get equal shares, even during an isolation"},
 }};
 
 constexpr const GuaranteeText& text_of(Guarantee guarantee) {

@@ -725,7 +725,7 @@ class Command(Checking):
         )
         for words, text in (
             ("sidestep conform", "{}"),
-            ("have no case", "[]"),
+            ("contain no cases", "[]"),
             ("own.json", "[{"),
             ("another case has this id", json.dumps(CASES[:1] * 2)),
         ):

@@ -330,7 +330,7 @@ class Adapters(Ports):
 
     def test_an_unusable_adapter_gets_advice(self):
         for answer, words in [
-            ("pass", "gave no answer in 1000 ms"),
+            ("pass", "did not respond within 1000 ms"),
             ("print('sidestep: a-0', flush=True)", 'answered "a-0", which is not a queue'),
             (f"{ANSWER}; {ANSWER}", "they were a/"),
             ("sys.exit('out of luck')", "out of luck"),
@@ -385,7 +385,7 @@ class Adapters(Ports):
         (saved / "hang.txt").write_text("case on\nroute T b 1\nselect T b\n", encoding="utf-8")
         code, out = self.conform(hangs, "--timeout=1000", "--part=saved", f"--out={saved}")
         self.assertEqual((code, findings(out)), (1, ["answers"]), out)
-        self.assertIn("^ the adapter gave no answer in 1000 ms", out)
+        self.assertIn("^ the adapter did not respond within 1000 ms", out)
 
     def test_a_pause_gives_no_finding(self):
         """The machine pauses once: for longer than an isolation, or than the timeout."""

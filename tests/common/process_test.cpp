@@ -31,7 +31,7 @@ TEST(ChildProcess, DescribesAClosedStdin) {
 }
 
 TEST(ChildProcess, APartialLineIsNoReply) {
-  EXPECT_EQ(first_reply("printf partial; sleep 60", 100ms), "gave no answer in 100 ms");
+  EXPECT_EQ(first_reply("printf partial; sleep 60", 100ms), "did not respond within 100 ms");
 }
 
 TEST(ChildProcess, LimitsTheLengthOfALine) {

@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::chrono::minutes kShrinkTime{3};
 
-/// Brokers get into fault, the program sends, and the brokers recover. Any sequence of episodes
+/// Brokers fail, the program sends, and the brokers recover. Any sequence of episodes
 /// is a fair case.
 struct Episode {
   SetState fault;

@@ -192,7 +192,7 @@ ProcessReply Process::receive(milliseconds limit) {
     reply = {ProcessReply::Kind::exited, state.describe_exit(milliseconds(1000))};
   else
     reply = {ProcessReply::Kind::silent,
-             "gave no answer in " + std::to_string(limit.count()) + " ms"};
+             "did not respond within " + std::to_string(limit.count()) + " ms"};
   if (reply.kind != ProcessReply::Kind::line) state.kill();
   return reply;
 }

@@ -144,7 +144,7 @@ std::string LineAdapter::next_answer(milliseconds timeout) {
         support::last_lines(other_output_ + reply.text.substr(0, kShownBytes) + "\n", kShownLines);
   }
   has_hung_ = true;
-  return "the adapter gave no answer in " + std::to_string(timeout.count()) + " ms";
+  return "the adapter did not respond within " + std::to_string(timeout.count()) + " ms";
 }
 
 void LineAdapter::check_that_the_clock_stands_still(const IsolationRule& rule) {

@@ -12,7 +12,7 @@ namespace sidestep::simulator {
 
 /// The clients that each comparison needs.
 inline constexpr const char* kOracle = "oracle";
-/// Java with its latency switch off, which is the default, and on.
+/// Java with sendLatencyFaultEnable off, which is the default, and on.
 inline constexpr std::array kJavaClients{"modern-off", "modern"};
 /// A smaller difference of failed or duplicated messages is noise, in percentage points.
 inline constexpr double kNoise = 0.3;

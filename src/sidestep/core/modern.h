@@ -156,7 +156,8 @@ struct MQFaultStrategy {
         QueueFilter::available, last_broker_name, latency_fault_tolerance, now);
     if (available != kNoQueue) return available;
 
-    // Defect: an isolated broker goes before the last broker, even if the last one is available.
+    // Defect: an isolated broker is preferred to the last broker, even if the last one is
+    // available.
     const std::int32_t reachable = tp_info.select_one_message_queue(
         QueueFilter::reachable, last_broker_name, latency_fault_tolerance, now);
     if (reachable != kNoQueue) return reachable;

@@ -1,4 +1,4 @@
-"""A published name server and brokers, and real ways to get them into fault. It needs its own
+"""A published name server and brokers, and ways to inject faults into them. It needs its own
 network namespace.
 
 Each broker runs inside a proxy in local mode, so that one process serves both protocols. gRPC
