@@ -1,6 +1,6 @@
 # Four figures of each client as bars. balancers.py sets the variables data and out. The first row is the rule, and the last one the oracle.
 set datafile separator tab
-set terminal svg size 640, 500 font "Helvetica,16" background "white"
+set terminal svg size 640, 540 font "Helvetica,16" background "white"
 set output out
 
 columns = "3 2 4 7"
@@ -12,7 +12,7 @@ set key off
 set style fill solid noborder
 
 set multiplot layout 2, 2 margins screen 0.32, 0.99, 0.07, 0.93 spacing screen 0.02, 0.1
-set label 2 "Simulated. Java runs without sendMsgMaxTimeoutPerRequest and without its detector." at screen 0.5, 0.025 center font "Helvetica,14"
+set label 2 "Simulated. Java's best of six settings is chosen for each scenario; no detector." at screen 0.5, 0.025 center font "Helvetica,14"
 do for [i = 1:4] {
   c = int(word(columns, i))
   set autoscale

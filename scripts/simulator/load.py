@@ -53,6 +53,9 @@ CAUSES = {
 }
 JAVA_CLIENTS = (JAVA, "modern")  # with sendLatencyFaultEnable off and on
 COMPARED = ("strict", *JAVA_CLIENTS, *BALANCERS, "oracle")
+# For each scenario, the best of JAVA_CLIENTS and of the settings in CAPPED.
+BEST_JAVA, CAPPED = "modern-best", os.path.join(os.path.dirname(__file__), "capped.json")
+RANKED = ("strict", BEST_JAVA, *COMPARED[1:])
 NOTHING_FAILS = ("healthy-16-queues", "all-slow", "storm", "storm-one", "zone-busy-4of9")
 # In these scenarios a rule can do harm by itself. The most that may fail, in % of the messages:
 MAY_FAIL = {
@@ -172,9 +175,12 @@ def hard_cases_table(sidestep):
 class ScenarioRuns:
     """A random scenario, and the result of each client."""
 
-    def __init__(self, seed, name, scenario, results):
+    def __init__(self, seed, name, scenario, results, capped):
         self.seed, self.name, self.scenario = seed, name, scenario
         self.of = {client: results[name, client] for client in COMPARED}
+        java = [self.of[client] for client in JAVA_CLIENTS]
+        java += [result for result in capped.values() if result.scenario == name]
+        self.of[BEST_JAVA] = min(java, key=lambda result: (result.failed, result.mean))
         self.threads, self.load = scenario.get("threads", 0), scenario.get("load", 60)
         self.is_fault_free = "faults" not in scenario and not self.threads and self.load <= 60
 
@@ -208,19 +214,22 @@ class Standing:
         )
 
 
+def cached(path, sidestep, *arguments):
+    """The results in this CSV file. Runs the simulator if the file is missing."""
+    if not os.path.exists(path):
+        output(sidestep, *arguments, "--csv", path)
+    return read(path)
+
+
 def run_random(sidestep, folder):
+    names = [f"random-{number}" for number in range(1, EACH + 1)]
     for seed in SEEDS:
-        path, arguments = os.path.join(folder, f"load-{seed}.csv"), (
-            "--random",
-            EACH,
-            "--seed",
-            seed,
-        )
-        if not os.path.exists(path):
-            output(sidestep, *arguments, *named(*COMPARED), "--csv", path)
-        results = read(path)
-        for number, line in enumerate(output(sidestep, *arguments, "--print").splitlines(), 1):
-            yield ScenarioRuns(seed, f"random-{number}", json.loads(line), results)
+        stem, command = os.path.join(folder, f"load-{seed}"), (sidestep, *names, "--seed", seed)
+        results = cached(f"{stem}.csv", *command, *named(*COMPARED))
+        capped = cached(f"{stem}-capped.csv", *command, "--clients", CAPPED)
+        scenarios = output(sidestep, "--random", EACH, "--seed", seed, "--print").splitlines()
+        for name, line in zip(names, scenarios):
+            yield ScenarioRuns(seed, name, json.loads(line), results, capped)
 
 
 def bad_losses(sidestep, folder):
@@ -229,10 +238,8 @@ def bad_losses(sidestep, folder):
     for first in range(1, TAIL + 1, PIECE):
         path = os.path.join(folder, f"load-{TAIL_SEED}-{first}.csv")
         numbers = range(first, first + PIECE)
-        if not os.path.exists(path):
-            names = [f"random-{number}" for number in numbers]
-            output(sidestep, *names, "--seed", TAIL_SEED, *named("strict", JAVA), "--csv", path)
-        results = read(path)
+        names = [f"random-{number}" for number in numbers]
+        results = cached(path, sidestep, *names, "--seed", TAIL_SEED, *named("strict", JAVA))
         for number in numbers:
             ours, java = (results[f"random-{number}", client] for client in ("strict", JAVA))
             if ours.failed - java.failed > BAD_LOSS:
@@ -317,7 +324,7 @@ def main():
     held = facts(args.sidestep) | limits_of_named(args.sidestep)
     if args.random:
         scenarios = list(run_random(args.sidestep, args.random))
-        standings = {client: Standing(client, scenarios) for client in COMPARED}
+        standings = {client: Standing(client, scenarios) for client in RANKED}
         held |= limits_of_random(standings)
         losses = list(bad_losses(args.sidestep, args.random))
         explained = {number for number, *_ in losses} == CAUSES.keys()

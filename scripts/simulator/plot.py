@@ -16,6 +16,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 SCENARIOS = os.path.join(HERE, "../../tools/simulator/scenarios")
 TITLES = {
     "strict": "sidestep (strict)",
+    "modern-best": "Java 5.5.1, best of six",
     "modern-off": "Java 5.5.1, default",
     "modern": "Java 5.5.1, isolation on",
     "kafka": "like Kafka",
