@@ -136,7 +136,7 @@ def check_own(root, file, name):
         ]
     if INNERMOST.fullmatch(file) and not INNERMOST.fullmatch(target):
         return [f"{file}: an innermost header includes {target}"]
-    # A folder may have a header of its own name beside it.
+    # A folder may have a header of its own name next to it.
     if rule is not None and not target.startswith(tuple(f + e for f in rule[0] for e in "/.")):
         return [f"{file}: may not include {target}"]
     if (
