@@ -205,7 +205,7 @@ void SendQueue::count(const SendResult& result) {
 
 /// The callback may use the place of its send. A flush ends only after the callback.
 void SendQueue::end(Send& send) {
-  SendList ended;  // the user's functions in the send are destroyed without the lock
+  SharedSend ended;  // the user's functions in the send are destroyed without the lock
   std::unique_lock lock(mutex_);
   count(send.result);
   (send.is_refused ? refused_bytes_ : bytes_) -= send.bytes;
@@ -219,7 +219,7 @@ void SendQueue::end(Send& send) {
     thrown = std::current_exception();
   }
   lock.lock();
-  ended.take_from(sends_, send);
+  ended = sends_.release(send);
   Flushes ready;
   while (!flushes_.empty() && (sends_.empty() || sends_.front().number > flushes_.front().first))
     ready.splice(ready.end(), flushes_, flushes_.begin());

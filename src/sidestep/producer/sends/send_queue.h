@@ -23,10 +23,12 @@ struct SendList : boost::intrusive::list<Send, boost::intrusive::base_hook<SendQ
     push_back(*send);
   }
   void take_from(SendList& other, Send& send) { splice(end(), other, other.iterator_to(send)); }
-  void drop_first() {
-    const SharedSend first = std::move(front().self);
-    pop_front();
+  /// Removes the send, and passes its ownership to the caller.
+  SharedSend release(Send& send) {
+    erase(iterator_to(send));
+    return std::move(send.self);
   }
+  void drop_first() { release(front()); }
 };
 
 class SendQueue {
