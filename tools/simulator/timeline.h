@@ -27,7 +27,7 @@ class Timeline {
   /// The next moment after `now` at which a fault of this kind begins or comes back; kNever if
   /// there is none.
   Time next_start(FaultKind kind, Time now) const;
-  /// How many faults of this kind are over for good at `now`.
+  /// How many faults of this kind have ended permanently by `now`.
   std::int32_t ended(FaultKind kind, Time now) const;
 
  private:
