@@ -127,7 +127,7 @@ def maven(client, program, out):
         SIDESTEP,
         "check",
         "--only",
-        "answer-lost",
+        "response-lost",
         "--",
         *java,
         "-XX:DumpLoadedClassList=classes.txt",

@@ -68,7 +68,7 @@ class Remoting final : public Protocol {
     while (const std::optional<protocol::Command> request = value_of(decoder_.next())) {
       if (is_closed_ || request->response) continue;
       if (is_name_server(site_.server))
-        answer_as_name_server(*request);
+        respond_as_name_server(*request);
       else if (test_cluster::is_send(*request))
         store(*request);
       else
@@ -78,7 +78,7 @@ class Remoting final : public Protocol {
   }
 
  private:
-  void answer_as_name_server(const protocol::Command& request) {
+  void respond_as_name_server(const protocol::Command& request) {
     Millis delay = 0;
     const protocol::Command response =
         test_cluster::respond_as_name_server(request, [&](const std::string& topic) {
