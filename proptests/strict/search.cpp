@@ -7,9 +7,6 @@
 namespace sidestep::proptests {
 namespace {
 
-/// The property that kProperties lacks, because it compares two runs.
-constexpr std::string_view kNamesAndDates = "names_and_dates_do_not_matter";
-
 std::map<std::string_view, Finding> findings_of_one_run(const History& history,
                                                         std::ostream* log = nullptr) {
   CheckedDriver checked{history.settings, log};
@@ -61,13 +58,13 @@ History history_of(const Scenario& scenario, ScenarioLimits limits) {
 
 std::map<std::string_view, Finding> findings_in(const History& history) {
   std::map<std::string_view, Finding> findings = findings_of_one_run(history);
-  findings[kNamesAndDates] = finding_of(kNamesAndDates, history);
+  findings[kNamesAndDates.name] = finding_of(kNamesAndDates.name, history);
   return findings;
 }
 
 Finding finding_of(std::string_view property, const History& history) {
-  return property == kNamesAndDates ? properties::names_and_dates_do_not_matter(history)
-                                    : findings_of_one_run(history).at(property);
+  return property == kNamesAndDates.name ? properties::names_and_dates_do_not_matter(history)
+                                         : findings_of_one_run(history).at(property);
 }
 
 History counterexample(std::string_view property, const rc::Shrinkable<Scenario>& scenario) {

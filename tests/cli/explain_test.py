@@ -58,6 +58,11 @@ class Explain(Scratch):
                 re.findall(r"^(?:Property )?(\d+)\. [A-Z]", text, re.M), [row["number"]]
             )
 
+    def test_lists_the_property_that_compares_two_runs(self):
+        self.assertIn(
+            "names_and_dates_do_not_matter", [row["id"] for row in self.listed("properties")]
+        )
+
     def test_lists_each_requirement_that_a_case_names(self):
         named = {case["requirement"] for case in self.listed("cases")} | {"ST-14", "SE-21"}
         self.assertLessEqual(named, {row["id"] for row in self.listed("requirements")})

@@ -98,7 +98,7 @@ std::vector<std::string> texts_about(const std::string& id, std::uint64_t seed) 
   if (std::string text = requirement_text(id); !text.empty()) texts.push_back(std::move(text));
   for (const check::Case& c : check::read_cases(built_in_check_cases()))
     if (c.id == id) texts.push_back(check_case_text(c));
-  for (const proptests::Property& property : proptests::kProperties)
+  for (const proptests::Property& property : proptests::documented_properties())
     if (in_words(std::string(property.name)) == in_words(id))
       texts.push_back(property_text(property));
   if (const std::optional<simulator::NamedScenario> named = find_scenario(id, seed))

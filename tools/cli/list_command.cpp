@@ -57,7 +57,7 @@ TextTable requirements_table() {
 
 TextTable properties_table() {
   TextTable rows{{"number", "id"}};
-  for (const proptests::Property& property : proptests::kProperties)
+  for (const proptests::Property& property : proptests::documented_properties())
     rows.push_back({std::to_string(property.number), std::string(property.name)});
   return rows;
 }
