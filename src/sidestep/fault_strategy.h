@@ -501,13 +501,13 @@ class Send {
   /// [SL-13] [SL-16] [SL-18] Tries the cached route, then the topic's, then the template topic's.
   Step try_to_find_topic_publish_info(core::Millis now,
                                       std::optional<RouteQueryFailure> failure = {}) {
-    const Query answered = std::exchange(query_, Query::none);
+    const Query completed = std::exchange(query_, Query::none);
     if (!topic_->info->list.empty()) {
       info_ = topic_->info;
       return next_attempt(now);
     }
-    if (answered == Query::none && options_.queries_routes) return query(Query::topic);
-    if (answered == Query::topic && failure == RouteQueryFailure::unknown_topic)
+    if (completed == Query::none && options_.queries_routes) return query(Query::topic);
+    if (completed == Query::topic && failure == RouteQueryFailure::unknown_topic)
       return query(Query::template_topic);
     const bool has_no_server = failure == RouteQueryFailure::no_name_server;
     return finish(Ending::client_error,

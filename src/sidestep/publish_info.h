@@ -71,7 +71,8 @@ inline std::optional<std::int32_t> parse_int(std::string_view text) {
   return value;
 }
 
-/// [QL-1] [QL-2] [QL-3] [QL-15]
+/// [QL-1] [QL-2] [QL-3] Adds the queues of an order configuration such as "a:4;b:4". Invalid
+/// entries are skipped and reported, so that one typo does not disable the topic [QL-15].
 inline RouteProblem add_ordered_queues(PublishInfo& info, std::string_view conf) {
   info.order = true;
   while (conf.ends_with(';')) conf.remove_suffix(1);
@@ -115,7 +116,7 @@ struct StaticScope {
   }
 };
 
-/// [QL-5] [QL-8]
+/// [QL-5] [QL-8] Adds the logical queues of a static topic, and the broker that owns each one.
 inline RouteProblem add_static_queues(PublishInfo& info,
                                       const std::map<std::string, QueueMapping>& mapping) {
   std::map<std::string, StaticScope> scopes;
@@ -128,8 +129,8 @@ inline RouteProblem add_static_queues(PublishInfo& info,
   }
   std::map<std::string, const StaticScope*> by_mock_broker;
   for (const auto& [name, scope] : scopes) {
-    const std::string mock_broker =
-        (name == "__global__" ? "__syslo" : "__syslo__") + name;  // [QL-7]
+    // [QL-7] A logical queue keeps this broker name when it moves to another owner.
+    const std::string mock_broker = (name == "__global__" ? "__syslo" : "__syslo__") + name;
     if (!append(info.list, mock_broker, scope.total)) return too_many(scope.total_part);
     by_mock_broker.emplace(mock_broker, &scope);
   }
@@ -147,12 +148,13 @@ inline RouteProblem add_writable_queues(PublishInfo& info, const RouteData& rout
   for (std::size_t i = 0; i < route.queue_datas->size(); ++i) {
     const QueueData& data = (*route.queue_datas)[i];
     if (!data.broker_name) return malformed(element("queueDatas", i) + ".brokerName");
-    if ((data.perm & kWritable) != 0) writable.emplace(to_utf16(*data.broker_name), i);  // [QL-10]
+    // [QL-10] The route also lists read-only brokers, for consumers.
+    if ((data.perm & kWritable) != 0) writable.emplace(to_utf16(*data.broker_name), i);
   }
   if (writable.empty()) return std::nullopt;
 
   if (!route.broker_datas) return malformed("brokerDatas");
-  std::map<std::string_view, bool> has_master;  // [QL-11] [QL-12]
+  std::map<std::string_view, bool> has_master;  // [QL-11] [QL-12] the first entry for a name wins
   for (std::size_t i = 0; i < route.broker_datas->size(); ++i) {
     const BrokerData& data = (*route.broker_datas)[i];
     if (!data.broker_name) return malformed(element("brokerDatas", i) + ".brokerName");
@@ -163,7 +165,7 @@ inline RouteProblem add_writable_queues(PublishInfo& info, const RouteData& rout
   for (const auto& [name, i] : writable) {
     const QueueData& data = (*route.queue_datas)[i];
     if (!has_master[*data.broker_name]) continue;
-    if (!append(info.list, *data.broker_name, data.write_queue_nums))  // [QL-13]
+    if (!append(info.list, *data.broker_name, data.write_queue_nums))  // [QL-13] ids from 0
       return too_many(element("queueDatas", i) + ".writeQueueNums");
   }
   return std::nullopt;

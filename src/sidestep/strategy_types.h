@@ -20,7 +20,8 @@ namespace sidestep {
 /// A time point, 0 to 100 years after the clock's epoch, which the rules round down to whole ms.
 /// They never read a clock: a program passes `steady_clock::now()`, and a test `Time(600ms)`.
 using Time = std::chrono::steady_clock::time_point;
-/// A latency or a timeout, 0 to 100 years: `600ms`, or the difference of two moments.
+/// A latency or a timeout of 0 to 100 years, rounded down to whole ms. Do not pass
+/// `milliseconds::max()` for "no limit", because it overflows in the conversion to this type.
 using Duration = std::chrono::steady_clock::duration;
 
 struct MessageQueue {

@@ -256,7 +256,8 @@ class Send {
     for (const core::AttemptState& attempt : made()) marks[attempt.queue.broker] = {};
     const core::SendAction action = step_rule(event);
     if (action.kind == core::SendActionKind::attempt) {
-      entry().cursor = static_cast<std::int32_t>(choice.next_cursor);  // [ST-15]
+      // [ST-15] The cursor moves only now, so a send that waits instead does not skip a queue.
+      entry().cursor = static_cast<std::int32_t>(choice.next_cursor);
       queues_.push_back(entry().route.queues[turn.entries[choice.place].position]);
     }
     return action;

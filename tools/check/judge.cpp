@@ -16,7 +16,7 @@ constexpr Millis kShortestTimeout = 200;
 
 /// The requirement whose advice helps against the program's failure.
 std::string requirement_of_fault(const Case& c, const Record& record) {
-  if (c.host_names && !record.has_success()) return kHostNameRequirement;  // [DL-27]
+  if (c.host_names && !record.has_success()) return kHostNameRequirement;  // [DL-27] unresolved
   if (record.failure->kind != ProgramFailure::Kind::no_success) return "DL-16";
   const auto is_earlier_success = [&](const Sent& send) {
     return send.is_ok && send.process == record.sends.back().process;

@@ -59,7 +59,7 @@ inline bool has_reached(const Sent& send, const MessageQueue& queue) {
   });
 }
 
-/// [DL-7]
+/// [DL-7] Whether an attempt went to a queue that only an earlier route had.
 inline bool uses_old_route(const Sent& send) {
   return std::ranges::any_of(send.attempts, [](const Attempt& attempt) {
     return attempt.was_offered && !attempt.is_in_route;

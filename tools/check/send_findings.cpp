@@ -65,7 +65,7 @@ bool is_retry_storm(const Sent& send) {
   return false;
 }
 
-/// [DL-19]
+/// [DL-19] Whether a request named a different topic than the caller did.
 bool is_in_other_topic(const Sent& send) {
   return std::ranges::any_of(send.attempts,
                              [&](const Attempt& attempt) { return attempt.topic != send.topic; });

@@ -23,6 +23,7 @@ Finding with_slowest(Finding finding, const Sends& sends) {
   return finding;
 }
 
+/// Many requirements differ only in their fault, and all demand that no send fails:
 /// [DL-2, DL-3, DL-4, DL-18, DL-21, DL-22, DL-23, DL-24, DL-26, DL-27, DL-28]
 Finding are_stored(const Sends& sends) {
   return with_slowest(count_of(sends, &Sent::has_failed, "sends fail"), sends);

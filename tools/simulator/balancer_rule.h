@@ -62,7 +62,7 @@ class BalancerRule final : public SimulatedRule {
   std::map<std::int32_t, Rotation> routes_;  ///< by topic
   std::vector<Send> sends_;                  ///< by caller slot
   std::vector<core::FaultItem> items_;       ///< by broker
-  core::Millis usual_wait_ = 0;              ///< [ST-36]
+  core::Millis usual_wait_ = 0;              ///< [ST-36] the latest latency at any broker
   std::vector<core::Mark> marks_;            ///< by broker: a buffer for a selection
   Candidates candidates_;                    ///< another one
 };

@@ -167,7 +167,8 @@ struct MQFaultStrategy {
 
     // [SE-11] Defect: a broker that was never tried has no fault item, so it cannot be picked.
     const BrokerId not_best_broker = latency_fault_tolerance.pick_one_at_least(now);
-    if (not_best_broker == kNoBroker) return tp_info.select_one_message_queue();  // [SE-16]
+    // [SE-16] The fault table is empty, so fall back to round robin.
+    if (not_best_broker == kNoBroker) return tp_info.select_one_message_queue();
     const std::int32_t write_queue_nums = tp_info.get_queue_id_by_broker(not_best_broker);
     if (write_queue_nums > 0) {
       const std::int32_t pos = tp_info.select_one_message_queue();

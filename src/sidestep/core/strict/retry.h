@@ -9,8 +9,9 @@ namespace sidestep::core {
 inline constexpr Millis kLeastTime = 10;  ///< [ST-18] nothing starts with less time left
 /// [ST-26] an event that is later shows that the client stalled
 inline constexpr Millis kLateTimer = 100;
-inline constexpr Millis kFirstBackOff = 100;     ///< [ST-32]
-inline constexpr Millis kLongestBackOff = 1000;  ///< [ST-32]
+/// [ST-32] The back-off doubles from the first value up to the longest.
+inline constexpr Millis kFirstBackOff = 100;
+inline constexpr Millis kLongestBackOff = 1000;
 
 /// [ST-29] Whether the broker cannot take this message at all.
 constexpr bool refuses_message(std::int32_t code) {

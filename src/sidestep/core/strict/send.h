@@ -182,7 +182,7 @@ struct StrictSend {
     // A user who wants no retries wants to hear of a failure at once.
     if (needs_back_off && tried > state.backed_off_after)
       return state.request.retries > 0 ? back_off() : fail();
-    if (!state.request.explicit_queue) ++table.selections;  // [ST-15]
+    if (!state.request.explicit_queue) ++table.selections;  // [ST-15] counted only when used
     return start({.queue = queue, .returns = tried > 0});
   }
 
@@ -251,7 +251,7 @@ struct StrictSend {
       state.unsafe_status = code;  // [ST-27] reported unless a later attempt gets OK
     } else if (what == ObservationKind::broker_error) {
       note_error(Ending::broker_error, code, !is_transient(code, state.request.explicit_queue));
-      attempts[index].refused = refuses_message(code);  // [ST-29]
+      attempts[index].refused = refuses_message(code);  // [ST-29] later selections skip it
       if (may_mean_stale_route(code)) note_stale_route(mostly_has_other_causes(code));
     } else if (what == ObservationKind::no_address) {
       note_error(Ending::client_error, kClientBrokerNotExist, false);
@@ -278,7 +278,8 @@ struct StrictSend {
     state.is_final = is_final;
   }
 
-  /// [ST-30] [ST-31]
+  /// [ST-30] [ST-31] The failure may stem from an outdated route. Requests a background refresh,
+  /// and allows this send to query the route before it retries.
   constexpr void note_stale_route(bool refresh_can_wait) {
     state.stale = true;
     if (refresh_can_wait)
@@ -300,7 +301,7 @@ struct StrictSend {
       state.was_overdue = true;
       state.refresh_now = true;
     }
-    // [ST-18] [ST-19] [ST-28]
+    // [ST-18] [ST-19] [ST-28] The same limits apply to a retry and to a hedged request.
     const bool may_start = state.attempts_left > 0 && !state.is_final && remaining() >= kLeastTime;
     // [ST-34] An open attempt may be confirmed until the very end.
     const bool is_hopeless = state.open > 0 ? remaining() <= 0 : !may_start;
@@ -308,7 +309,7 @@ struct StrictSend {
     const bool is_delayed = state.phase != SendPhase::sending && now < state.resume_at;
     if (is_delayed) return wait(state.resume_at - now);
     state.phase = SendPhase::sending;
-    if (until_overdue > 0) return wait(until_overdue);  // [ST-23]
+    if (until_overdue > 0) return wait(until_overdue);  // [ST-23] too early to hedge
     // [ST-24] Users name a queue to keep an order. A late duplicate could overtake the next
     // message.
     const bool keeps_order = state.request.explicit_queue && state.open > 0;
@@ -318,7 +319,7 @@ struct StrictSend {
   }
 
   constexpr SendAction query_route(SendPhase phase) {
-    if (remaining() < kLeastTime) return fail();  // [ST-18]
+    if (remaining() < kLeastTime) return fail();  // [ST-18] no attempt could follow the query
     state.phase = phase;
     return ask_for_route(time_to_query_route());
   }
@@ -374,7 +375,7 @@ struct StrictSend {
     // [ST-36] In a deep overload no confirmation comes in time, so a timeout must count, too.
     const bool is_timed_out = state.open > 0 && ending == Ending::client_error;
     for (std::int32_t i = 0; i < state.attempts; ++i) {
-      if (attempts[i].open) close(i, AttemptResult::unanswered);  // [ST-25]
+      if (attempts[i].open) close(i, AttemptResult::unanswered);  // [ST-25] abandoned
     }
     if (is_timed_out) table.usual_wait = min(max(state.request.timeout, 0), kMaxCost);
     state.phase = SendPhase::done;

@@ -26,7 +26,8 @@ enum class RouteResponse : std::uint8_t {
   invalid,
 };
 
-/// [PR-12] [PR-13]
+/// [PR-12] [PR-13] Sends route queries to one name server for as long as it responds, and
+/// otherwise fails over to the next one in the list.
 class NameServers {
  public:
   /// Begins with a random server of the list. `limit`: ms for a query. `send_timeout`: ms that a

@@ -103,7 +103,8 @@ void Sends::start(Send& send) {
   const bool has_queues = routes_.has_queues(send.topic());
   if (!has_queues) routes_.expect_query(send.timeout);
   const std::optional<MessageQueue>& queue = send.options.queue;
-  const bool joins_others =  // [PR-49] [PR-72]
+  // [PR-49] [PR-72] Sends that wait for the same route share one query and one queue list.
+  const bool joins_others =
       !has_queues && (routes_.is_awaited(send.topic()) || waits_out_outage(send, now()));
   const bool needs_route =
       send.options.selector || (queue ? !brokers_.master(queue->broker_name) : joins_others);
@@ -201,7 +202,8 @@ void Sends::perform(Send& send, const Step& step) {
 
 void Sends::query_route(Send& send, bool of_template, Millis due) {
   begin_route_query(send, due);
-  if (send.result.attempts.size() > send.earlier_attempts) {  // [ST-31] [PR-17]
+  // [ST-31] [PR-17] After a failed attempt, a query that is already in progress may be too old.
+  if (send.result.attempts.size() > send.earlier_attempts) {
     return routes_.query_again(
         send.topic(), during_route_query(send, [this](Send& waiting, RouteResult& found) {
           const auto from = routes_.template_of(waiting.topic());
