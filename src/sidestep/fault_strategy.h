@@ -156,8 +156,8 @@ class TopicPublishInfo {
       : topic_(new detail::TopicState<Rule>{
             strategy.state_, std::make_shared<Info>(*strategy.state_, detail::queues_of(route))}) {}
   /// Any call on a moved-from object throws.
-  TopicPublishInfo(TopicPublishInfo&&) = default;
-  TopicPublishInfo& operator=(TopicPublishInfo&&) = default;
+  TopicPublishInfo(TopicPublishInfo&&) noexcept = default;
+  TopicPublishInfo& operator=(TopicPublishInfo&&) noexcept = default;
 
   /// Replaces the queue list and restarts the counters at random values, unless the route is
   /// unchanged [RT-6]. A Send in progress keeps the old list [SL-19].
