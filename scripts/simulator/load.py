@@ -55,6 +55,9 @@ JAVA_CLIENTS = (JAVA, "modern")  # with sendLatencyFaultEnable off and on
 COMPARED = ("strict", *JAVA_CLIENTS, *BALANCERS, "oracle")
 # For each scenario, the best of JAVA_CLIENTS and of the settings in CAPPED.
 BEST_JAVA, CAPPED = "modern-best", os.path.join(os.path.dirname(__file__), "capped.json")
+with open(CAPPED, encoding="utf-8") as file:
+    CAPPED_CLIENTS = [client["name"] for client in json.load(file)]
+BASELINES = (*JAVA_CLIENTS, BEST_JAVA)
 RANKED = ("strict", BEST_JAVA, *COMPARED[1:])
 NOTHING_FAILS = ("healthy-16-queues", "all-slow", "storm", "storm-one", "zone-busy-4of9")
 # In these scenarios a rule can do harm by itself. The most that may fail, in % of the messages:
@@ -76,6 +79,12 @@ HARD_CASES = (
     *MAY_FAIL,
     "slow-period",
 )
+
+
+def best_java(name, results):
+    """The result of BEST_JAVA in a scenario. `results` must include JAVA_CLIENTS and CAPPED."""
+    java = [results[name, client] for client in (*JAVA_CLIENTS, *CAPPED_CLIENTS)]
+    return min(java, key=lambda result: (result.failed, result.mean))
 
 
 # ---- named scenarios ----
@@ -152,8 +161,12 @@ def facts(sidestep):
 
 
 def hard_cases_table(sidestep):
-    clients = ("strict", *JAVA_CLIENTS, "peak-ewma", "oracle")  # peak-ewma is the best balancer
-    of = simulate(sidestep, *HARD_CASES, *named(*clients))
+    balancers = ("peak-ewma", "oracle")  # peak-ewma is the best real one
+    of = simulate(
+        sidestep, *HARD_CASES, *named("strict", *JAVA_CLIENTS, *balancers), "--clients", CAPPED
+    )
+    of |= {(name, BEST_JAVA): best_java(name, of) for name in HARD_CASES}
+    clients = ("strict", JAVA, BEST_JAVA, *balancers)
     return markdown(
         ("scenario", *clients),
         [
@@ -175,12 +188,10 @@ def hard_cases_table(sidestep):
 class ScenarioRuns:
     """A random scenario, and the result of each client."""
 
-    def __init__(self, seed, name, scenario, results, capped):
+    def __init__(self, seed, name, scenario, results):
         self.seed, self.name, self.scenario = seed, name, scenario
         self.of = {client: results[name, client] for client in COMPARED}
-        java = [self.of[client] for client in JAVA_CLIENTS]
-        java += [result for result in capped.values() if result.scenario == name]
-        self.of[BEST_JAVA] = min(java, key=lambda result: (result.failed, result.mean))
+        self.of[BEST_JAVA] = best_java(name, results)
         self.threads, self.load = scenario.get("threads", 0), scenario.get("load", 60)
         self.is_fault_free = "faults" not in scenario and not self.threads and self.load <= 60
 
@@ -206,7 +217,7 @@ class Standing:
         self.failed = statistics.mean(one.of[client].failed for one in scenarios)
         self.twice = statistics.mean(one.of[client].twice for one in scenarios)
         self.more_failures, self.needless_duplicates = (
-            [sum(loss(one, client, java) > NOISE for one in scenarios) for java in JAVA_CLIENTS]
+            [sum(loss(one, client, java) > NOISE for one in scenarios) for java in BASELINES]
             for loss in (ScenarioRuns.more_failures, ScenarioRuns.needless_duplicates)
         )
         self.queues_differ = statistics.median_high(
@@ -226,40 +237,46 @@ def run_random(sidestep, folder):
     for seed in SEEDS:
         stem, command = os.path.join(folder, f"load-{seed}"), (sidestep, *names, "--seed", seed)
         results = cached(f"{stem}.csv", *command, *named(*COMPARED))
-        capped = cached(f"{stem}-capped.csv", *command, "--clients", CAPPED)
+        results |= cached(f"{stem}-capped.csv", *command, "--clients", CAPPED)
         scenarios = output(sidestep, "--random", EACH, "--seed", seed, "--print").splitlines()
         for name, line in zip(names, scenarios):
-            yield ScenarioRuns(seed, name, json.loads(line), results, capped)
+            yield ScenarioRuns(seed, name, json.loads(line), results)
 
 
 def bad_losses(sidestep, folder):
-    """The number, the scenario, and the results of `strict` and Java, for each bad loss."""
+    """The number, the scenario, and the results of `strict`, JAVA and BEST_JAVA, for each bad loss."""
     scenarios = output(sidestep, "--random", TAIL, "--seed", TAIL_SEED, "--print").splitlines()
     for first in range(1, TAIL + 1, PIECE):
         path = os.path.join(folder, f"load-{TAIL_SEED}-{first}.csv")
         numbers = range(first, first + PIECE)
         names = [f"random-{number}" for number in numbers]
         results = cached(path, sidestep, *names, "--seed", TAIL_SEED, *named("strict", JAVA))
-        for number in numbers:
-            ours, java = (results[f"random-{number}", client] for client in ("strict", JAVA))
+        for number, name in zip(numbers, names):
+            ours, java = results[name, "strict"], results[name, JAVA]
             if ours.failed - java.failed > BAD_LOSS:
-                yield number, json.loads(scenarios[number - 1]), ours, java
+                tuned = simulate(
+                    sidestep, name, "--seed", TAIL_SEED, *named(*JAVA_CLIENTS), "--clients", CAPPED
+                )
+                yield number, json.loads(scenarios[number - 1]), (
+                    ours,
+                    java,
+                    best_java(name, tuned),
+                )
 
 
 def losses_table(losses):
     if not losses:
         return "There is no such scenario.\n"
     return markdown(
-        ("scenario", "what happens", "strict", JAVA, "cause"),
+        ("scenario", "what happens", "strict", JAVA, BEST_JAVA, "cause"),
         [
             (
                 f"`random-{number}`",
                 scenario["about"],
-                f"{ours.failed:.1f}",
-                f"{java.failed:.1f}",
+                *(f"{result.failed:.1f}" for result in results),
                 CAUSES.get(number, "unknown"),
             )
-            for number, scenario, ours, java in losses
+            for number, scenario, results in losses
         ],
     )
 
@@ -280,7 +297,7 @@ def limits_of_random(of):
             strict.failed < of[balancer].failed for balancer in BALANCERS
         ),
         "strict fails more than either setting of Java in at most 4 % of the scenarios": max(
-            strict.more_failures
+            strict.more_failures[: len(JAVA_CLIENTS)]
         ) <= 0.04 * EACH * len(SEEDS),
         "without faults the queues differ at most a point more than with round robin": (
             strict.queues_differ <= of["round-robin"].queues_differ + 1
