@@ -2,7 +2,7 @@
 # The licences of what is part of the program. Boost's licence does not ask for this.
 set(copyright ${PROJECT_BINARY_DIR}/copyright)
 file(COPY_FILE LICENSE ${copyright})
-foreach(package libcli11-dev libnghttp2-dev libprotozero-dev libpugixml-dev libssl-dev zlib1g-dev libc6-dev libstdc++-12-dev)
+foreach(package libcli11-dev libnghttp2-dev libprotozero-dev libpugixml-dev libssl-dev zlib1g-dev libc6-dev libstdc++6)
   file(READ /usr/share/doc/${package}/copyright text)
   file(APPEND ${copyright} "\n\n==== Debian's package ${package}\n\n${text}")
 endforeach()
