@@ -7,7 +7,7 @@ inputs:
     description: the command that starts your program, or your adapter
     required: true
   rule:
-    description: for an adapter, the rule that the port copies, such as modern, classic or 4.9.8
+    description: for an adapter, the rule that the port implements, such as modern, classic or 4.9.8
     default: ""
   options:
     description: more options for `sidestep check` or `sidestep conform`, such as --clock

@@ -256,7 +256,7 @@ struct FaultStrategySettings {
   /// If set, supplies the start and reset values of the counters in place of the seed. Like `lot`,
   /// it runs while the strategy is locked and must not call back into it.
   detail::RandomSource random{};
-  /// If set, it replaces Java's shuffle: of equal fault items, a pick prefers the lower lot.
+  /// If set, supplies a tie-breaker in place of Java's shuffle; the lowest value wins.
   detail::LotSource lot{};
 };
 
@@ -394,7 +394,7 @@ class MQFaultStrategy {
     return topic.select(thread,
                         [&] { return choose(last_broker_name, reset_index, time, thread); });
   }
-  /// Calls the pure selection, which has its topic by now.
+  /// Calls the pure selection. The topic must already be set.
   std::int32_t choose(std::string_view last_broker_name, [[maybe_unused]] bool reset_index,
                       core::Millis now, [[maybe_unused]] const ThreadKey& thread) {
     detail::SharedState<Rule>& state = *state_;

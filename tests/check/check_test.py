@@ -691,8 +691,8 @@ class Command(Checking):
     def test_invalid_case_files(self):
         state = {"do": "state", "servers": ["a"], "state": "killed"}
         for words, *steps in [
-            ("needs a step start, and later a step send", SEND, START),
-            ("needs a step start", START),
+            ("needs a start step followed by a send step", SEND, START),
+            ("needs a start step", START),
             ("must be start, state, route, wait or send", {"do": "dance"}),
             ("colour", START | {"colour": 1}),
             ("count: must be from 1 to 10000", SEND | {"count": 0}),

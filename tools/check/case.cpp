@@ -288,8 +288,7 @@ std::vector<Case> read_cases(const std::vector<support::TextFile>& files) {
   for (const support::TextFile& file : files) {
     try {
       const json::value document = support::parse_document(file.text);
-      if (!document.is_array())
-        reject("", "must be an array of cases. For a vector file, use: sidestep conform");
+      if (!document.is_array()) reject("", "must be an array of cases");
       for (Case& c : Form<std::vector<Case>>::read(document, "")) {
         require_names({c.id}, "id");
         if (std::ranges::count(cases, c.id, &Case::id) > 0)
@@ -297,7 +296,7 @@ std::vector<Case> read_cases(const std::vector<support::TextFile>& files) {
         if (c.at_most < Grade::weak) reject(c.id + ".at_most", "must be weak or broken");
         const auto first_send = std::ranges::find_if(c.steps, is_a<SendMessages>);
         if (first_send == c.steps.end() || std::none_of(c.steps.begin(), first_send, is_a<Start>))
-          reject(c.id, "needs a step start, and later a step send");
+          reject(c.id, "needs a start step followed by a send step");
         cases.push_back(std::move(c));
       }
     } catch (const FormError& error) {

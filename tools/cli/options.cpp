@@ -48,7 +48,7 @@ void JudgeArguments::add_to(CLI::App& app) {
   add_file(app, "--out", out, "save each failure in this folder")->type_name("DIR");
   add_file(app, "--junit", junit, "write a JUnit report");
   add_file(app, "--known-failures", known_failures_file,
-           "ids of cases that must fail, one per line; # starts a comment");
+           "names of expected failures, one per line; # starts a comment");
   add_seed(app, seed);
   const auto set_time = [this](int seconds) { time = std::chrono::seconds(seconds); };
   app.add_option_function<int>("--time", set_time, "stop starting random cases after this time")

@@ -61,7 +61,7 @@ std::string VerdictReport::tables_text() const {
   if (verdict_.better_rule)
     text += "The port has the tables of " + *verdict_.better_rule +
             ". Its selection was not judged.\n"
-            "If it copies that rule, use --rule " +
+            "If it implements that rule, use --rule " +
             *verdict_.better_rule + ".\n";
   else
     text += "Its selection was judged by its own tables.\n";

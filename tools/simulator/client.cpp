@@ -41,7 +41,7 @@ void check_client(const ClientConfig& client, const std::string& path) {
   if (client.attempt_timeout < 0 || client.attempt_timeout > 3'600'000)
     reject(path + ".attempt_timeout", "must be from 0 to 3600000 ms");
   if (client.attempt_timeout != 0 && client.rule == "classic")
-    reject(path + ".attempt_timeout", "does not exist in classic; remove it");
+    reject(path + ".attempt_timeout", "is not supported by classic; remove it");
   if (client.timeout && (*client.timeout < 1 || *client.timeout > 3'600'000))
     reject(path + ".timeout", "must be from 1 to 3600000 ms");
   if (client.retries && (*client.retries < 0 || *client.retries > 100))

@@ -5,8 +5,8 @@
 //   producer.start();
 //   const auto result = producer.send({.topic = "T", .body = "hello"});
 //
-// All member functions may be called from any thread. Every send has exactly one outcome, also
-// during a shutdown. There is one exception. If your io_context is destroyed first, the callbacks
+// All member functions may be called from any thread. Every send has exactly one outcome, even
+// during a shutdown. However, if your io_context is destroyed first, the callbacks
 // of pending async sends are destroyed without being called.
 //
 // A producer does not work in a child process after fork(): every send ends at once with `forked`,

@@ -66,7 +66,7 @@ struct AttemptRecord {
 };
 
 /// Where the time of a send went. Attempts may overlap, and the time of each one counts.
-/// Pauses between attempts have no member.
+/// Back-offs count only in `total`.
 struct TimeSpent {
   milliseconds total{};
   milliseconds route_query{};  ///< waiting for the topic's route, before or between attempts

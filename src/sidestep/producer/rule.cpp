@@ -197,7 +197,7 @@ class RuleFor<JavaRule<Algorithm>> final : public Rule {
 
 void check_rule(const Settings& settings) {
   if (std::holds_alternative<ClassicRule>(settings.rule) && in_ms(settings.attempt_timeout) != 0)
-    throw SettingsError("attempt_timeout", "does not exist in classic; give 0");
+    throw SettingsError("attempt_timeout", "is not supported by classic; use 0");
   try {
     std::visit([](const auto& rule) { make_strategy(rule, [] { return 0; }); }, settings.rule);
   } catch (const FaultStrategyError& error) {

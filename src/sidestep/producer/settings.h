@@ -28,8 +28,8 @@ namespace sidestep::producer {
 
 /// The rule of <sidestep/strict.h>. It always isolates slow and failing brokers.
 struct StrictRule {
-  /// [ST-8] A broker is isolated if it costs more than twice the best broker plus this time; 1 ms
-  /// to 1000 s.
+  /// [ST-8] A broker is isolated if its latency, including error penalties, exceeds twice the best
+  /// broker's plus this tolerance; 1 ms to 1000 s.
   Duration tolerance = milliseconds(core::kDefaultTolerance);
 };
 

@@ -30,9 +30,8 @@ Result<RouteData> read_route(std::string_view document) {
       return route;
     });
   } catch (const std::bad_alloc&) {
-    return Error{.kind = ErrorKind::out_of_range,
-                 .part = "document",
-                 .text = "needs more memory than there is"};
+    return Error{
+        .kind = ErrorKind::out_of_range, .part = "document", .text = "does not fit in memory"};
   }
 }
 

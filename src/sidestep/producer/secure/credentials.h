@@ -1,4 +1,4 @@
-// What a producer shows to servers with access control.
+// Credentials for servers with access control.
 #pragma once
 
 #include <string>
@@ -6,7 +6,7 @@
 namespace sidestep::producer {
 
 /// The secret key signs every request, and is never sent. Neither the secret key nor the security
-/// token appears in an error or a trace.
+/// token appears in errors or logs.
 struct Credentials {
   std::string access_key;  ///< the name of the account
   std::string secret_key;

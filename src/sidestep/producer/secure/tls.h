@@ -7,7 +7,7 @@ namespace sidestep::producer {
 
 /// TLS for all connections, to name servers and brokers. All files are PEM files.
 struct Tls {
-  /// false: accept any certificate. Then anybody on the way can read and change your messages.
+  /// If false, any certificate is accepted, which allows man-in-the-middle attacks.
   bool verify = true;
   std::string ca_file{};  ///< the authorities that you trust; empty: those of the system
   /// the name in the servers' certificates; empty: the host that the producer connects to

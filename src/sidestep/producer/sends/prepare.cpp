@@ -59,7 +59,7 @@ void check_topic(const std::string& topic, const std::string& where) {
   need_utf8(topic, where, "topic");
   if (topic == kTimerTopic)  // such a message would stop the broker's timed delivery [PR-45]
     refuse(where + "topic",
-           "belongs to the broker's timer, which a message of yours would stop; set `delay` or "
+           "is reserved for the broker's timer; set `delay` or "
            "`deliver_at` instead");
 }
 

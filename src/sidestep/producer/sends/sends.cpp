@@ -558,7 +558,7 @@ void Sends::expire(Send& send) {
       if (routes_.is_unwritable(send.topic())) return give_up(send, nothing_to_write_to());
       return give_up(send, {SendErrorKind::timed_out, 0, "",
                             "the send timed out in the queue, because the brokers did not respond "
-                            "the earlier ones in time; send more slowly, or raise the timeout"});
+                            "to earlier sends in time; send more slowly, or raise the timeout"});
     case Stage::backing_off:
       if (!waits_out_outage(send, now() + send.back_off)) return begin_round(send);
       routes_.refresh(send.topic());  // [PR-72] a round would make a route query of its own

@@ -1,5 +1,5 @@
 // Makes text of unknown origin safe for a terminal, XML and HTML: an adapter's stderr, names in a
-// vector file, a server's remark.
+// case file, a server's remark.
 #pragma once
 
 #include <cstddef>
