@@ -175,7 +175,7 @@ def report(clients, args, folder):
     parts += [TARGETS, table.targets(EMBEDDED, figures, decoder_rates(args.wire))]
     with real(folder) as address:
         figures = measure_all(clients, address, REAL, args.rounds, folder)
-    parts += [f"### Published servers {SERVERS}", table.of_servers(REAL, figures, versions)]
+    parts += [f"### Real servers {SERVERS}", table.of_servers(REAL, figures, versions)]
     return "\n\n".join(parts) + "\n"
 
 

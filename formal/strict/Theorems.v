@@ -41,7 +41,7 @@ Theorem attempts_are_bounded : always Properties.attempts_are_bounded.
 Proof. by_induction. Qed.
 
 (* Property 8. A send ends at most once, and never asks to wait beyond its timeout.
-   It ends as stored if and only if a broker has confirmed the message. *)
+   It ends as stored if and only if it has received a confirmation. *)
 Theorem one_accurate_result : always Properties.one_accurate_result.
 Proof. by_induction. Qed.
 

@@ -82,7 +82,7 @@ Clients use their default settings unless noted here. \
 ## Reproduction on real servers
 
 Real servers confirmed {confirmed} failures. Another {others} could not be reproduced, and \
-{refuted} were refuted and are omitted here. The cluster has a name server and three {version} \
+this page omits {refuted} that they refuted. The cluster has a name server and three {version} \
 brokers, each inside a proxy in local mode. Faults are injected with [signals, a firewall, strace \
 and the admin protocol](../tests/external/clients/real_cluster.py).
 """
