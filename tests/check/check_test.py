@@ -123,14 +123,14 @@ order-of-the-route-decides-about-a-key | keys | DL-9 weak | if the route has ano
 retry-compresses-again | one-unavailable | DL-19 broken | arrive with another body
 *retry-appends-to-the-body | only-broker-blips | DL-19 broken | 1 of 74 messages arrive with another
 *retry-has-a-new-id | response-lost | DL-25 weak | 1 of 1 messages change their id
-all-messages-share-an-id | response-lost | DL-19 broken | 36 of 37 messages have the id of another
+all-messages-share-an-id | response-lost | DL-19 broken | 48 of 49 messages have the id of another
 keeps-the-first-topic | healthy | DL-19 broken | 192 of 572 messages go to another topic
 leaks-a-connection-for-each-send | healthy | DL-20 broken | 288 sends leave connections open
 *leaks-failed-connections | one-resets | DL-20 broken | 16 sends leave connections open
 connects-for-each-send | healthy | DL-20 weak | 288 sends open new connections
 asks-for-the-route-for-each-send | healthy | DL-20 weak | 288 sends cause route queries
 reads-a-response-only-once | pieces | DL-14 broken | are sent again after an OK
-*stores-twice | response-lost | DL-14 broken | 37 of 37 messages are sent again after an OK
+*stores-twice | response-lost | DL-14 broken | 49 of 49 messages are sent again after an OK
 three-copies-after-the-first-error | one-killed | DL-14 broken | are sent again after an OK
 
 # [DL-8, DL-11, DL-15]
@@ -138,8 +138,8 @@ three-copies-after-the-first-error | one-killed | DL-14 broken | are sent again 
 error-has-no-text | outage | DL-8 weak | 4 of 4 errors are unclear
 error-is-reported-as-stored | outage | DL-11 broken | 74 of 184 sends say ok, but no broker
 keeps-a-connection-after-a-timeout | late-responses | DL-11 broken | say ok, but no broker
-stored-is-reported-as-error | response-lost | DL-11 broken | 1 of 37 sends fail, but were confirmed
-*ok-without-storing | response-lost | DL-11 broken | 1 of 37 sends say ok, but no broker
+stored-is-reported-as-error | response-lost | DL-11 broken | 1 of 49 sends fail, but were confirmed
+*ok-without-storing | response-lost | DL-11 broken | 1 of 49 sends say ok, but no broker
 two-results | keys-one-killed | DL-11 broken | 1 of 96 sends have several results
 *retry-storm | outage | DL-15 broken | 74 of 184 sends make more than 30 attempts
 
@@ -724,7 +724,7 @@ class Command(Checking):
             *client(),
         )
         for words, text in (
-            ("sidestep conform", "{}"),
+            ("must be an array of cases", "{}"),
             ("contain no cases", "[]"),
             ("own.json", "[{"),
             ("another case has this id", json.dumps(CASES[:1] * 2)),
