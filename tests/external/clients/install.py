@@ -34,9 +34,9 @@ def run(command, folder, **environment):
 # Each function installs a client into `out`, and returns the command that starts its program.
 
 
-def cmake(client, _program, _out):
+def cmake(_client, _program, _out):
     """./dev has built our own producer."""
-    return [SIDESTEP.with_name("check_producer"), *client.get("arguments", [])]
+    return [SIDESTEP.with_name("check_producer")]
 
 
 def go(client, program, out):
@@ -158,7 +158,8 @@ def install(client):
     if not script.exists() or stamp not in script.read_text():
         # rocketmq-holder does not create the folder of its log
         (out / "home/logs/rocketmq").mkdir(parents=True, exist_ok=True)
-        command = shlex.join(map(str, TOOLS[client["tool"]](client, program, out)))
+        words = TOOLS[client["tool"]](client, program, out) + client.get("arguments", [])
+        command = shlex.join(map(str, words))
         script.write_text(
             f"#!/bin/sh\n{stamp}\nexport HOME={shlex.quote(str(out / 'home'))}\nexec {command}\n"
         )

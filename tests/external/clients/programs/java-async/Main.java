@@ -1,3 +1,4 @@
+import java.util.List;
 import java.util.Scanner;
 import org.apache.rocketmq.client.producer.*;
 import org.apache.rocketmq.client.producer.selector.SelectMessageQueueByHash;
@@ -14,8 +15,14 @@ public class Main {
     }
 
     public static void main(String[] arguments) throws Exception {
+        boolean tuned = List.of(arguments).contains("--tuned");
+        if (tuned) System.setProperty("com.rocketmq.remoting.client.connect.timeout", "500");
         var producer = new DefaultMQProducer("example");
         producer.setNamesrvAddr(System.getenv("NAMESRV_ADDR"));
+        if (tuned) {
+            producer.setSendLatencyFaultEnable(true);
+            producer.setStartDetectorEnable(true);
+        }
         producer.start();
         for (var lines = new Scanner(System.in); lines.hasNextLine();) {
             String[] words = lines.nextLine().split(" "); // TOPIC BODY [KEY]
