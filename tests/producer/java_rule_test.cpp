@@ -196,12 +196,43 @@ TEST(JavaRule, AOnewaySendEndsAtTheTimeout) {
 TEST(JavaRule, AnUncheckedErrorDoesNotHideAStoredMessage) {  // [SL-29] [SL-36]
   JavaCluster java({.retry_not_ok = true, .rule = ModernRule{}});
   java.react(1, {.status = protocol::ResponseCode::flush_disk_timeout});
-  java.react(2, {.kind = Reaction::Kind::garbage});
+  java.react(2, {.kind = Reaction::Kind::refuse, .code = 0});  // SUCCESS without its fields
   const SendResult result = java.sim.send_sync();
   EXPECT_EQ(brokers_tried(result), "b c");
   EXPECT_TRUE(result.ok());
   EXPECT_EQ(result.status, producer::SendStatus::flush_disk_timeout);
   EXPECT_EQ(result.queue.broker_name, "b");
+}
+
+TEST(JavaRule, ACorruptFrameIsATransportError) {  // [SL-60]
+  for (const auto& [rule, brokers] :
+       {std::pair(kClassicOn, "b b b"), std::pair(kModernOn, "b c")}) {
+    JavaCluster java({.rule = rule});
+    java.react(1, {.kind = Reaction::Kind::garbage});
+    EXPECT_EQ(java.sends(1), brokers);
+    EXPECT_EQ(java.isolated_after(1000), "b");
+  }
+}
+
+TEST(JavaRule, ModernResendsOnceAfterGoAway) {  // [SL-61]
+  struct Case {
+    RuleChoice rule;
+    int go_aways;
+    bool succeeds;
+    std::string attempts, isolated;
+  };
+  for (const Case& c : {Case{kModernOn, 1, true, "b", ""}, Case{kModernOn, 2, true, "b c", "b"},
+                        Case{kClassicOn, 1, false, "b", "b"}}) {
+    JavaCluster java({.rule = c.rule});
+    java.broker(1).react([left = c.go_aways](const protocol::Command& request) mutable {
+      if (!test_cluster::is_send(request) || left-- <= 0) return Reaction{};
+      return Reaction{.kind = Reaction::Kind::refuse, .code = kGoAway};
+    });
+    const SendResult result = java.sim.send_sync();
+    EXPECT_EQ(result.ok(), c.succeeds);
+    EXPECT_EQ(brokers_tried(result), c.attempts);
+    EXPECT_EQ(java.isolated_after(1000), c.isolated);
+  }
 }
 
 TEST(JavaRule, BadSettingsAreRefusedByStart) {

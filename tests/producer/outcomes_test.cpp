@@ -78,7 +78,9 @@ TEST_P(EachRule, TheConnectionIsLost) {
   expect_failure(send_with({Reaction::Kind::close}), ObservationKind::closed_fresh, lost);
   ASSERT_TRUE(send_with({}).ok());
   expect_failure(send_with({Reaction::Kind::close}), ObservationKind::closed_reused, lost);
-  expect_failure(send_with({Reaction::Kind::garbage}), ObservationKind::undecodable, lost);
+  const bool is_strict = std::holds_alternative<producer::StrictRule>(GetParam());
+  expect_failure(send_with({Reaction::Kind::garbage}),  // [SL-60]
+                 is_strict ? ObservationKind::undecodable : ObservationKind::closed_fresh, lost);
   expect_failure(send_with(IoStep::write, IoFault::Kind::failed), ObservationKind::send_failed,
                  lost);
 }

@@ -63,7 +63,7 @@ final class Adapter {
                 thread =
                         threads.computeIfAbsent(words[1], n -> Executors.newSingleThreadExecutor());
                 break;
-            case "item": return faultItem(words[1]);
+            case "item": return faultItem(strategy, words[1], Injected.now);
             case "send": return new ScriptedSend(words).run(producer);
             default: throw new IllegalArgumentException("unknown line: " + words[0]);
         }
@@ -102,13 +102,13 @@ final class Adapter {
                 strategy, "selectOneMessageQueue", info, last, resetIndex));
     }
 
-    private String faultItem(String broker) {
+    static String faultItem(Object strategy, String broker, long now) {
         Object table = Reflect.field(strategy, "latencyFaultTolerance");
         Object item = ((Map<?, ?>) Reflect.field(table, "faultItemTable")).get(broker);
         if (item == null) {
             return "none";
         }
-        long isolation = Math.max((long) Reflect.field(item, "startTimestamp") - Injected.now, 0);
+        long isolation = Math.max((long) Reflect.field(item, "startTimestamp") - now, 0);
         boolean reachable = FieldUtils.getField(item.getClass(), "reachableFlag", true) == null
                 || (boolean) Reflect.field(item, "reachableFlag");
         return "latency " + Reflect.field(item, "currentLatency") + " isolation " + isolation

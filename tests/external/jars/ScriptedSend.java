@@ -67,7 +67,8 @@ final class ScriptedSend {
         }
     }
 
-    private static String send(DefaultMQProducer producer, Message message, String mode) {
+    /** Returns how a blocking send has ended. */
+    static String send(DefaultMQProducer producer, Message message, String mode) {
         try {
             if (mode.equals("oneway")) {
                 producer.sendOneway(message);

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Starts the adapter with the published client of one release.
-# With further arguments, it starts a class of build/java/programs with the unchanged jars instead.
+# With further arguments, it starts a class of this folder or of build/java/programs with the unchanged jars instead.
 set -euo pipefail
 out=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)/build/java
 
@@ -17,4 +17,4 @@ fi
 # The client's log files would take longer than its selections; slf4j without a backend logs nothing.
 exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms64m -Xmx512m \
   -Duser.home="$out/home" -Drocketmq.client.logUseSlf4j=true -Drocketmq.client.log.loadconfig=false \
-  -cp "$classes:$out/jars/$version/*:$out/jars/shared/*" "$@"
+  -cp "$classes:$out/jars/$version/*:$out/jars/shared/*:$out/adapter/$version" "$@"
