@@ -55,6 +55,7 @@ nav:
       - spec/strict/fault-table.md
       - spec/strict/selection.md
       - spec/strict/send.md
+      - spec/strict/caller.md
       - spec/route.md
       - spec/validation.md
       - spec/producer.md

@@ -88,8 +88,8 @@ void secure(Settings& settings) {
 void use_java_rule(Settings& settings) {
   settings.rule = sidestep::producer::ModernRule{
       .send_latency_fault_enable = true,
-      .latency_max = {{550ms, 3s}},
-      .not_available_duration = {{30s, 3min}},
+      .latency_max = {550ms, 3s},
+      .not_available_duration = {30s, 3min},
   };
 }
 

@@ -83,12 +83,29 @@ class Send {
 
   void next_attempt(Strategy& strategy, Topic& topic) {
     const bool is_retry = attempt.number > 0;
+    Counter& counter = topic.send_which_queue[strategy.thread];
+    if (is_retry && counter != counter_) shares_counter_ = true;
+    if (shares_counter_ && !strategy.send_latency_fault_enable) skip_tried_brokers(strategy, topic);
     const Queue queue = strategy.select(topic, attempt.queue.broker, is_retry);  // [SL-28]
-    const Millis used = is_modern_ ? strategy.now - start_ : 0;                  // [SL-21]
-    if (used > options_.timeout) return give_up({Ending::call_timeout});         // [SL-22]
+    counter_ = counter;
+    tried_.insert(queue.broker);
+    const Millis used = is_modern_ ? strategy.now - start_ : 0;           // [SL-21]
+    if (used > options_.timeout) return give_up({Ending::call_timeout});  // [SL-22]
     attempt = {attempt.number + 1, queue, strategy.now, options_.timeout - used};
     if (options_.cap && has_retry_left())
       attempt.timeout = std::min(attempt.timeout, *options_.cap);  // [SL-23]
+  }
+
+  /// [IX-10] Isolation is off, so a selection without a last broker takes the next queue.
+  void skip_tried_brokers(Strategy& strategy, Topic& topic) const {
+    Topic ahead = topic;
+    for (std::size_t i = 0; i < topic.queues.size(); ++i) {
+      const Counter before = ahead.send_which_queue[strategy.thread];
+      if (!tried_.contains(strategy.select(ahead, "", false).broker)) {
+        topic.send_which_queue[strategy.thread] = before;
+        return;
+      }
+    }
   }
 
   /// [SL-36] A store status takes precedence over any later error.
@@ -127,6 +144,9 @@ class Send {
   bool is_modern_;
   SendOptions options_;
   Millis start_;
+  Counter counter_;  ///< after the latest selection
+  bool shares_counter_ = false;
+  std::set<std::string> tried_;
   std::optional<End> stored_;  ///< the latest store status other than OK
 };
 

@@ -29,8 +29,13 @@ int main() {
     while (!step.end) {
       if (step.queue) {
         std::cout << " " << *step.queue;
-        const Result result = send_to(*step.queue, step.deadline);
-        step = send.report(step.attempt, result.what, result.code, now());
+        try {
+          const Result result = send_to(*step.queue, step.deadline);
+          step = send.report(step.attempt, result.what, result.code, now());
+        } catch (...) {
+          send.cancel(now());  // records how long the broker has kept you waiting
+          throw;
+        }
       } else {
         std::this_thread::sleep_until(step.deadline);  // the back-off before the next attempt
         step = send.timer(now());

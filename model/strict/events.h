@@ -48,12 +48,17 @@ struct Begin {
   bool retry_not_ok = false;
   Millis cap = 0;  ///< SendOptions::attempt_timeout
   std::optional<MessageQueue> queue{};
+  bool blocking = true;
+  bool queries_routes = false;  ///< if not, a topic without a route first gets an empty one
 };
 struct Report {
   std::int32_t slot = 0;
   std::int32_t attempt = 0;  ///< 0: the last one that is open
   ObservationKind what = ObservationKind::response;
   std::int32_t code = 0;
+
+  /// The call cancel(), which needs no open attempt.
+  bool is_cancel() const { return what == ObservationKind::cancelled && attempt == 0; }
 };
 struct Timer {
   std::int32_t slot = 0;

@@ -35,7 +35,10 @@ Action perform(Producer& producer, const Forget& event) {
 
 Action perform(Producer& producer, const Begin& event) {
   const auto [send, is_new] = producer.sends.try_emplace(event.slot, Send{event, producer.now});
-  return is_new ? start(producer, send->second) : NoAction{};
+  if (!is_new) return NoAction{};
+  if (!event.queries_routes) producer.topics[event.topic].has_route = true;
+  if (event.blocking && event.cap == 0) send->second.begin.cap = event.timeout;  // [ST-51]
+  return start(producer, send->second);
 }
 
 Action perform(Producer& producer, const auto& event_of_send) {

@@ -142,12 +142,21 @@ std::int64_t time_for_first_route(const Producer& producer, const Send& send) {
   return left(producer, send) - (kLeastTime - 1);
 }
 
+/// [ST-53]
+Action query_route(Producer& producer, Send& send, RouteQuery query) {
+  if (send.begin.queries_routes) return query;
+  send.refresh = true;
+  return resume(producer, send, LookedUp{send.begin.slot, RouteQueryFailure::connect_failed});
+}
+
 /// [ST-17]
 Action query_first_route(Producer& producer, Send& send, SendPhase phase) {
   if (left(producer, send) < kLeastTime) return fail(producer, send);
   send.phase = phase;
   const bool from_template = phase == SendPhase::template_route;
-  return RouteQuery{from_template, set_timer(producer, send, time_for_first_route(producer, send))};
+  return query_route(
+      producer, send,
+      {from_template, set_timer(producer, send, time_for_first_route(producer, send))});
 }
 
 /// Starts a back-off, or the wait for a fresh route, of at most half of the remaining time. Returns
@@ -164,9 +173,10 @@ std::int64_t start_delay(const Producer& producer, Send& send, SendPhase phase,
 Action query_fresh_route(Producer& producer, Send& send) {
   send.route_is_stale = false;
   send.refresh = send.refresh_at_end = false;  // [ST-30]
-  return RouteQuery{
-      false,
-      set_timer(producer, send, start_delay(producer, send, SendPhase::fresh_route, INT64_MAX))};
+  return query_route(
+      producer, send,
+      {false,
+       set_timer(producer, send, start_delay(producer, send, SendPhase::fresh_route, INT64_MAX))});
 }
 
 /// [ST-32]
@@ -332,6 +342,21 @@ void remember_failure(Send& send, std::size_t number, ObservationKind what, std:
   send.error_is_final = is_final(what, code, send.named());
 }
 
+/// [ST-52]
+bool is_overrun(const Producer& producer, const Send& send, const Report& seen) {
+  return send.begin.blocking && left(producer, send) <= 0 &&
+         std::ranges::count(send.attempts, true, &AttemptState::open) == 1 &&
+         (seen.what == ObservationKind::response || seen.what == ObservationKind::silent);
+}
+
+Action end_after_overrun(Producer& producer, Send& send, std::size_t number, const Report& seen) {
+  const std::int64_t now = std::exchange(producer.now, std::min(producer.now, send.timer_at));
+  close_attempt(producer, send, number, result_of(seen.what, seen.code));
+  producer.now = now;
+  remember_failure(send, number, seen.what, seen.code);
+  return fail(producer, send);  // a store status takes precedence
+}
+
 bool has_list(Producer& producer, const Send& send) {
   return !producer.topics[send.begin.topic].list.queues.empty();
 }
@@ -369,10 +394,11 @@ Action resume(Producer& producer, Send& send, const LookedUp& response) {
 }
 
 Action resume(Producer& producer, Send& send, const Report& seen) {
-  follow_named_queue(producer, send);
   const std::size_t number = observed_attempt(send, seen);
   const std::optional<Ending> aborted = ending_if_aborted(seen.what);
-  if (number == 0 && !aborted) return NoAction{};
+  if (number == 0 && !seen.is_cancel()) return NoAction{};  // [ST-50]
+  if (is_overrun(producer, send, seen)) return end_after_overrun(producer, send, number, seen);
+  follow_named_queue(producer, send);
   notice_hold_up(producer, send);
   if (aborted) {  // [ST-34]
     give_up_open_attempts(producer, send);

@@ -60,8 +60,7 @@ std::string ModelProducer::apply(const Call& call) {
     }
     case Call::start_send: {
       const model::Send send(strategy, topic, call.options);
-      const auto counter = call.blocking ? std::nullopt : topic.send_which_queue[strategy.thread];
-      sends.emplace(call.thread, OpenSend{send, current[call.topic], call.options.oneway, counter});
+      sends.emplace(call.thread, OpenSend{send, current[call.topic], call.options.oneway});
       return next_step(call.thread);
     }
     case Call::report: return report(call.thread, call.what, call.code);
@@ -76,12 +75,9 @@ std::string ModelProducer::apply(const Call& call) {
 }
 
 std::string ModelProducer::report(std::size_t thread, ObservationKind what, std::int32_t code) {
-  auto& [send, version, oneway, private_counter] = sends.at(thread);
+  auto& [send, version, oneway] = sends.at(thread);
   if (what == ObservationKind::handed_off && !oneway) return describe(waiting_step(send));
-  model::Counter& counter = versions[version].send_which_queue[strategy.thread];
-  if (private_counter) std::swap(counter, private_counter);
   send.report(strategy, versions[version], what, code);
-  if (private_counter) std::swap(counter, private_counter);
   return next_step(thread);
 }
 

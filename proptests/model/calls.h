@@ -53,7 +53,6 @@ struct ModelProducer {
     model::Send send;
     std::size_t version;  ///< of its topic
     bool oneway;
-    model::Counter private_counter;  ///< [IX-10] set if the send does not block
   };
 
   /// Each thread's whichItemWorst starts at `first_number`.

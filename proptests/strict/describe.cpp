@@ -24,7 +24,8 @@ struct Describer {
                 " ms, retries ", e.retries,
                 e.cap > 0 ? text(", attempt_timeout ", e.cap, " ms") : "",
                 e.queue ? text(", queue ", *e.queue) : "", e.oneway ? ", oneway" : "",
-                e.retry_not_ok ? ", retry_not_ok" : "");
+                e.retry_not_ok ? ", retry_not_ok" : "", e.blocking ? "" : ", not blocking",
+                e.queries_routes ? ", queries_routes" : "");
   }
   std::string operator()(const Report& e) const {
     return text("send ", e.slot, ", ",

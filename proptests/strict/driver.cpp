@@ -7,11 +7,11 @@ namespace sidestep::strict {
 using namespace events;
 using std::chrono::milliseconds;
 
-/// Makes the call for one event. It uses private members only to look at the state, and for inputs
-/// that the theorems cover but that the classes refuse.
+/// Makes the call for one event. It uses private members only to look at the state, and for Forget,
+/// which the theorems cover but the classes do not offer.
 struct Driver::Caller {
   Driver& driver;
-  detail::StrictState& state = driver.strategy_->state_;
+  detail::StrictState& state = *driver.strategy_->state_;
   Time now{milliseconds(driver.now_)};
   Outcome outcome{};
 
@@ -19,8 +19,7 @@ struct Driver::Caller {
   void operator()(const SetRoute& event) { driver.strategy_->set_queues(event.topic, event.list); }
 
   void operator()(const SetCursor& event) {
-    if (state.topics.contains(event.topic) && state.known(event.topic).has_route)
-      driver.strategy_->set_cursor(event.topic, event.value);
+    if (has_route(event.topic)) driver.strategy_->set_cursor(event.topic, event.value);
   }
 
   void operator()(const Forget& event) {
@@ -30,15 +29,17 @@ struct Driver::Caller {
   void operator()(const Begin& event) {
     std::unique_ptr<Send>& send = driver.sends_[event.slot];
     if (send) return;
+    if (!event.queries_routes && !has_route(event.topic))
+      driver.strategy_->set_route(event.topic, {});
     send = std::make_unique<Send>(*driver.strategy_, event.topic,
                                   SendOptions{.timeout = milliseconds(event.timeout),
                                               .retries = event.retries,
-                                              .blocking = false,
+                                              .blocking = event.blocking,
                                               .attempt_timeout = milliseconds(event.cap),
                                               .queue = event.queue,
                                               .oneway = event.oneway,
                                               .retry_not_ok = event.retry_not_ok,
-                                              .queries_routes = true});
+                                              .queries_routes = event.queries_routes});
     note_isolated(*send);
     take(event.slot, send->start(now));
   }
@@ -52,7 +53,7 @@ struct Driver::Caller {
 
   void operator()(const LookedUp& event) {
     Send* const send = driver.send_in(event.slot);
-    if (send == nullptr || !core::waits_for_route(send->state_)) return;
+    if (send == nullptr || !core::waits_for_route(send->state_->state())) return;
     note_isolated(*send);
     take(event.slot, send->looked_up(now, event.failure));
   }
@@ -60,22 +61,31 @@ struct Driver::Caller {
   void operator()(const Report& event) {
     Send* const send = driver.send_in(event.slot);
     if (send == nullptr) return;
-    const core::SendEvent seen = core::send_observed(event.what, event.code, event.attempt);
-    const bool is_ignored = dry_run(*send, seen) == core::SendActionKind::ignore;
-    if (event.what == ObservationKind::cancelled)
-      take(event.slot, send->cancel(now));
-    else if (event.attempt >= 1 && event.attempt <= send->state_.attempts)
-      take(event.slot, send->report(event.attempt, event.what, event.code, now));
-    else
-      take(event.slot, send->drive(seen, send->entry().turn->view(), driver.now_));
-    if (is_ignored && std::holds_alternative<Waiting>(outcome.action)) outcome.action = NoAction{};
+    if (event.is_cancel()) return take(event.slot, send->cancel(now));
+    const auto made = send->state_->made();
+    const auto is_open = [&](std::int32_t number) {
+      return made[static_cast<std::size_t>(number - 1)].open;
+    };
+    std::int32_t attempt = event.attempt;
+    for (std::int32_t number = 1; event.attempt == 0 && number <= std::ssize(made); ++number)
+      if (is_open(number)) attempt = number;
+    if (attempt < 1 || attempt > std::ssize(made)) return;  // report() would refuse it
+    const bool had_ended = !is_open(attempt);
+    dry_run(*send, core::send_observed(event.what, event.code, attempt));
+    take(event.slot, send->report(attempt, event.what, event.code, now));
+    if (had_ended && std::holds_alternative<Waiting>(outcome.action)) outcome.action = NoAction{};
+  }
+
+  bool has_route(const std::string& topic) const {
+    return state.topics.contains(topic) && state.known(topic).has_route;
   }
 
   /// report() records a result and selects in one call. Property 1 is about the moment in between,
   /// so this takes the first half on a copy.
-  core::SendActionKind dry_run(const Send& send, const core::SendEvent& event) {
-    core::SendState send_state = send.state_;
-    std::vector<core::AttemptState> attempts = send.attempts_;
+  void dry_run(const Send& send, const core::SendEvent& event) {
+    core::SendState send_state = send.state_->state();
+    std::vector<core::AttemptState> attempts(send.state_->made().begin(),
+                                             send.state_->made().end());
     attempts.emplace_back();
     core::FaultTable table = state.table;
     const std::vector<core::FaultItem> items = state.items;
@@ -83,11 +93,10 @@ struct Driver::Caller {
         core::StrictSend{send_state, attempts.data(), table, driver.now_}.step(event);
     if (action.kind == core::SendActionKind::select) note_isolated(send);
     std::ranges::copy(items, state.items.begin());
-    return action.kind;
   }
 
   void note_isolated(const Send& send) {
-    outcome.isolated = state.isolated(send.entry(), driver.now_);
+    outcome.isolated = state.isolated(send.state_->entry(), driver.now_);
   }
 
   void take(std::int32_t slot, const Step& step) {
@@ -125,7 +134,7 @@ Outcome Driver::step(const Event& event) {
 Send* Driver::send_in(std::int32_t slot) { return sends_[slot].get(); }
 
 std::optional<std::int32_t> Driver::cursor(const std::string& topic) const {
-  return strategy_->state_.known(topic).cursor;
+  return strategy_->state_->known(topic).cursor;
 }
 
 }  // namespace sidestep::strict

@@ -91,9 +91,17 @@ bool waits_for(SendNotes& send, const Event& event, bool is_ignored) {
   if (std::holds_alternative<Begin>(event)) return !send.is_open;
   if (!send.is_open) return false;
   if (const auto* seen = std::get_if<Report>(&event))
-    return aborts_send(seen->what) || open_attempt_of(send, seen->attempt);
+    return seen->is_cancel() || open_attempt_of(send, seen->attempt);
   return std::holds_alternative<Timer>(event) ||
          (send.looks_up_until != core::kNever && !is_ignored);
+}
+
+/// [ST-52] Whether a blocking transport has waited for its attempt beyond the send's timeout.
+bool is_overrun(const SendNotes& send, const Event& event, Millis now) {
+  const auto* seen = std::get_if<Report>(&event);
+  return seen != nullptr && send.request.blocking && send.time_left(now) <= 0 &&
+         std::ranges::count_if(send.attempts, &AttemptNotes::is_open) == 1 &&
+         (seen->what == ObservationKind::response || seen->what == ObservationKind::silent);
 }
 
 std::optional<Millis> timer_limit(const Action& action) {
@@ -123,11 +131,15 @@ std::optional<SendMoment> Observer::note_event(const Event& event, const Outcome
   moment.fits = waits_for(send, event, moment.does<NoAction>() != nullptr);
   if (!moment.fits) return moment;
 
+  if (is_overrun(send, event, now_)) now_ = std::min(now_, send.timer_due);
   if (now_ - send.timer_due > 100) {
     for (AttemptNotes& attempt : send.attempts) attempt.stalled = true;
   }
   if (moment.is_begin) note_begin(send, std::get<Begin>(event));
   if (const auto* seen = std::get_if<Report>(&event)) note_observation(moment, *seen);
+  now_ = moment.now;
+  // [ST-53] The route query fails at once.
+  moment.brings_no_queues = moment.is_begin && !send.request.queries_routes && !send.had_queues;
   if (const auto* route = std::get_if<LookedUp>(&event)) {
     moment.brings_no_queues = route->failure || send.topic->list.queues.empty();
     if (!moment.brings_no_queues) send.had_queues = true;
@@ -203,6 +215,7 @@ void Observer::note_begin(SendNotes& send, const Begin& event) {
           .began = now_,
           .is_open = true,
           .had_queues = !topic.list.queues.empty()};
+  if (event.blocking && event.cap == 0) send.request.cap = event.timeout;  // [ST-51]
   for (const ListedBroker& listed : topic.brokers) send.first_brokers.push_back(listed.notes);
   send.promising = send.first_brokers;
 }

@@ -480,8 +480,9 @@ Finding tries_every_broker(const SendMoment& m) {
   if (!m.fits) return {};
   const SendNotes& s = m.send;
   const auto* end = m.does<Finished>();
-  if (m.is_begin && !s.request.queue && !s.had_queues && s.request.timeout >= 10 &&
-      !m.does<RouteQuery>())
+  const bool asks_for_route =
+      s.request.queries_routes ? m.does<RouteQuery>() != nullptr : end && end->refresh;
+  if (m.is_begin && !s.request.queue && !s.had_queues && s.request.timeout >= 10 && !asks_for_route)
     return broken_by("the send has no queues, and does not look up the route");
   if (fails(m) && s.has_open_attempt() && s.time_left(m.now) > 0)
     return broken_by("the send fails, although it has time and an open attempt");

@@ -74,14 +74,15 @@ TEST(Property, stored_if_one_broker_is_fast) { expect_no_counterexample(); }
 // [ST-31] [ST-32] Random scenarios seldom change the route during a back-off. This send backs off
 // before it returns to a. Then only b is left, and the route may be stale.
 TEST(BackOff, CountsAlsoIfARouteQueryFollowsIt) {
-  const std::vector<Event> events = {SetRoute{"T", detail::queues_of({{"a", 1}, {"b", 1}})},
-                                     Begin{.topic = "T", .retries = 5},
-                                     Report{.what = ObservationKind::broker_error, .code = 14},
-                                     Report{.what = ObservationKind::connect_refused},
-                                     SetRoute{"T", detail::queues_of({{"b", 1}})},
-                                     SetClock{100},
-                                     Timer{},
-                                     LookedUp{}};
+  const std::vector<Event> events = {
+      SetRoute{"T", detail::queues_of({{"a", 1}, {"b", 1}})},
+      Begin{.topic = "T", .retries = 5, .blocking = false, .queries_routes = true},
+      Report{.what = ObservationKind::broker_error, .code = 14},
+      Report{.what = ObservationKind::connect_refused},
+      SetRoute{"T", detail::queues_of({{"b", 1}})},
+      SetClock{100},
+      Timer{},
+      LookedUp{}};
   const Finding finding = finding_of("retry_pauses", {{}, events});
   EXPECT_EQ(finding.kind, Finding::holds) << finding.why;
 }

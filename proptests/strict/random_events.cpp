@@ -45,6 +45,8 @@ Begin random_begin(Random& random, std::int32_t slot) {
   if (random.percent(50)) begin.cap = random.of<Millis>({5, 10, 50, 200, 500, 5000, kLatestTime});
   if (random.percent(12))
     begin.queue = {random.percent(30) ? "static" : random.of(kBrokerNames), random.of({0, 1})};
+  begin.blocking = random.percent(40);
+  begin.queries_routes = random.percent(60);
   return begin;
 }
 

@@ -95,6 +95,14 @@ class Environment {
       topics_[1].queues[b] = b == 0 && brokers_ > 1 ? 0 : 1;
     }
     behaviour_.fill({{}, entry(kFirstDelays, scenario.delay)});
+    // Only an event loop hedges, so it gets more scenarios.
+    if (limits.proved_caller_only) {
+      request_.blocking = false;
+      request_.queries_routes = true;
+    } else {
+      request_.blocking = scenario.tolerance % 3 == 2;
+      request_.queries_routes = scenario.tolerance / std::size(kTolerances) % 2 == 0;
+    }
     give(route_of_topic(topics_[0]));  // the second topic needs a route query
     // Half of the scenarios have times that need more than 32 bits.
     if (scenario.delay / std::size(kFirstDelays) % 2 == 1) set_clock(kUnixTime);
@@ -256,8 +264,17 @@ class Environment {
     return true;
   }
 
+  /// A blocking transport abandons its open attempt, and calls timer() only if it has none.
+  Action reach_deadline(std::int32_t slot) {
+    if (request_.blocking) {
+      const Action action = give(Report{slot, 0, ObservationKind::silent});
+      if (!std::holds_alternative<NoAction>(action)) return action;
+    }
+    return give(Timer{slot});
+  }
+
   void deliver(const Due& due) {
-    if (due.kind == Due::timer) return react(due.slot, give(Timer{due.slot}));
+    if (due.kind == Due::timer) return react(due.slot, reach_deadline(due.slot));
     if (due.kind == Due::reply)
       return react(due.slot, give(Report{due.slot, due.attempt, due.seen.what, due.seen.code}));
     LookedUp event{due.slot};
@@ -289,7 +306,8 @@ class Environment {
       agenda_.push_back({now_ + entry(kDelays, name_server_.when), slot, Due::route});
     } else if (const auto* waiting = std::get_if<Waiting>(&action)) {
       set_timer(slot, waiting->limit);
-    } else if (std::holds_alternative<Finished>(action)) {
+    } else if (const auto* end = std::get_if<Finished>(&action)) {
+      if (end->refresh && !request_.queries_routes) give(route_of_topic(*send_in(slot).topic));
       cancel(slot);
       send_in(slot) = {};
     }

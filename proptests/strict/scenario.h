@@ -53,6 +53,8 @@ struct ScenarioLimits {
   std::size_t events = 6000;
   std::size_t brokers = 17;    ///< at most 17
   std::int32_t queues = 1000;  ///< in one list; at least 4 for each broker
+  /// Only an event loop that queries routes, which is the caller that the proofs model.
+  bool proved_caller_only = false;
 };
 
 /// Gives the events of the scenario to the subject, and reacts to its actions as brokers and timers

@@ -67,12 +67,15 @@ Finding finding_of(std::string_view property, const History& history) {
                                          : findings_of_one_run(history).at(property);
 }
 
-History counterexample(std::string_view property, const rc::Shrinkable<Scenario>& scenario) {
+History counterexample(std::string_view property, const rc::Shrinkable<Scenario>& scenario,
+                       ScenarioLimits limits) {
   const auto breaks = [&](const History& history) {
     return finding_of(property, history).kind == Finding::broken;
   };
-  const auto still_breaks = [&](const Scenario& smaller) { return breaks(history_of(smaller)); };
-  History history = history_of(rc::shrinkable::findLocalMin(scenario, still_breaks).first);
+  const auto still_breaks = [&](const Scenario& smaller) {
+    return breaks(history_of(smaller, limits));
+  };
+  History history = history_of(rc::shrinkable::findLocalMin(scenario, still_breaks).first, limits);
   history.events.resize(finding_of(property, history).event);
 
   const auto first_that_breaks = [&](const std::vector<std::vector<Event>>& rests) {

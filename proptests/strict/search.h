@@ -21,7 +21,8 @@ std::map<std::string_view, Finding> findings_in(const History& history);
 Finding finding_of(std::string_view property, const History& history);
 
 /// Shrinks a scenario that breaks the property. The last event of the result breaks it.
-History counterexample(std::string_view property, const rc::Shrinkable<Scenario>& scenario);
+History counterexample(std::string_view property, const rc::Shrinkable<Scenario>& scenario,
+                       ScenarioLimits limits = {});
 
 /// One line for each event and each action, and then what is wrong.
 std::string describe(std::string_view property, const History& counterexample);

@@ -47,6 +47,7 @@ class VerdictPrinter {
   void take(const Forget& event) { print("forget", number_of(event.broker)); }
   void take(const Timer& event) { print_event(event.slot, core::send_timer()); }
   void take(const Report& event) {
+    if (outcome_.action == Action{NoAction{}}) return;  // [ST-50] the loop has not seen it
     print_event(event.slot, core::send_observed(event.what, event.code, event.attempt));
   }
 

@@ -20,7 +20,10 @@ using namespace sidestep::proptests;
 constexpr std::size_t kMostScenarios = 10000;
 constexpr std::size_t kComparedScenarios = 100;  ///< for each rule
 /// The functions of Coq are slow on long scenarios and long lists.
-constexpr ScenarioLimits kComparedLimits{.events = 300, .brokers = 5, .queues = 20};
+constexpr ScenarioLimits kComparedLimits{
+    .events = 300, .brokers = 5, .queues = 20, .proved_caller_only = true};
+/// Coq replays the counterexamples.
+constexpr ScenarioLimits kSearchLimits{.proved_caller_only = true};
 
 int active_rule = 0;  ///< the number of a wrong rule; 0: the right rule
 
@@ -43,7 +46,8 @@ std::vector<WrongRule> read_wrong_rules() {
 std::size_t first_scenario_against(const WrongRule& rule) {
   const auto breaks = [&](int number, std::size_t k) {
     active_rule = number;
-    return finding_of(rule.property, history_of(fixed_scenario(k).value())).kind == Finding::broken;
+    return finding_of(rule.property, history_of(fixed_scenario(k).value(), kSearchLimits)).kind ==
+           Finding::broken;
   };
   for (std::size_t k = 0; k < kMostScenarios; ++k) {
     if (!breaks(rule.number, k) || breaks(0, k)) continue;
@@ -58,7 +62,7 @@ void print_counterexample(const std::string& name, bool in_words) {
   const auto rule = std::ranges::find(rules, name, &WrongRule::name);
   if (rule == rules.end()) throw std::runtime_error(name + ": no such rule in " WRONG_RULES);
   const History history =
-      counterexample(rule->property, fixed_scenario(first_scenario_against(*rule)));
+      counterexample(rule->property, fixed_scenario(first_scenario_against(*rule)), kSearchLimits);
   if (in_words)
     std::cout << describe(rule->property, history);
   else

@@ -3,6 +3,7 @@
 # The core and its public classes are only headers.
 sidestep_library(core)
 sidestep_public_headers(core
+  enum_names.h
   fault_strategy.h
   publish_info.h
   route_data.h
@@ -28,6 +29,8 @@ sidestep_public_headers(core
   core/strict/send.h
   detail/broker_names.h
   detail/fault_strategy_state.h
+  detail/mutex.h
+  detail/strict_send_state.h
   detail/strict_state.h
   detail/turn_table.h
   detail/utf16.h)

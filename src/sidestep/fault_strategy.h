@@ -12,16 +12,14 @@
 //
 //   sidestep::Send send(strategy, orders, {.timeout = 3s, .retries = 2});
 //
-// These classes validate arguments and own the memory. Every decision is made by the proved
-// functions in core/, which reproduce Java's defects. Spec: spec/classic.md, spec/modern.md,
-// spec/send.md.
+// These classes validate arguments, and own the memory and the counters. Every selection, update
+// and retry is made by the proved functions in core/, which reproduce Java's defects.
+// Spec: spec/classic.md, spec/modern.md, spec/send.md.
 //
 // Errors: an invalid argument throws FaultStrategyError and leaves the state unchanged.
 // Thread safety: a strategy and its topics may be shared without external locking. Each thread has
 // its own counters, as in Java [IX-10]. Use a Send from one thread at a time.
 #pragma once
-
-#include <ranges>
 
 #include "detail/fault_strategy_state.h"
 #include "send_types.h"
@@ -63,13 +61,13 @@ class LatencyFaultTolerance {
 
   /// Isolates the broker for the given duration. Classic replaces a current isolation [FT-6],
   /// whereas Modern never shortens one [FT-7] and marks the broker as reachable.
-  void update_fault_item(std::string_view broker_name, Duration current_latency,
-                         Duration not_available_duration, Time now) {
+  void update_fault_item(std::string_view broker_name, SaturatedDuration current_latency,
+                         SaturatedDuration not_available_duration, Time now) {
     update(state_.table(), broker_name, current_latency,
            detail::millis(not_available_duration, "not_available_duration"), true, now);
   }
-  void update_fault_item(std::string_view broker_name, Duration current_latency,
-                         Duration not_available_duration, bool reachable, Time now)
+  void update_fault_item(std::string_view broker_name, SaturatedDuration current_latency,
+                         SaturatedDuration not_available_duration, bool reachable, Time now)
     requires std::same_as<Rule, Modern>
   {
     update(state_.table(), broker_name, current_latency,
@@ -132,8 +130,8 @@ class LatencyFaultTolerance {
   explicit LatencyFaultTolerance(detail::SharedState<Rule>& state) : state_(state) {}
 
   /// `pure` is the fault table, whose `isolation` is a duration, or the strategy, with a flag.
-  void update(auto& pure, std::string_view broker_name, Duration current_latency, auto isolation,
-              [[maybe_unused]] bool reachable, Time now) {
+  void update(auto& pure, std::string_view broker_name, SaturatedDuration current_latency,
+              auto isolation, [[maybe_unused]] bool reachable, Time now) {
     detail::require(!broker_name.empty(), "broker_name", "is empty; give the broker's name");
     const core::Millis latency = detail::latency_millis(current_latency);
     const core::Millis time = detail::millis(now);
@@ -154,7 +152,7 @@ class TopicPublishInfo {
  public:
   TopicPublishInfo(MQFaultStrategy<Rule>& strategy, const Route& route)
       : topic_(new detail::TopicState<Rule>{
-            strategy.state_, std::make_shared<Info>(*strategy.state_, detail::queues_of(route))}) {}
+            strategy.state_, std::make_shared<Info>(strategy.state_, detail::queues_of(route))}) {}
   /// Any call on a moved-from object throws.
   TopicPublishInfo(TopicPublishInfo&&) noexcept = default;
   TopicPublishInfo& operator=(TopicPublishInfo&&) noexcept = default;
@@ -162,11 +160,11 @@ class TopicPublishInfo {
   /// Replaces the queue list and restarts the counters at random values, unless the route is
   /// unchanged [RT-6]. A Send in progress keeps the old list [SL-19].
   void set_route(const Route& route) { set_queues(detail::queues_of(route)); }
-  /// Does the same for any list of queues. Like Java, Classic's fallback assumes that a broker's
-  /// n queues have the ids 0 to n - 1 [SE-12].
+  /// Does the same for any list of queues.
   void set_queues(QueueList queues) {
     detail::check_queues(queues);
-    auto info = std::make_shared<Info>(state(), std::move(queues));
+    detail::check_not_moved(topic_, "topic");
+    auto info = std::make_shared<Info>(topic_->shared, std::move(queues));
     const detail::Lock lock(state().mutex);  // unlocks before `info` is destroyed
     if (info->route != topic_->info->route) topic_->info.swap(info);
   }
@@ -186,10 +184,10 @@ class TopicPublishInfo {
   /// [SE-21] In spite of Java's name, the broker's number of queues; -1 if the route lacks it.
   std::int32_t get_queue_id_by_broker(std::string_view broker_name) const {
     const detail::Lock lock(state().mutex);
-    const QueueList& route = topic_->info->route;
-    const auto queues = std::ranges::count(route.queues, broker_name, &MessageQueue::broker_name);
-    if (queues == 0 && std::ranges::count(route.brokers, broker_name) == 0) return -1;
-    return static_cast<std::int32_t>(queues);
+    const Info& info = *topic_->info;
+    const auto queues =
+        info.write_queue_nums(state().names.find(broker_name).value_or(core::kNoBroker));
+    return queues == 0 && std::ranges::count(info.route.brokers, broker_name) == 0 ? -1 : queues;
   }
 
   /// [IX-2] [IX-6] The thread's counter. After a value v of 0 or more, the next queue in turn has
@@ -207,7 +205,7 @@ class TopicPublishInfo {
   /// avoiding the last broker if possible.
   MessageQueue select_one_message_queue(std::string_view last_broker_name = {},
                                         const ThreadKey& thread = ThreadKey::current()) {
-    return select(thread, [&] {
+    return select<MessageQueue>(thread, [&] {
       return state().pure.tp_info.select_one_message_queue(state().last_broker(last_broker_name));
     });
   }
@@ -219,28 +217,29 @@ class TopicPublishInfo {
   using Info = detail::RouteVersion<Rule>;
 
   detail::SharedState<Rule>& state() const {
-    detail::require(topic_ != nullptr, "topic", "was moved; use the new object");
+    detail::check_not_moved(topic_, "topic");
     return *topic_->shared;
   }
   void check_belongs_to(const MQFaultStrategy<Rule>& strategy) const {
     detail::require(&state() == strategy.state_.get(), "topic",
                     "belongs to another strategy; create it with this one");
   }
-  /// `choose` calls the pure strategy, and returns a position.
-  MessageQueue select(const ThreadKey& thread, auto choose) {
+  /// `choose` calls the pure strategy, and returns a position. `Result` is MessageQueue, or
+  /// std::size_t for the position in the route.
+  template <class Result>
+  Result select(const ThreadKey& thread, auto choose) {
     const detail::Lock lock(state().mutex);
     Info& info = *topic_->info;
     detail::require(!info.list.empty(), "topic", "has no queue; check ok() first, or use a Send");
-    const std::int32_t position = info.with_counter(info.counter_of(thread), choose);
-    return info.named(info.list[static_cast<std::size_t>(position)]);
+    const auto position =
+        static_cast<std::size_t>(info.with_counter(info.counter_of(thread), choose));
+    if constexpr (std::same_as<Result, MessageQueue>)
+      return info.named(info.list[position]);
+    else
+      return info.route_position(position);
   }
 
   std::shared_ptr<detail::TopicState<Rule>> topic_;
-};
-
-/// A caller-owned counter for select_position(). Use one per thread [IX-10].
-struct ThreadLocalIndex {
-  std::optional<std::int32_t> value{};  ///< unset: the first selection draws a random number
 };
 
 struct FaultStrategySettings {
@@ -248,8 +247,8 @@ struct FaultStrategySettings {
   bool send_latency_fault_enable = false;
   /// [FT-18] A latency of at least latency_max[i] isolates for not_available_duration[i]. Both have
   /// the same length, and the latencies do not descend. Unset: the rule's table [FT-2] [FT-3].
-  std::optional<std::vector<std::chrono::milliseconds>> latency_max{};
-  std::optional<std::vector<std::chrono::milliseconds>> not_available_duration{};
+  LatencyLevels latency_max{};
+  LatencyLevels not_available_duration{};
   /// The same seed and the same calls give the same results, with every standard library.
   /// Unset: a random seed, so that producers start at different queues.
   std::optional<std::uint32_t> seed{};
@@ -281,14 +280,14 @@ class MQFaultStrategy {
   /// brokers are isolated. The topic must have been created with this strategy.
   MessageQueue select_one_message_queue(TopicPublishInfo<Rule>& topic, Time now,
                                         const ThreadKey& thread = ThreadKey::current()) {
-    return select(topic, {}, false, now, thread);
+    return select<MessageQueue>(topic, {}, false, now, thread);
   }
   /// [SE-8] [SE-17] The queue for a retry, after an attempt at `last_broker_name`. An empty name
   /// means a first attempt, where Java passes null.
   MessageQueue select_one_message_queue(TopicPublishInfo<Rule>& topic,
                                         std::string_view last_broker_name, Time now,
                                         const ThreadKey& thread = ThreadKey::current()) {
-    return select(topic, last_broker_name, false, now, thread);
+    return select<MessageQueue>(topic, last_broker_name, false, now, thread);
   }
   /// [SE-20] With `reset_index` and `send_latency_fault_enable`, the search starts at a random
   /// queue. Java's synchronous send sets `reset_index` for each retry.
@@ -297,47 +296,48 @@ class MQFaultStrategy {
                                         Time now, const ThreadKey& thread = ThreadKey::current())
     requires std::same_as<Rule, Modern>
   {
-    return select(topic, last_broker_name, reset_index, now, thread);
+    return select<MessageQueue>(topic, last_broker_name, reset_index, now, thread);
   }
   /// Deleted because constructing a std::string_view from null would crash.
   void select_one_message_queue(TopicPublishInfo<Rule>&, std::nullptr_t, auto...) = delete;
 
-  /// The same selection for a client with its own topic class: returns a position in your list.
-  /// `broker_names` has the broker name of each of your 1 to 65536 queues, in your order; the cost
-  /// grows with their number. Where Classic would overwrite an entry with queue k of a broker
-  /// [SE-12], you get the position of that broker's k-th queue, and your list stays as it is.
-  /// For the `reset_index` of a Modern retry, unset `index.value`.
-  std::size_t select_position(std::ranges::input_range auto&& broker_names, ThreadLocalIndex& index,
-                              std::string_view last_broker_name, Time now) {
-    const core::Millis time = detail::millis(now);
-    detail::RouteVersion<Rule> info(*state_, detail::queues_on(broker_names));
-    const detail::Lock lock(state_->mutex);
-    if (!index.value) index.value = state_->random();
-    const std::int32_t position = info.with_counter(
-        *index.value, [&] { return choose(last_broker_name, false, time, ThreadKey::current()); });
-    const MessageQueue chosen = info.named(info.list[static_cast<std::size_t>(position)]);
-    const std::vector<MessageQueue>& queues = info.route.queues;
-    return static_cast<std::size_t>(std::ranges::find(queues, chosen) - queues.begin());
+  /// The same selection for a client with its own topic class. Pass your list to
+  /// `topic.set_queues()` once for each route; this returns the position of the selected queue in
+  /// that list. Only a thread's first selection from a list allocates, for its counter.
+  std::size_t select_position(TopicPublishInfo<Rule>& topic, std::string_view last_broker_name,
+                              Time now, const ThreadKey& thread = ThreadKey::current()) {
+    return select<std::size_t>(topic, last_broker_name, false, now, thread);
   }
+  /// [SE-20] The same with `reset_index`.
+  std::size_t select_position(TopicPublishInfo<Rule>& topic, std::string_view last_broker_name,
+                              bool reset_index, Time now,
+                              const ThreadKey& thread = ThreadKey::current())
+    requires std::same_as<Rule, Modern>
+  {
+    return select<std::size_t>(topic, last_broker_name, reset_index, now, thread);
+  }
+  /// Deleted because constructing a std::string_view from null would crash.
+  void select_position(TopicPublishInfo<Rule>&, std::nullptr_t, auto...) = delete;
 
   /// [FT-4] Records an attempt and isolates the broker from `now` for the duration in the latency
   /// table. Set `isolation` if the attempt failed, which counts as a latency of 30 s for Classic
   /// and 10 s for Modern. The latency may be negative, as after a wall clock was set back. **Does
   /// nothing while `send_latency_fault_enable` is off** [FT-5].
-  void update_fault_item(std::string_view broker_name, Duration current_latency, bool isolation,
-                         Time now) {
+  void update_fault_item(std::string_view broker_name, SaturatedDuration current_latency,
+                         bool isolation, Time now) {
     table_.update(state_->pure, broker_name, current_latency, isolation, true, now);
   }
   /// [FT-8] Also records whether the broker is reachable, which the overload above assumes.
-  void update_fault_item(std::string_view broker_name, Duration current_latency, bool isolation,
-                         bool reachable, Time now)
+  void update_fault_item(std::string_view broker_name, SaturatedDuration current_latency,
+                         bool isolation, bool reachable, Time now)
     requires std::same_as<Rule, Modern>
   {
     table_.update(state_->pure, broker_name, current_latency, isolation, reachable, now);
   }
 
   /// [FT-1] The isolation that the two tables give for a latency.
-  std::chrono::milliseconds compute_not_available_duration(Duration current_latency) const {
+  std::chrono::milliseconds compute_not_available_duration(
+      SaturatedDuration current_latency) const {
     const detail::Lock lock(state_->mutex);
     const core::Millis latency = detail::latency_millis(current_latency);
     return std::chrono::milliseconds(state_->pure.compute_not_available_duration(latency));
@@ -387,12 +387,13 @@ class MQFaultStrategy {
                                in_millis(durations, "not_available_duration"));
   }
 
-  MessageQueue select(TopicPublishInfo<Rule>& topic, std::string_view last_broker_name,
-                      bool reset_index, Time now, const ThreadKey& thread) {
+  template <class Result>
+  Result select(TopicPublishInfo<Rule>& topic, std::string_view last_broker_name, bool reset_index,
+                Time now, const ThreadKey& thread) {
     const core::Millis time = detail::millis(now);
     topic.check_belongs_to(*this);
-    return topic.select(thread,
-                        [&] { return choose(last_broker_name, reset_index, time, thread); });
+    return topic.template select<Result>(
+        thread, [&] { return choose(last_broker_name, reset_index, time, thread); });
   }
   /// Calls the pure selection. The topic must already be set.
   std::int32_t choose(std::string_view last_broker_name, [[maybe_unused]] bool reset_index,
@@ -414,12 +415,12 @@ class MQFaultStrategy {
 };
 
 /// One message, from its route to its result: Java's sendDefaultImpl without validation and I/O.
-/// It has the same calls as strict::Send, and may outlive its strategy and its topic.
+/// It has the same calls as strict::Send, and the contract in send_types.h. It may also outlive its
+/// topic.
 template <class Rule>
 class Send {
  public:
-  /// The send steps the counter of `thread`. Without `options.blocking`, other sends step it in
-  /// between, so the retries continue on a private copy [IX-10].
+  /// The send steps the counter of `thread`, which may run several sends at once [IX-10].
   Send(MQFaultStrategy<Rule>& strategy, TopicPublishInfo<Rule>& topic,
        const SendOptions& options = {}, const ThreadKey& thread = ThreadKey::current())
       : topic_(topic.topic_), options_(options), thread_(thread) {
@@ -435,10 +436,12 @@ class Send {
     else if (cap > 0)
       pure_.send_msg_max_timeout_per_request = cap;
   }
-  Send(Send&&) = delete;
+  Send(Send&&) noexcept = default;
+  Send& operator=(Send&&) noexcept = default;
 
   /// Starts the send; call it once. An empty route ends it with client error 10005 [SL-18].
   Step start(Time now) {
+    detail::check_not_moved(topic_, "send");
     detail::require(!started_, "send", "has already started; create a new Send for each message");
     const core::Millis time = detail::millis(now);
     const detail::Lock lock(state().mutex);
@@ -453,6 +456,7 @@ class Send {
   /// 11 or 12), the response code of a `broker_error`, and otherwise 0. A report is ignored if the
   /// attempt has already ended, or if it is `handed_off` and the send is not oneway.
   Step report(std::int32_t attempt, ObservationKind what, std::int32_t code, Time now) {
+    detail::check_not_moved(topic_, "send");
     detail::check_report(attempt, attempts(), what, code);
     const core::Millis time = detail::millis(now);
     const bool goes_on = what == ObservationKind::handed_off && !options_.oneway;
@@ -494,6 +498,7 @@ class Send {
   core::java::SendLoop& progress() { return pure_.progress; }
   std::int32_t attempts() { return static_cast<std::int32_t>(progress().times); }
   core::Millis checked_time(Time now) const {
+    detail::check_not_moved(topic_, "send");
     detail::require(started_, "send", "has not started; call start() first");
     return detail::millis(now);
   }
@@ -515,23 +520,33 @@ class Send {
   }
 
   Step next_attempt(core::Millis now) {
-    const bool is_retry = attempts() > 0;
+    const bool is_retry = attempts() > 0 && !progress().is_over();
     const auto call_core = [&] {
       pure_.strategy = state().pure;
       bool goes_on = false;
       if constexpr (detail::kIsClassic<Rule>)
         goes_on = pure_.next_attempt(state().selection_time(now));
       else
-        goes_on = pure_.next_attempt(is_retry && !progress().is_over() ? state().random() : 0, now);
+        goes_on = pure_.next_attempt(is_retry ? state().random() : 0, now);
       state().pure = pure_.strategy;  // for its counters
       return goes_on;
     };
-    std::int32_t& counter = is_retry && !options_.blocking ? counter_ : info_->counter_of(thread_);
+    std::int32_t& counter = info_->counter_of(thread_);
+    if (is_retry) prepare_retry(counter);
     if (!info_->with_counter(counter,
                              [&] { return state().with_pick_counter(thread_, call_core); }))
       return finish(progress().ending, progress().code);
     counter_ = counter;
     return attempt_at(info_->named(progress().mq));
+  }
+
+  /// [IX-10] Without isolation, only the counter keeps a retry from returning to a failed broker.
+  /// Java can rely on it, because a thread runs one send at a time.
+  void prepare_retry(std::int32_t& counter) {
+    tried_.insert(progress().mq.broker);
+    shares_counter_ = shares_counter_ || counter != counter_;
+    if (shares_counter_ && !state().pure.send_latency_fault_enable)
+      info_->skip_brokers(counter, tried_);
   }
 
   Step attempt_at(MessageQueue queue) {
@@ -559,7 +574,9 @@ class Send {
   SendOptions options_;
   ThreadKey thread_;
   typename Rule::PureSend pure_;
-  std::int32_t counter_ = 0;  ///< after the latest selection
+  std::int32_t counter_ = 0;        ///< after the latest selection
+  bool shares_counter_ = false;     ///< another call has moved the counter during this send
+  std::set<core::BrokerId> tried_;  ///< the brokers of the attempts that were retried
   bool started_ = false;
   Query query_ = Query::none;  ///< the route that the send waits for
   core::Millis deadline_ = 0;

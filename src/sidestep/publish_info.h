@@ -45,6 +45,8 @@ inline std::string element(const char* list, std::size_t i) {
   return list + ("[" + std::to_string(i) + "]");
 }
 
+inline bool is_name(const std::optional<std::string>& name) { return name && !name->empty(); }
+
 /// Appends the queues 0 .. n-1 of a broker. Returns false if the list would get too long [QL-14].
 inline bool append(QueueList& list, std::string_view broker, std::int32_t n) {
   if (n > kMaxQueues - std::ssize(list.queues)) return false;
@@ -58,7 +60,7 @@ inline bool append(QueueList& list, std::string_view broker, std::int32_t n) {
 /// Removes the first piece of a text, and its separator. Returns the piece.
 inline std::string_view take_piece(std::string_view& text, char separator) {
   const std::string_view piece = text.substr(0, text.find(separator));
-  text.remove_prefix(std::min(piece.size() + 1, text.size()));
+  text.remove_prefix((std::min)(piece.size() + 1, text.size()));
   return piece;
 }
 
@@ -124,7 +126,7 @@ inline RouteProblem add_static_queues(PublishInfo& info,
     const std::string part = "topicQueueMappingByBroker." + broker;
     if (!entry.scope) return malformed(part + ".scope");
     if (!entry.curr_id_map) return malformed(part + ".currIdMap");
-    if (!entry.bname) return malformed(part + ".bname");
+    if (!is_name(entry.bname)) return malformed(part + ".bname");
     scopes[*entry.scope].add(entry, part);
   }
   std::map<std::string, const StaticScope*> by_mock_broker;
@@ -165,6 +167,7 @@ inline RouteProblem add_writable_queues(PublishInfo& info, const RouteData& rout
   for (const auto& [name, i] : writable) {
     const QueueData& data = (*route.queue_datas)[i];
     if (!has_master[*data.broker_name]) continue;
+    if (name.empty()) return malformed(element("queueDatas", i) + ".brokerName");
     if (!append(info.list, *data.broker_name, data.write_queue_nums))  // [QL-13] ids from 0
       return too_many(element("queueDatas", i) + ".writeQueueNums");
   }
@@ -198,7 +201,7 @@ inline std::variant<PublishInfo, RouteError> to_publish_info(const RouteData& ro
   if (detail::RouteProblem problem = detail::add_queues(info, route)) return std::move(*problem);
   if (!route.broker_datas) return info;
   for (const BrokerData& broker : *route.broker_datas) {
-    if (broker.broker_name) info.list.brokers.push_back(*broker.broker_name);
+    if (detail::is_name(broker.broker_name)) info.list.brokers.push_back(*broker.broker_name);
   }
   return info;
 }
@@ -207,7 +210,7 @@ inline std::variant<PublishInfo, RouteError> to_publish_info(const RouteData& ro
 inline RouteData from_template(RouteData route, std::int32_t default_queue_nums) {
   if (!route.queue_datas) return route;
   for (QueueData& data : *route.queue_datas) {
-    data.read_queue_nums = std::min(default_queue_nums, data.read_queue_nums);
+    data.read_queue_nums = (std::min)(default_queue_nums, data.read_queue_nums);
     data.write_queue_nums = data.read_queue_nums;
   }
   return route;

@@ -4,6 +4,8 @@
 #include <chrono>
 #include <compare>
 #include <cstdint>
+#include <cstdio>
+#include <cstdlib>
 #include <functional>
 #include <map>
 #include <optional>
@@ -11,6 +13,7 @@
 #include <random>
 #include <stdexcept>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/common/types.h"
@@ -20,9 +23,34 @@ namespace sidestep {
 /// A time point, 0 to 100 years after the clock's epoch, which the rules round down to whole ms.
 /// They never read a clock: a program passes `steady_clock::now()`, and a test `Time(600ms)`.
 using Time = std::chrono::steady_clock::time_point;
-/// A latency or a timeout of 0 to 100 years, rounded down to whole ms. Do not pass
-/// `milliseconds::max()` for "no limit", because it overflows in the conversion to this type.
+/// A latency or a timeout of 0 to 100 years, which the rules round down to whole ms.
 using Duration = std::chrono::steady_clock::duration;
+
+/// A Duration as an argument or a setting. The plain conversion of a value such as
+/// `milliseconds::max()` would overflow before it could be validated; this one saturates.
+struct SaturatedDuration : Duration {
+  constexpr SaturatedDuration() : Duration(0) {}
+  template <class Rep, class Period>
+    requires std::convertible_to<std::chrono::duration<Rep, Period>, Duration>
+  constexpr SaturatedDuration(std::chrono::duration<Rep, Period> value)
+      : Duration(saturate(value)) {}
+
+ private:
+  template <class Rep, class Period>
+  static constexpr Duration saturate(std::chrono::duration<Rep, Period> value) {
+    constexpr Duration kMax = (Duration::max)();
+    constexpr auto kLimit = kMax / std::chrono::duration<Duration::rep, Period>(1);
+    if (std::cmp_greater(value.count(), kLimit)) return kMax;
+    return std::cmp_less(value.count(), -kLimit) ? -kMax : Duration(value);
+  }
+};
+
+/// [FT-18] One column of a latency table, such as `{550ms, 3s}`. If unset, the rule's own applies.
+struct LatencyLevels : std::optional<std::vector<std::chrono::milliseconds>> {
+  LatencyLevels() = default;
+  LatencyLevels(std::initializer_list<std::chrono::milliseconds> levels) : optional(levels) {}
+  LatencyLevels(std::convertible_to<optional> auto levels) : optional(std::move(levels)) {}
+};
 
 struct MessageQueue {
   std::string broker_name;
@@ -42,6 +70,7 @@ inline constexpr std::int32_t kMaxQueues = 65536;
 using Route = std::map<std::string, std::int32_t>;
 
 /// The long form of a Route, for topics whose queues have their own order or their own owners.
+/// No broker name may be empty.
 struct QueueList {
   std::vector<MessageQueue> queues{};  ///< at most 65536
   /// [QL-16] For a static topic, the broker that has each queue. Otherwise empty.
@@ -59,6 +88,7 @@ struct QueueList {
 };
 
 /// An invalid argument; the call had no effect. what() is "PART: the problem; the remedy".
+/// In a program without exceptions, the call prints that text to stderr and aborts.
 class FaultStrategyError : public std::invalid_argument {
  public:
   FaultStrategyError(const std::string& part, const std::string& problem)
@@ -75,7 +105,12 @@ namespace detail {
 
 /// A function of its own, so that the compiler keeps the strings out of the callers.
 [[noreturn]] inline void refuse(const char* part, const char* problem) {
+#if defined(__cpp_exceptions) || defined(_CPPUNWIND)
   throw FaultStrategyError(part, problem);
+#else
+  std::fprintf(stderr, "sidestep: %s\n", FaultStrategyError(part, problem).what());
+  std::abort();
+#endif
 }
 inline void require(bool condition, const char* part, const char* problem) {
   if (!condition) refuse(part, problem);
@@ -91,14 +126,17 @@ core::Millis millis(auto duration, const char* part) {
 inline core::Millis millis(Time now) { return millis(now.time_since_epoch(), "now"); }
 inline Time time_of(core::Millis moment) { return Time(std::chrono::milliseconds(moment)); }
 
+inline void check_broker_name(const std::string& name, const char* part) {
+  require(!name.empty(), part, "has an empty broker name; give each broker a name");
+}
+
 inline void check_route(const Route& route) {
   std::int32_t room = kMaxQueues;
   for (const auto& [name, queues] : route) {
-    require(!name.empty(), "route", "has an empty broker name; give each broker a name");
+    check_broker_name(name, "route");
     if (queues < 0 || queues > room)
-      throw FaultStrategyError(
-          "route[\"" + name + "\"]",
-          "is out of range; expected 0 or more queues, and 65536 at most in all");
+      refuse(("route[\"" + name + "\"]").c_str(),
+             "is out of range; expected 0 or more queues, and 65536 at most in all");
     room -= queues;
   }
 }
@@ -107,6 +145,9 @@ inline void check_queues(const QueueList& list) {
   require(std::ssize(list.queues) <= kMaxQueues, "queues", "must have at most 65536 entries");
   require(list.owners.empty() || list.owners.size() == list.queues.size(), "owners",
           "must be empty or have one entry per queue");
+  for (const MessageQueue& queue : list.queues) check_broker_name(queue.broker_name, "queues");
+  for (const std::string& name : list.owners) check_broker_name(name, "owners");
+  for (const std::string& name : list.brokers) check_broker_name(name, "brokers");
 }
 
 /// [QL-9] The queues of a route, sorted by broker name and queue id.

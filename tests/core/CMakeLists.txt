@@ -18,6 +18,13 @@ target_compile_definitions(core_tests PRIVATE SPEC_PAGES="${PROJECT_SOURCE_DIR}/
 target_link_libraries(core_tests PRIVATE sidestep::core GTest::gtest_main sidestep_warnings)
 gtest_discover_tests(core_tests)
 
-add_executable(core_threads_test threads_test.cpp)
+add_executable(core_threads_test send_contract_test.cpp threads_test.cpp)
 target_link_libraries(core_threads_test PRIVATE sidestep::core GTest::gtest_main sidestep_warnings)
 gtest_discover_tests(core_threads_test)
+
+if(NOT CMAKE_CXX_FLAGS_DEBUG MATCHES --coverage)  # a process that aborts writes no coverage data
+  add_executable(core_portability_test portability_test.cpp)
+  target_compile_options(core_portability_test PRIVATE $<IF:$<BOOL:${MSVC}>,/EHs-c-,-fno-exceptions>)
+  target_link_libraries(core_portability_test PRIVATE sidestep::core GTest::gtest_main sidestep_warnings)
+  gtest_discover_tests(core_portability_test)
+endif()

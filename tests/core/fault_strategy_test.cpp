@@ -9,6 +9,13 @@
 #include "refused_part.h"
 
 namespace sidestep {
+
+// The coverage report would omit a member that no test instantiates.
+template class LatencyFaultTolerance<Modern>;
+template class TopicPublishInfo<Modern>;
+template class MQFaultStrategy<Modern>;
+template class Send<Modern>;
+
 namespace {
 
 using namespace std::chrono_literals;
@@ -36,7 +43,7 @@ TEST(FaultStrategy, ShowsTheTablesOfItsRule) {
   EXPECT_EQ(classic.compute_not_available_duration(549999us), 0s);
   EXPECT_EQ(classic.compute_not_available_duration(550ms), 30s);
   EXPECT_EQ(MQFaultStrategy<Modern>().compute_not_available_duration(550ms), 2s);
-  const MQFaultStrategy<Classic> own({.latency_max = Times{1ms, 2ms, 3ms, 4ms, 5ms, 6ms, 7ms}});
+  const MQFaultStrategy<Classic> own({.latency_max = {1ms, 2ms, 3ms, 4ms, 5ms, 6ms, 7ms}});
   EXPECT_EQ(own.compute_not_available_duration(3ms), 30s);
 }
 
@@ -140,29 +147,49 @@ TYPED_TEST(BothRules, BrokersThatComeAndGoDisturbNoOther) {
 }
 
 TYPED_TEST(BothRules, ReleasesTheNamesOfBrokersThatHaveLeft) {
-  detail::SharedState<TypeParam> state(detail::random_source(1), {});
+  const auto state =
+      std::make_shared<detail::SharedState<TypeParam>>(detail::random_source(1), nullptr);
   for (int i = 0; i < 100; ++i) {
     const std::string name = std::to_string(i);
     const detail::RouteVersion<TypeParam> route(state, detail::queues_of({{name, 2}}));
-    state.table().remove(state.prepare_update(name, 0));
+    state->table().remove(state->prepare_update(name, 0));
   }
-  EXPECT_EQ(state.names.size(), 1U);
+  EXPECT_EQ(state->names.size(), 1U);
 }
 
 TYPED_TEST(BothRules, SelectsAPositionInTheCallersList) {
-  const std::string_view names[] = {"b", "a", "b"};
   MQFaultStrategy<TypeParam> strategy(kOn);
-  ThreadLocalIndex index{0};
+  TopicPublishInfo topic(strategy, {});
+  EXPECT_REFUSED(strategy.select_position(topic, "", kStart), "topic");
+  topic.set_queues({.queues = {{"b", 0}, {"a", 0}, {"b", 0}}});
+  topic.set_send_which_queue(0);
   for (const std::size_t expected : {1U, 2U, 0U})
-    EXPECT_EQ(strategy.select_position(names, index, "", kStart), expected);
-  EXPECT_EQ(index.value, 3);
+    EXPECT_EQ(strategy.select_position(topic, "", kStart), expected);
   strategy.update_fault_item("a", 1ms, true, kStart);
-  EXPECT_EQ(strategy.select_position(names, index, "", kStart), 2U);
-  // Classic picks a from the fault table, and would overwrite the list.
-  EXPECT_EQ(strategy.select_position(names, index, "a", kStart),
+  EXPECT_EQ(strategy.select_position(topic, "", kStart), 2U);
+  // Classic picks a from the fault table, and overwrites entry 0 of its own list.
+  EXPECT_EQ(strategy.select_position(topic, "a", kStart),
             (std::same_as<TypeParam, Classic> ? 1U : 0U));
-  EXPECT_REFUSED(strategy.select_position(std::vector<std::string>{}, index, "", kStart),
-                 "broker_names");
+}
+
+// [SE-20]
+TEST(FaultStrategy, SelectsAPositionAfterAReset) {
+  MQFaultStrategy<Modern> strategy({.send_latency_fault_enable = true, .random = [] { return 4; }});
+  TopicPublishInfo topic(strategy, {{"a", 8}});
+  topic.set_send_which_queue(0);
+  EXPECT_EQ(strategy.select_position(topic, "", /*reset_index=*/true, kStart), 5U);
+}
+
+// [SE-21]
+TEST(FaultStrategy, ClassicStaysInAListThatRepeatsOrOmitsQueueIds) {
+  MQFaultStrategy<Classic> strategy(kOn);
+  TopicPublishInfo topic(strategy, {});
+  topic.set_queues({.queues = {{"a", 7}, {"a", 3}, {"b", 0}, {"a", 7}, {"a", 3}}});
+  EXPECT_EQ(topic.get_queue_id_by_broker("a"), 2);
+  strategy.update_fault_item("a", 1ms, true, kStart);
+  std::set<MessageQueue> chosen;
+  for (int i = 0; i < 20; ++i) chosen.insert(strategy.select_one_message_queue(topic, "a", kStart));
+  EXPECT_EQ(chosen, (std::set<MessageQueue>{{"a", 3}, {"a", 7}}));
 }
 
 // [FT-18]

@@ -122,16 +122,15 @@ TYPED_TEST(JavaSend, GoesToTheOwnerOfAStaticQueue) {
 }
 
 // [IX-10]
-TYPED_TEST(JavaSend, RetriesOnAPrivateCounterInAnEventLoop) {
+TYPED_TEST(JavaSend, ARetrySkipsTriedBrokersOnceAnotherSendHasMovedTheCounter) {
   this->strategy.set_send_latency_fault_enable(false);
-  const SendOptions options{.blocking = false};
-  Send send(this->strategy, this->topic, options);
+  Send send(this->strategy, this->topic, {.retries = 3});
   EXPECT_EQ(send.start(kStart).broker, "a");
-  this->send({{response}}, options);
-  EXPECT_EQ(send.report(1, connect_refused, 0, kStart).broker, "b");
-  this->send({{response}}, options);
-  EXPECT_EQ(send.report(2, connect_refused, 0, kStart).broker, "c");
-  EXPECT_EQ(this->brokers, "bc");
+  this->send({{response}});
+  EXPECT_EQ(this->brokers, "b");
+  EXPECT_EQ(send.report(1, connect_refused, 0, kStart).broker, "c");
+  EXPECT_EQ(send.report(2, connect_refused, 0, kStart).broker, "b");
+  EXPECT_EQ(send.report(3, connect_refused, 0, kStart).broker, "c") << "all are tried";
 }
 
 // [SL-20]

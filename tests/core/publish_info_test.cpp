@@ -69,6 +69,7 @@ TEST(PublishInfo, NamesTheFirstMissingPart) {
   route.queue_datas->back().broker_name.reset();
   EXPECT_EQ(list_of(route), "malformed queueDatas[1].brokerName");
   EXPECT_EQ(list_of({}), "malformed queueDatas");
+  EXPECT_EQ(list_of(route_of({{"a"}, {""}})), "malformed queueDatas[1].brokerName");
 }
 
 // [RT-7]
@@ -129,6 +130,7 @@ TEST(PublishInfo, RefusesAnIncompleteMapping) {
   EXPECT_EQ(list_of(mapped({{"a", QueueMapping()}})), error + "scope");
   EXPECT_EQ(list_of(mapped({{"a", {{}, "s", 1, 1, {}}}})), error + "currIdMap");
   EXPECT_EQ(list_of(mapped({{"a", {{}, "s", 1, 1, Ids{}}}})), error + "bname");
+  EXPECT_EQ(list_of(mapped({{"a", {"", "s", 1, 1, Ids{}}}})), error + "bname");
 }
 
 // [QL-9] apache/rocketmq#1999

@@ -131,7 +131,7 @@ TEST(NoFastBroker, AHedgedRequestLeavesTheFasterBrokerItsTurn) {
   EXPECT_LE(counts.at_a + counts.at_b, 315);
 }
 
-// [ST-21]
+// [ST-21] [ST-51]
 TEST(NoFastBroker, ABlockingRetryGetsAllTheRemainingTime) {
   EXPECT_EQ(in_a_row(Transport::blocking, {0ms, connect_refused}, {2400ms}).failed, 0);
 }
@@ -179,6 +179,7 @@ TEST_P(EachTransport, StoresEachMessageIfAllBrokersAreSlow) {
   EXPECT_EQ(counts.failed, 0);
 }
 
+// [ST-52]
 TEST(Strict, NoAttemptStartsAfterAnOverrun) {
   Strategy strategy;
   strategy.set_route("T", {{"a", 1}, {"b", 1}});
@@ -225,6 +226,7 @@ TEST(Strict, ADestroyedSendLeavesNoSilence) {
   EXPECT_EQ(strategy.fault_item("a").silent_since, core::kNever);
 }
 
+// [ST-53]
 TEST(Strict, SkipsABrokerWithoutQueues) {
   Strategy strategy;
   strategy.set_route("T", {{"a", 0}, {"b", 1}});

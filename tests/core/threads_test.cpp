@@ -52,7 +52,6 @@ TYPED_TEST(SharedStrategy, AllCallsMayRunAtOnce) {
   MQFaultStrategy<TypeParam> strategy;
   TopicPublishInfo shared(strategy, {{"c", 1}});
   on_16_threads([&] {
-    ThreadLocalIndex index;
     for (int i = 0; i < 100; ++i) {
       const std::string broker = std::to_string(i);
       TopicPublishInfo own(strategy, {{broker, 1}});
@@ -62,7 +61,7 @@ TYPED_TEST(SharedStrategy, AllCallsMayRunAtOnce) {
       is_stored(strategy, shared, now());
       strategy.update_fault_item(broker, 1s, true, now());
       EXPECT_EQ(strategy.select_one_message_queue(own, now()).broker_name, broker);
-      EXPECT_EQ(strategy.select_position(std::vector{broker}, index, "", now()), 0U);
+      EXPECT_EQ(strategy.select_position(own, "", now()), 0U);
       EXPECT_EQ(shared.message_queue_list().size(), 4U);
       strategy.latency_fault_tolerance().pick_one_at_least(now());
       strategy.latency_fault_tolerance().remove(broker);
@@ -78,6 +77,8 @@ TEST(Threads, ALaterUpdateByAnotherThreadIsolatesNoFastBroker) {
   std::thread([&] { strategy.update_fault_item("a", 1ms, false, Time(101ms)); }).join();
   strategy.update_fault_item("b", 1ms, false, Time(100ms));
   EXPECT_EQ(strategy.select_one_message_queue(topic, Time(100ms)).broker_name, "a");
+  topic.set_send_which_queue(1);
+  EXPECT_EQ(Send(strategy, topic).start(Time(100ms)).broker, "a");
 }
 
 TEST(Threads, TheCountersOfEndedThreadsAreFreed) {

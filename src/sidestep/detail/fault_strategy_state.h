@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <concepts>
 #include <memory>
-#include <mutex>
 #include <set>
 #include <utility>
 
@@ -13,23 +12,13 @@
 #include "../core/modern_send.h"
 #include "../thread_key.h"
 #include "broker_names.h"
+#include "mutex.h"
 
 namespace sidestep::detail {
 
 template <class Rule>
 inline constexpr bool kIsClassic =
     std::same_as<typename Rule::Pure, core::classic::MQFaultStrategy>;
-
-#if defined(__wasi__) && !defined(_REENTRANT)
-/// WebAssembly without threads has no std::mutex, and needs none.
-struct Mutex {};
-struct Lock {
-  explicit Lock(Mutex&) {}
-};
-#else
-using Mutex = std::mutex;
-using Lock = std::lock_guard<Mutex>;
-#endif
 
 using LotSource = std::function<std::uint32_t(std::string_view broker_name)>;
 
@@ -39,20 +28,6 @@ inline core::Millis latency_millis(Duration latency) {
   require(latency >= -limit && latency <= limit, "current_latency",
           "is out of range; expected -100 to 100 years");
   return std::chrono::duration_cast<std::chrono::milliseconds>(latency).count();
-}
-
-/// One queue for each name. The queues of a broker get the ids 0, 1, 2 and so on.
-QueueList queues_on(auto&& broker_names) {
-  QueueList list;
-  Route counts;
-  for (auto&& element : broker_names) {
-    const std::string name(element);
-    require(!name.empty(), "broker_names", "has an empty name; give each broker a name");
-    list.queues.push_back({name, counts[name]++});
-  }
-  require(!list.queues.empty(), "broker_names", "is empty; give at least one queue");
-  check_queues(list);
-  return list;
 }
 
 /// What a strategy shares with its topics and sends. Lock `mutex` around each use.
@@ -160,41 +135,49 @@ class SharedState {
 };
 
 /// One version of a topic's route, with its counters: an object of Java's TopicPublishInfo.
-/// The constructor and the destructor lock the mutex. Lock it yourself foreverything else.
+/// The constructor and the destructor lock the mutex. Lock it yourself for everything else.
 template <class Rule>
 class RouteVersion {
  public:
-  RouteVersion(SharedState<Rule>& state, QueueList queues)
-      : route(std::move(queues)), state_(state) {
-    const Lock lock(state.mutex);
-    for (const auto& [name, id] : route.queues) list.push_back({state.hold(name), id});
-    write_queue_nums_.resize(state.names.size());
-    for (const core::Queue queue : list) ++write_queue_nums_[queue.broker];
+  RouteVersion(std::shared_ptr<SharedState<Rule>> state, QueueList queues)
+      : route(std::move(queues)), state_(std::move(state)) {
+    const Lock lock(state_->mutex);
+    for (const MessageQueue& queue : route.queues)
+      list.push_back({state_->hold(queue.broker_name)});
+    number_queues();
   }
   RouteVersion(RouteVersion&&) = delete;
   ~RouteVersion() {
-    const Lock lock(state_.mutex);
+    const Lock lock(state_->mutex);
     for (const MessageQueue& queue : route.queues)
-      state_.names.release(*state_.names.find(queue.broker_name));
+      state_->names.release(*state_->names.find(queue.broker_name));
   }
 
   const QueueList route;
   std::vector<core::Queue> list;  ///< route.queues, until Classic overwrites an entry [SE-12]
 
-  MessageQueue named(core::Queue queue) const {
-    return {state_.names.name(queue.broker), queue.id};
+  /// The public form of an entry of `list`.
+  const MessageQueue& named(core::Queue queue) const { return route.queues[first_position(queue)]; }
+  /// Where route.queues has the queue that `list` has at this position.
+  std::size_t route_position(std::size_t position) const {
+    const std::size_t first = first_position(list[position]);
+    return first == position || route.queues[first] == route.queues[position] ? position : first;
   }
-  std::int32_t& counter_of(const ThreadKey& thread) { return counters_.of(thread, state_.random); }
+  /// The number of distinct queues that the broker has in the route.
+  std::int32_t write_queue_nums(core::BrokerId broker) const {
+    return broker < write_queue_nums_.size() ? write_queue_nums_[broker] : 0;
+  }
+  std::int32_t& counter_of(const ThreadKey& thread) { return counters_.of(thread, state_->random); }
 
   /// Runs `call` while the pure strategy has this topic and this counter.
   auto with_counter(std::int32_t& counter, auto call) {
-    auto& topic = state_.pure.tp_info;
+    auto& topic = state_->pure.tp_info;
     topic.message_queue_list = list.data();
     topic.size = static_cast<std::int32_t>(list.size());
     topic.send_which_queue.value = counter;
     if constexpr (kIsClassic<Rule>) {
       // A pick may name a broker that another topic has added since.
-      const core::BrokerId brokers = state_.table().brokers;
+      const core::BrokerId brokers = state_->table().brokers;
       if (write_queue_nums_.size() < brokers) write_queue_nums_.resize(brokers);
       topic.write_queue_nums = write_queue_nums_.data();
     }
@@ -203,9 +186,42 @@ class RouteVersion {
     return result;
   }
 
+  /// [IX-10] Steps the counter until the next queue is on none of these brokers, if there is one.
+  void skip_brokers(std::int32_t& counter, const std::set<core::BrokerId>& brokers) {
+    std::int32_t ahead = counter;
+    for (std::size_t skipped = 0; skipped < list.size(); ++skipped) {
+      const std::int32_t before = ahead;
+      const std::int32_t position =
+          with_counter(ahead, [this] { return state_->pure.tp_info.select_one_message_queue(); });
+      if (brokers.contains(list[static_cast<std::size_t>(position)].broker)) continue;
+      counter = before;
+      return;
+    }
+  }
+
  private:
-  SharedState<Rule>& state_;
-  std::vector<std::int32_t> write_queue_nums_;  ///< by broker; only Classic reads them
+  /// Classic's fallback assumes that a broker's n queues have the ids 0 to n - 1 [SE-12], but a
+  /// list may repeat or omit ids. So the core sees each id as its rank among those of its broker.
+  void number_queues() {
+    std::map<std::pair<core::BrokerId, std::int32_t>, std::vector<std::size_t>> occurrences;
+    for (std::size_t position = 0; position < list.size(); ++position)
+      occurrences[{list[position].broker, route.queues[position].queue_id}].push_back(position);
+    write_queue_nums_.resize(state_->names.size());
+    first_positions_.resize(state_->names.size());
+    for (const auto& [queue, positions] : occurrences) {
+      const core::BrokerId broker = queue.first;
+      for (const std::size_t position : positions) list[position].id = write_queue_nums_[broker];
+      ++write_queue_nums_[broker];
+      first_positions_[broker].push_back(positions.front());
+    }
+  }
+  std::size_t first_position(core::Queue queue) const {
+    return first_positions_[queue.broker][static_cast<std::size_t>(queue.id)];
+  }
+
+  std::shared_ptr<SharedState<Rule>> state_;
+  std::vector<std::int32_t> write_queue_nums_;             ///< by broker
+  std::vector<std::vector<std::size_t>> first_positions_;  ///< in route.queues, by broker and rank
   ThreadCounters counters_;
 };
 

@@ -8,6 +8,7 @@
 #include "../core/strict/send.h"
 #include "../strategy_types.h"
 #include "broker_names.h"
+#include "mutex.h"
 #include "turn_table.h"
 
 namespace sidestep::detail {
@@ -21,6 +22,7 @@ struct StrictTopic {
   bool has_route = false;
 };
 
+/// What a strategy shares with its sends. Lock `mutex` around each use.
 struct StrictState {
   using Topics = std::map<std::string, StrictTopic, std::less<>>;
 
@@ -97,6 +99,7 @@ struct StrictState {
     return brokers;
   }
 
+  Mutex mutex;
   BrokerNames names;
   std::vector<core::FaultItem> items;     ///< by broker
   std::vector<core::Mark> marks;          ///< by broker; set only during a selection

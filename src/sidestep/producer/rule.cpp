@@ -176,7 +176,6 @@ class RuleFor<JavaRule<Algorithm>> final : public Rule {
   /// [PR-57] A blocking send uses its caller's counter, like Java's ThreadLocal.
   std::unique_ptr<Round> make_round(const std::string& topic, sidestep::SendOptions options,
                                     const std::optional<ThreadKey>& caller) override {
-    options.blocking = caller.has_value();
     return std::make_unique<JavaRound<Algorithm>>(topics_, topic, options,
                                                   caller ? *caller : async_sends_);
   }

@@ -120,7 +120,7 @@ class Fixture : public testing::Test {
   Millis now = 0;
 
  private:
-  detail::StrictState& state() { return strategy->state_; }
+  detail::StrictState& state() { return *strategy->state_; }
   core::FaultItem& item_of(const std::string& broker) {
     return state().items[state().hold(broker)];
   }

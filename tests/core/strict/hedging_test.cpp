@@ -250,7 +250,8 @@ TEST_F(StrictHedging, IgnoresAnAttemptThatHasEnded) {
   two_open();
   EXPECT_EQ(report_attempt(1, silent), "wait 1000");
   EXPECT_EQ(report_attempt(1, response), "wait 1000");
-  EXPECT_EQ(report_attempt(1, cancelled), "cancelled");
+  EXPECT_EQ(report_attempt(1, cancelled), "wait 1000");
+  EXPECT_EQ(report_attempt(2, interrupted), "interrupted");
 }
 
 // [ST-28] [ST-35]

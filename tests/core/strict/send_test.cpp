@@ -308,7 +308,7 @@ TEST_F(StrictSend, BacksOffAfterEachRoundThatReachedNoBroker) {
   now = 10100;
   EXPECT_EQ(report(connect_refused), "try b0 1000, refresh");
   EXPECT_EQ(report(connect_refused), "wait 200, refresh");
-  EXPECT_EQ(report(interrupted), "interrupted");
+  EXPECT_EQ(cancel(), "cancelled");
 
   reset(brokers(2));
   begin();
