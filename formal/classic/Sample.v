@@ -1,5 +1,5 @@
 (* A state that meets the conditions of the statements. Examples.v and refute.py start from it. *)
-From Sidestep Require Export Statements.
+From Sidestep Require Export SendStatements SendSample.
 
 (* Broker 0 responded after 550 ms, and is isolated until 30000. Broker 1 is fast, and has the last of three queues. *)
 Definition sample switch counter := S.make
@@ -23,5 +23,5 @@ Lemma sample_recovers : nobody_is_isolated (sample true 2) 30000.
 Proof. intros i I. change (0 <= i < 3) in I. now assert (i = 0 \/ i = 1 \/ i = 2) as [->|[->| ->]] by lia. Qed.
 
 Definition sample_strategy := sample true 2.
-Definition sample_send retries := Send.make sample_strategy (new_progress retries).
+Definition sample_send retries := Send.make sample_strategy (sample_progress retries).
 Lemma sample_is_strategy : is_strategy 2 sample_strategy. Proof. split; [apply sample_is_ok|easy]. Qed.

@@ -6,7 +6,7 @@ import pathlib
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
-from injection import Bug, refute_all  # noqa: E402
+from injection import GIVES_UP_EARLY, Bug, refute_all  # noqa: E402
 
 BUGS = [
     Bug(
@@ -79,7 +79,15 @@ BUGS = [
             " _ _ _ (fun _ _ => sample_recovers)) as H; [easy..|now vm_compute in H]."
         ),
     ),
+    Bug(
+        "send_uses_its_retries",
+        "java::is_always_retried(code)",
+        "!java::is_always_retried(code)",
+        GIVES_UP_EARLY,
+        "classic_send.h",
+    ),
 ]
 
 if __name__ == "__main__":
-    refute_all(pathlib.Path(sys.argv[1]).resolve(), "classic", ["Statements.v", "Sample.v"], BUGS)
+    wording = ["Statements.v", "SendStatements.v", "Sample.v"]
+    refute_all(pathlib.Path(sys.argv[1]).resolve(), "classic", wording, BUGS)

@@ -21,9 +21,9 @@ Proof. exists ((p - x) mod n). split; [apply Z.mod_pos_bound; lia|]. rewrite Zpl
 Lemma count_last n test : 0 <= n -> count (n + 1) test = count n test + if test n then 1 else 0.
 Proof. intros. unfold count. rewrite loop_last by lia. arithmetic. Qed.
 
-(* The search from the last level down finds the duration that the latency earns. *)
+(* The search from the last level down finds the duration for the latency. *)
 Lemma duration_spec s latency : levels_ok s ->
-  gives (MQFaultStrategy_compute_not_available_duration s latency) (fun d => is_time d /\ earns s latency d).
+  gives (MQFaultStrategy_compute_not_available_duration s latency) (fun d => is_time d /\ table_lookup s latency d).
 Proof.
   intros (? & ? & ? & Times). enter. apply gives_call. run.
   apply (gives_search (fun k _ => forall j, S.levels s - k <= j < S.levels s -> latency < get (S.latency_max s) j)); [easy|lia| |].

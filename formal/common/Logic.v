@@ -9,10 +9,8 @@ From Sidestep Require Export Machine.
 #[global] Arguments Z.ltb : simpl never. #[global] Arguments Z.leb : simpl never.
 #[global] Arguments Z.gtb : simpl never. #[global] Arguments Z.geb : simpl never.
 
-Notation time_end := 2305843009213693952 (only parsing).
 Notation i32_end := 2147483648 (only parsing).
 Notation i64_end := 9223372036854775808 (only parsing).
-Notation is_time t := (0 <= t < time_end) (only parsing).
 
 (* By default lia tries all values of all booleans. As signs of numbers they cost far less, and most goals need few of them. *)
 Lemma as_sign (b : bool) : exists z, b = (z >? 0). Proof. destruct b; [exists 1|exists 0]; reflexivity. Qed.
@@ -66,9 +64,6 @@ Proof. unfold all. rewrite negb_true_iff, any_false. now setoid_rewrite negb_fal
 #[global] Arguments any : simpl never. #[global] Arguments all : simpl never.
 
 (* ---- Statements ---- *)
-
-(* The code is safe, and its value has the property. *)
-Definition gives {A} (code : checked A) (Q : A -> Prop) := safe code /\ Q (value code).
 
 Section Rules.
 Context {A B : Type} (Q : A -> Prop).

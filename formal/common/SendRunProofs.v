@@ -1,4 +1,4 @@
-(* The claims of SendRuns.v follow if both calls of a rule keep one invariant. *)
+(* A send loop has no undefined behaviour if both of its calls keep one invariant. *)
 From Sidestep Require Export SendRuns.
 
 Definition with_result p ending code final := P.set_is_final (P.set_code (P.set_ending p ending) code) final.
@@ -22,6 +22,7 @@ Proof.
   unfold SendLoop_end_only_attempt. repeat (cbn; by_cases); tauto.
 Qed.
 
+Definition allowed_attempts s := if P.oneway (progress s) then 1 else 1 + P.retry_times_when_send_failed (progress s).
 (* The send has made n of its `allowed` attempts. *)
 Definition in_order brokers allowed n s := settings_ok (progress s) /\ allowed_attempts s = allowed /\ P.times (progress s) = n /\
   0 <= n <= allowed /\ (0 < n -> 0 <= last_broker s < brokers /\ is_time (P.begin_timestamp_prev (progress s))).
@@ -31,29 +32,26 @@ Lemma times_total_spec brokers allowed n s : in_order brokers allowed n s -> giv
 Proof. open_order. intros. enter. execute; arithmetic. Qed.
 
 Section Runs.
-Variables (next_attempt : Send.t -> Z -> Z -> checked (bool * Send.t)) (valid : Z -> S.t -> Prop).
+Variables (cpp : implementation) (valid : Z -> S.t -> Prop).
 Definition selecting_keeps_order := forall brokers allowed n s random now,
   in_order brokers allowed n s -> valid brokers (Send.strategy s) -> is_i32 random -> is_time now ->
-  gives (next_attempt s random now) (fun result => in_order brokers allowed (if fst result then n + 1 else n) (snd result)).
+  gives (next_attempt cpp s random now) (fun result => in_order brokers allowed (if fst result then n + 1 else n) (snd result)).
 Definition reporting_keeps_order := forall brokers allowed n s what code now,
   in_order brokers allowed n s -> valid brokers (Send.strategy s) -> 0 < n -> is_time now ->
   gives (Send_report s what code now) (in_order brokers allowed n).
 Hypotheses (Selecting : selecting_keeps_order) (Reporting : reporting_keeps_order).
 
-Lemma runs_are_in_order brokers first s n : send_run next_attempt valid brokers first s n -> in_order brokers (allowed_attempts first) n s.
+Lemma runs_are_in_order brokers s n : send_run cpp (valid brokers) s n -> exists allowed, in_order brokers allowed n s.
 Proof.
-  induction 1 as [[Ok ?]| |]; [|now apply Selecting|now apply Reporting].
-  open_order. arithmetic.
+  induction 1 as [s| |]; [exists (allowed_attempts s); open_order; arithmetic|..];
+    destruct IHsend_run as [allowed ?]; exists allowed; [now apply Selecting|now apply Reporting].
 Qed.
 
-Lemma runs_end : ends_within_its_attempts next_attempt valid.
-Proof. intros brokers first s n Order%runs_are_in_order. apply Order. Qed.
-
-Lemma runs_are_defined : is_defined next_attempt valid.
+Lemma runs_are_defined : is_defined cpp valid.
 Proof.
-  intros brokers first s n strategy random what code now Order%runs_are_in_order ? ? ?. splits.
-  - now apply (Selecting brokers (allowed_attempts first) n).
-  - now apply (Reporting brokers (allowed_attempts first) n).
+  intros brokers s n strategy random what code now [allowed Order]%runs_are_in_order ? ? ?. splits.
+  - now apply (Selecting brokers allowed n).
+  - now apply (Reporting brokers allowed n).
   - apply only_attempt_is_safe.
 Qed.
 End Runs.

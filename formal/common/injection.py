@@ -21,29 +21,74 @@ class Bug(NamedTuple):
     header: str = ""  # by default classic.h or modern.h
 
 
+def one_send(what, code, contradiction):
+    """A counterexample with the default options, in which each attempt has the same outcome.
+
+    `H` says what is wrongly claimed of it.
+    """
+    return (
+        f"pose proof (Holds default_options (repeating ObservationKind.{what} {code})"
+        f" sample_strategy defaults_are_valid) as H. {contradiction}"
+    )
+
+
+def differs_in(part):
+    """`H` is the claim of meets_specification, but the two traces differ in this part."""
+    return f"apply proj1, (f_equal ({part})) in H. vm_compute in H. discriminate H."
+
+
 # Both send loops are built on java_send.h, so these bugs apply to both rules.
 SEND_BUGS = [
+    Bug(
+        "send_meets_specification",
+        "return kClientTimeout;",
+        "return kClientConnectFailed;",
+        one_send("silent", 0, differs_in("send_result")),
+        "java_send.h",
+    ),
+    Bug(
+        "named_queue_send_meets_specification",
+        "end_attempt(what, response_code, false);",
+        "end_attempt(what, response_code, true);",
+        """destruct (Holds default_options Queue.default 0 0 ObservationKind.broker_error 1) as [H _].
+           vm_compute in H. discriminate H.""",
+        "java_send.h",
+    ),
+    Bug(
+        "send_has_java_defaults",
+        "retry_times_when_send_failed = 2;",
+        "retry_times_when_send_failed = 3;",
+        "now vm_compute in Holds.",
+        "java_send.h",
+    ),
+    # A transport error ends the send as stored.
+    Bug(
+        "stored_requires_a_store_status",
+        "set_error(Ending::client_error, error_code(what, response_code), false);",
+        "set_result(Ending::stored, kSuccess, true);",
+        one_send("silent", 0, "vm_compute in H. now destruct (H 0 eq_refl)."),
+        "java_send.h",
+    ),
     Bug(
         "send_ends_within_its_attempts",
         "times >= times_total()",
         "times > times_total()",
-        """assert (Run : send_run next_attempt is_strategy 2 (sample_send 0) (sample_send 0) 0)
-             by now apply starts.
-           do 2 (apply (selects _ _ _ _ _ _ sample_strategy 0 0) in Run;
-             [|exact sample_is_strategy|clear; easy..]).
-           apply Holds in Run. apply Run. vm_compute. reflexivity.""",
+        one_send("silent", 0, "vm_compute in H. now apply H."),
         "java_send.h",
     ),
     Bug(
         "send_has_no_undefined_behaviour",
         "oneway ? 1 : std::int64_t{1} + retry_times_when_send_failed",
         "1 + retry_times_when_send_failed",
-        """destruct (Holds 2 (sample_send int_max) (sample_send int_max) 0 sample_strategy 0 0 0 0)
+        """destruct (Holds 2 (sample_send int_max) 0 sample_strategy 0 0 0 0)
              as [[[H _] _] _]; [now apply starts|exact sample_is_strategy|clear; easy..|].
            specialize (H eq_refl). vm_compute in H. now decompose [and] H.""",
         "java_send.h",
     ),
 ]
+
+# A counterexample to send_uses_its_retries, for a loop that does not retry the code 1.
+GIVES_UP_EARLY = one_send("broker_error", 1, "vm_compute in H. discriminate (proj2 H eq_refl).")
 
 
 def compiles(folder, name):
@@ -97,8 +142,7 @@ def refute_all(folder, rule, wording, bugs):
     """Injects each bug in the header of `rule`, classic or modern."""
     prepare(folder, "Machine", "Logic")
     files = [
-        COMMON / "Names.v",
-        COMMON / "SendRuns.v",
+        *(COMMON / name for name in ("Names.v", "SendSpec.v", "SendRuns.v", "SendSample.v")),
         *(ROOT / "formal" / rule / name for name in wording),
     ]
     for statement, old, new, proof, header in bugs + SEND_BUGS:

@@ -9,12 +9,14 @@ It knows only this C++, and refuses everything else:
 - functions that change only their own variables, and methods that also change their object or a
   member of it. Overloads must differ in their number of parameters. No recursion
 
-It refuses macros, templates that construct, and functions or types with a name that the translation
-needs for itself, such as `next`.
+It refuses the preprocessor in any included file, user-defined constructors and assignment operators,
+labels that are nested in a statement of a switch, and functions or types with a name that the
+translation needs for itself, such as `next`.
 
 An assignment, or a call that changes the object, must be a whole statement, initializer or returned
 value. So the order of evaluation never matters. A reference is translated as a copy, so it is
 refused wherever its object could change meanwhile. So is a pointer, in a method that writes arrays.
+The same holds for a struct that contains either, and such a struct cannot be assigned.
 """
 import json
 import os
@@ -49,6 +51,7 @@ RANGES = {
 }
 COMPARISONS = {"==": "=?", "<": "<?", "<=": "<=?", ">": ">?", ">=": ">=?"}
 WRAPPERS = {"ParenExpr", "ExprWithCleanups", "MaterializeTemporaryExpr", "ConstantExpr"}
+LABELS = {"CaseStmt", "DefaultStmt"}
 CASTS = {"ImplicitCastExpr", "CXXStaticCastExpr", "CXXFunctionalCastExpr"}
 # What the translation writes by itself. A function or a type of this name would be mistaken for it.
 OWN_NAMES = {
@@ -159,6 +162,12 @@ def points_elsewhere(name):
     )
 
 
+def has_references(name):
+    return name in structs and any(
+        is_reference(f) or has_references(type_of(f)) for f in fields_of(name)
+    )
+
+
 def coq_type(name, node):
     """Also writes the type, if it is new. An enum is a number, and its module has the names."""
     if name.endswith("*"):
@@ -189,7 +198,8 @@ def struct_lines(name):
         m
         for member in children(struct)
         for m in (children(member) if member["kind"] == "FunctionTemplateDecl" else [member])
-        if m["kind"] in ("CXXConstructorDecl", "CXXDestructorDecl") and not m.get("isImplicit")
+        if m["kind"] in ("CXXConstructorDecl", "CXXDestructorDecl") or m.get("name") == "operator="
+        if not m.get("isImplicit")
     ]
     if (
         special
@@ -212,11 +222,19 @@ def struct_lines(name):
     ]
     # lets the proofs compute with them
     lines += [f"#[global] Arguments set_{n} r x /." for n in names]
-    return (
-        lines
-        if points_elsewhere(name)
-        else lines + ["Definition default := make " + " ".join(map(default_of, fields)) + "."]
-    )
+    if not points_elsewhere(name):
+        return lines + ["Definition default := make " + " ".join(map(default_of, fields)) + "."]
+    return lines + [
+        f"Definition default_{field_name(f)} := {default_of(f)}." for f in fields if has_default(f)
+    ]
+
+
+def has_default(field):
+    """Whether the field has an initial value that is no address."""
+    name = type_of(field)
+    if is_reference(field) or name.endswith("*"):
+        return False
+    return bool(children(field)) or name in structs and not points_elsewhere(name)
 
 
 def default_of(field):
@@ -496,10 +514,9 @@ class Function:
             self.changes_this or self.scope.get(root_of(initializer), True)
         )
         if (
-            is_reference(variable)
-            and (not is_constant or may_go_stale)
-            or self.writes_arrays
-            and points_elsewhere(type_of(variable))
+            (is_reference(variable) and (not is_constant or may_go_stale))
+            or (self.writes_arrays and points_elsewhere(type_of(variable)))
+            or (self.changes_this and has_references(type_of(variable)))
         ):
             refuse(variable, "refers to something that may change")
         self.scope[name] = not is_constant
@@ -537,7 +554,7 @@ class Function:
                 ),
             )
         target, *source = assignment_parts(node) or refuse(node, "is no known statement")
-        if not self.scope.get(root_of(target)) or type_of(target).endswith("*"):
+        if not self.scope.get(root_of(target)) or points_elsewhere(type_of(target)):
             refuse(node, "changes a pointer, or something that is not its own")
         old = self.value(target, needs)
         new = (
@@ -626,9 +643,11 @@ class Function:
         if kind == "SwitchStmt" and parts[1]["kind"] == "CompoundStmt":
             value, body, labels = self.value(parts[0], needs), [], {}
             for statement in children(parts[1]):
-                while statement["kind"] in ("CaseStmt", "DefaultStmt"):
+                while statement["kind"] in LABELS:
                     *label, statement = children(statement)
                     labels[" ".join(self.value(part, needs) for part in label)] = len(body)
+                if any(n.get("kind") in LABELS for n in descendants(statement)):
+                    refuse(node, "has a nested label")
                 body.append(statement)
             otherwise = inner(body[labels.pop("", len(body)) :], rest)
             arms = [
@@ -734,9 +753,10 @@ def clang(source_folder, header, *options):
 
 def syntax_tree(source_folder, first_header):
     """Refuses the preprocessor, because another compiler may see other code."""
-    for header in re.findall(r"(?:\\ |\S)+\.h\b", clang(source_folder, first_header, "-MM")):
+    _target, *headers = re.findall(r"(?:\\ |[^\s\\])+", clang(source_folder, first_header, "-MM"))
+    for header in headers:
         text = pathlib.Path(header.replace("\\ ", " ")).read_text()
-        if re.search(r"^\s*(#|%:)(?!include |pragma once)", text, re.M):
+        if re.search(r"(^|\*/)\s*(#|%:)(?!include |pragma once)", text, re.M):
             refuse({"name": header}, "uses the preprocessor")
     dump = ["-Xclang", "-ast-dump=json", "-Xclang", "-ast-dump-filter=sidestep"]
     tree = clang(source_folder, first_header, "-fsyntax-only", *dump)

@@ -12,7 +12,7 @@ Proof. cbv zeta. conditions. Qed.
 
 (* After 10 s the broker 0 is no longer isolated. *)
 Example conditions_of_a_row_are_met : let history _ := [fails 0 false] in let time _ := 10000 in
-  is_row sample history time (topic 2) 3 /\ stays_free sample history time (topic 2) 3 0 /\ stays_free sample history time (topic 2) 3 2.
+  is_series sample history time (topic 2) 3 /\ stays_available sample history time (topic 2) 3 0 /\ stays_available sample history time (topic 2) 3 2.
 Proof. cbv zeta. conditions. Qed.
 
 Example isolated_for_10_s : goes_to [fails 0 true] 2 none 9999 = 1 /\ goes_to [fails 0 true] 2 none 10000 = 0.
@@ -29,3 +29,18 @@ Proof. now vm_compute. Qed.
 (* A send can fail at the broker 0 under the premises of send_fails_at_no_broker_twice. *)
 Example conditions_of_a_whole_send_are_met : exists h s, failing sample [0; 1] 1 0 3000 h s [0].
 Proof. assert (Run : failing sample [0; 1] 1 0 3000 [] (sample_send 2) []) by now apply begins. times_out Run. do 2 eexists. exact Run. Qed.
+
+(* The brokers that a send with the default options tries if each of them is busy. *)
+Definition tried_when_busy strategy :=
+  let busy := repeating ObservationKind.broker_error 2 in
+  brokers_tried (trace_of (run_send cpp default_options busy strategy)).
+
+Example three_attempts_reach_three_brokers : tried_when_busy three_brokers = [1; 2; 0].
+Proof. now vm_compute. Qed.
+
+(* If the queues of the broker 0 are not adjacent, a send repeats it before it tries the broker 2. *)
+Example false_if_the_list_is_not_grouped :
+  let queues := array_of (Queue.make 2 0) [Queue.make 0 0; Queue.make 1 0; Queue.make 0 1] in
+  let topic := T.make queues 4 ThreadLocalIndex.default in
+  tried_when_busy (S.set_tp_info three_brokers topic) = [0; 1; 0].
+Proof. now vm_compute. Qed.

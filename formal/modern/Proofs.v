@@ -11,18 +11,18 @@ Definition tells_history start history b x :=
 Definition agrees start history s := exists f t, s = S.set_tp_info (S.set_latency_fault_tolerance start f) t /\
   size_of (L.fault_item_table f) = brokers start /\ forall b, tells_history start history b (item f b).
 
-(* A latency earns only one duration. *)
-Lemma earns_one s latency d d' : earns s latency d -> earns s latency d' -> d = d'.
+(* The tables give only one duration for a latency. *)
+Lemma lookup_is_unique s latency d d' : table_lookup s latency d -> table_lookup s latency d' -> d = d'.
 Proof.
   intros (i & I & Later & D) (j & J & Later' & D'). specialize (Later j). specialize (Later' i).
   assert (i = j) as -> by (by_cases; lia). by_cases; lia.
 Qed.
 
-(* A call isolates a broker only if it is an update of this broker that earns a duration. *)
+(* A call isolates a broker only if it is an update of this broker for which the tables give a duration. *)
 Lemma isolated_after start c history b now : isolated start (c :: history) b now <-> isolated start history b now \/
   match c with
   | Update broker latency failed _ time =>
-    is_on start = true /\ broker = b /\ exists d, earns start (if failed then 10000 else latency) d /\ 0 < d /\ now < time + d
+    is_on start = true /\ broker = b /\ exists d, table_lookup start (if failed then 10000 else latency) d /\ 0 < d /\ now < time + d
   | Select _ _ _ _ _ => False
   end.
 Proof.
@@ -38,7 +38,7 @@ Lemma update_keeps_agreement start history s b latency failed reachable time : l
 Proof.
   intros c (_ & Levels & _) (f & t & Same & Size & Items) [B Time]. subst c. cbn [perform].
   destruct (duration_spec s (if failed then 10000 else latency)) as (? & D & Earns); [now subst s|].
-  set (d := value _) in *. assert (Earned : earns start (if failed then 10000 else latency) d) by now subst s.
+  set (d := value _) in *. assert (Earned : table_lookup start (if failed then 10000 else latency) d) by now subst s.
   enter. fold d. clearbody d. clear Earns. subst s. execute.
   - exists f, t. splits; try easy. destruct (Items b0) as (? & Flag & Until). split; [easy|split].
     + rewrite Flag. cbn. destruct (b =? b0); [|easy]. clear - Branch. induction history as [|[] ?]; cbn; by_cases; lia.
@@ -51,7 +51,7 @@ Proof.
     destruct (Z.eqb_spec other b) as [->|]; (split; [easy|split; [cbn; lia|]]); intros now Now; rewrite isolated_after, <- Until by easy.
     + cbn. fold old. split.
       * intros. destruct (Z_lt_le_dec now old); [auto|right]. splits; try lia. exists d. splits; [easy|arithmetic..].
-      * intros [?|(_ & _ & d' & Earns & ?)]; [|rewrite (earns_one _ _ _ _ Earned Earns)]; arithmetic.
+      * intros [?|(_ & _ & d' & Earns & ?)]; [|rewrite (lookup_is_unique _ _ _ _ Earned Earns)]; arithmetic.
     + intuition congruence.
 Qed.
 
@@ -110,8 +110,8 @@ Lemma passes_are_whole s topic last reset random now : is_topic s topic -> is_i3
     forall m b, m = 0 \/ m = n -> some_queue topic (eq b) -> (forall j, m < j <= m + n -> accepts s last now n j b = true) -> k <= m + n).
 Proof.
   intros Topic R [Room Reset] n. pose proof (proj1 Topic). call select_spec; [easy..|]. set (t := at_first_probe _ _ _ _).
-  assert (Same : T.size t = n /\ T.message_queue_list t = T.message_queue_list topic /\ has_room (counter t) (2 * n)).
-  { unfold t, at_first_probe. by_cases; [|easy]. splits; try easy. unfold has_room in *. cbn. specialize (Reset ltac:(lia)). by_division. }
+  assert (Same : T.size t = n /\ T.message_queue_list t = T.message_queue_list topic /\ no_overflow (counter t) (2 * n)).
+  { unfold t, at_first_probe. by_cases; [|easy]. splits; try easy. unfold no_overflow in *. cbn. specialize (Reset ltac:(lia)). by_division. }
   destruct Same as (Size & List & Far). intros ? (k & -> & K & Taken & Before). rewrite Size, List in *. exists k. split; [easy|].
   intros m ? M (pos & P & ->) Accepts. destruct (pass_is_whole t (2 * n) m pos) as (j & J & <-); [easy|lia..|].
   specialize (Before j). specialize (Accepts j). lia.
@@ -129,7 +129,7 @@ Proof.
 Qed.
 
 (* Every alternative is eligible. *)
-Lemma alternative_is_chosen : whenever alternative (fun start history last now b => ~ isolated start history b now /\ b <> last).
+Lemma alternative_is_chosen : prefers alternative (fun start history last now b => ~ isolated start history b now /\ b <> last).
 Proof. intros start history topic last reset random now ? ? ? (pos & ? & ? & _ & ?). apply invariant_holds; auto. now exists pos. Qed.
 (* The chosen broker is not isolated, by the invariant. *)
 Lemma isolated_is_avoided : avoids.
@@ -138,7 +138,7 @@ Proof. repeat intro. call alternative_is_chosen; auto. now intros [] []. Qed.
 Lemma last_is_left : moves_on.
 Proof. repeat intro. call alternative_is_chosen; auto. now intros [] []. Qed.
 
-(* The first pass takes no isolated broker, and the second pass no unreachable one. *)
+(* The first pass takes no isolated broker, and the second pass neither an unreachable one nor the last one. *)
 Lemma reachable_goes_first : last_resort.
 Proof.
   intros start history topic last reset random now New [(Topic & ? & Now) Valid]%Forall_cons_iff Far (other & P & Reachable & ?).
@@ -152,9 +152,9 @@ Qed.
 
 (* ---- First attempts in a row ---- *)
 
-Section InARow.
+Section Series.
 Variables (start : S.t) (history : Z -> list call) (time : Z -> Z) (topic : T.t) (attempts : Z).
-Hypothesis Row : is_row start history time topic attempts.
+Hypothesis Row : is_series start history time topic attempts.
 Notation n := (T.size topic).
 Notation attempt := (first_attempt start history time).
 Notation topic_before k := (loop 0 k (fun i t => S.tp_info (snd (attempt i t))) topic).
@@ -180,32 +180,32 @@ Proof. now rewrite not_advanced by apply Row. Qed.
 
 (* Each attempt moves the counter, and none passes over a queue that stays free. So one of them takes this queue. *)
 Lemma free_queue_is_taken j : 0 < j <= n -> j <= attempts -> (forall k, 0 <= k < attempts -> is_free k j) ->
-  exists k, 0 <= k < j /\ taken start history time topic k = probe topic j.
+  exists k, 0 <= k < j /\ chosen_position start history time topic k = probe topic j.
 Proof.
-  intros J Enough Free. set (was_taken i := exists k, 0 <= k < i /\ taken start history time topic k = probe topic j).
+  intros J Enough Free. set (was_taken i := exists k, 0 <= k < i /\ chosen_position start history time topic k = probe topic j).
   assert (Progress : forall i, 0 <= i -> i <= j -> was_taken i \/ exists m, i <= m < j /\ topic_before i = advanced topic m).
   { intros i I. pattern i. apply natlike_ind; [right; exists 0; split; [lia|apply starts_unadvanced]| |easy].
     intros k K IH ?. rewrite <- Z.add_1_r. destruct IH as [(e & ? & ?)|(m & M & Here)]; [lia|left; exists e; split; [lia|easy]|].
     destruct (attempt_skips_no_free_queue k m) as (e & ? & Taken & Next & Early); [lia|].
     specialize (Early j ltac:(lia) (Free k ltac:(lia))). destruct (Z.eq_dec e j) as [->|].
-    - left. exists k. unfold taken. rewrite Here. split; [lia|easy].
+    - left. exists k. unfold chosen_position. rewrite Here. split; [lia|easy].
     - right. exists e. rewrite loop_last, Here by lia. split; [lia|easy]. }
   destruct (Progress j) as [?|(? & ? & _)]; [lia|lia|easy|lia].
 Qed.
 
 (* While all queues are free, each attempt takes its first probe. *)
 Lemma attempts_take_turns : (forall k j, 0 <= k < attempts -> is_free k j) ->
-  forall k, 0 <= k < attempts -> taken start history time topic k = probe topic (k + 1).
+  forall k, 0 <= k < attempts -> chosen_position start history time topic k = probe topic (k + 1).
 Proof.
   intros Free. assert (N : 0 < n) by apply Row.
   assert (Step : forall k, 0 <= k < attempts -> fst (attempt k (advanced topic k)) = probe topic (k + 1) /\
     S.tp_info (snd (attempt k (advanced topic k))) = advanced topic (k + 1)).
   { intros k K. destruct (attempt_skips_no_free_queue k k K) as (j & ? & ? & ? & Early).
     specialize (Early (k + 1) ltac:(lia) (Free _ _ K)). now replace (k + 1) with j by lia. }
-  intros k K. unfold taken. replace (topic_before k) with (advanced topic k); [now apply Step|].
+  intros k K. unfold chosen_position. replace (topic_before k) with (advanced topic k); [now apply Step|].
   apply (loop_rule (fun i t => advanced topic i = t)); [lia|symmetry; apply starts_unadvanced|]. intros i ? I <-. symmetry. apply Step. lia.
 Qed.
-End InARow.
+End Series.
 
 (* One of the first n probes is at the queue, and no attempt passes over it. *)
 Lemma free_queues_return : returns.

@@ -1,5 +1,5 @@
 (* A strategy, a topic and some updates that meet the conditions of the statements. Examples.v and refute.py start from them. *)
-From Sidestep Require Export WholeSend.
+From Sidestep Require Export SendStatements SendSample.
 
 (* The broker 0 has two queues, and the broker 1 has the third. *)
 Definition topic counter := T.make (array_of (Queue.make 0 0) [Queue.make 0 1; Queue.make 1 0]) 3 (ThreadLocalIndex.make counter).
@@ -19,7 +19,7 @@ Lemma topic_is_valid counter : is_i32 counter -> is_topic sample (topic counter)
 Proof. intros. do 3 (split; [easy|]). intros i I. cbn in I. now each_of_seven i. Qed.
 
 (* A failure isolates a broker for 10 s. *)
-Lemma failure_earns duration : earns sample 10000 duration <-> duration = 10000.
+Lemma failure_duration duration : table_lookup sample 10000 duration <-> duration = 10000.
 Proof.
   split.
   - intros (i & I & Later & D). specialize (Later 5). change (i < 5 < 7 -> 10000 < 5000) in Later. cbn in I.
@@ -28,10 +28,10 @@ Proof.
 Qed.
 (* A broker that fails at the time 0 is isolated at this time. *)
 Lemma failed_is_isolated history b reachable : In (fails b reachable) history -> isolated sample history b 0.
-Proof. split; [easy|]. exists 5, true, reachable, 0, 10000. now rewrite failure_earns. Qed.
+Proof. split; [easy|]. exists 5, true, reachable, 0, 10000. now rewrite failure_duration. Qed.
 (* After 10 s this isolation is over. *)
 Lemma isolation_ends b reachable : ~ isolated sample [fails b reachable] b 10000.
-Proof. intros (_ & ? & ? & ? & ? & ? & [[= <- <- <- <-]|[]] & ->%failure_earns & ?). lia. Qed.
+Proof. intros (_ & ? & ? & ? & ? & ? & [[= <- <- <- <-]|[]] & ->%failure_duration & ?). lia. Qed.
 
 (* Proves the conditions of a statement for these samples. *)
 Ltac never_updated := let Updates := fresh in
@@ -42,20 +42,29 @@ Ltac conditions := lazymatch goal with
   | |- isolated _ _ _ _ => eapply failed_is_isolated; cbn; eauto
   | |- ~ isolated _ _ _ _ => first [apply isolation_ends | never_updated]
   | |- Forall _ _ => repeat apply Forall_cons; try apply Forall_nil; cbn [is_valid]; conditions
-  | |- is_row _ _ _ _ _ => unfold is_row; conditions
-  | |- stays_free _ _ _ _ _ _ => intros ? _; conditions
+  | |- is_series _ _ _ _ _ => unfold is_series; conditions
+  | |- stays_available _ _ _ _ _ _ => intros ? _; conditions
   | |- alternative _ _ _ _ _ => unfold alternative; conditions
   | |- some_queue _ _ => exists 2; cbv beta; conditions
   | |- _ /\ _ => split; conditions
+  | |- _ \/ _ => first [left; reflexivity | right; reflexivity]
   | |- forall _ : Z, _ => intros ? _; conditions
   | |- _ => now cbv
   end.
 
 Definition sample_strategy := S.set_tp_info sample (topic 2).
-Definition sample_send retries := Send.make sample_strategy (new_progress retries) (-1).
+Definition sample_send retries := Send.make sample_strategy (sample_progress retries) (-1).
 Lemma sample_is_strategy : is_strategy 2 sample_strategy. Proof. exists sample, [], (topic 2). conditions. Qed.
 
+(* Three brokers with one queue each, and sendLatencyFaultEnable off. *)
+Definition three_brokers := S.make (L.make {| size_of := 3; get _ := FaultItem.default |} 3)
+  (T.make {| size_of := 3; get b := Queue.make b 0 |} 3 ThreadLocalIndex.default) false
+  (S.latency_max sample) (S.not_available_duration sample) 7.
+Lemma three_brokers_are_valid : let t := S.tp_info three_brokers in
+  is_topic three_brokers t /\ is_grouped_by_broker t.
+Proof. unfold is_topic, is_grouped_by_broker. cbn. splits; lia. Qed.
+
 (* Adds a timeout at the time 0 to `Run`, a failing send of the sample. *)
-Ltac times_out Run := apply (fails_again _ _ _ _ _ [] [] (topic 2) 0 0 ObservationKind.silent 0 0) in Run;
+Ltac times_out Run := apply (fails_again _ _ _ _ _ [] [] (topic 2) 0 0 ObservationKind.silent 0 true 0) in Run;
   [|cbn [app]; unfold update_of; conditions|conditions|conditions|conditions
-   |intros i I; cbn in I; each_of_seven i; cbv; auto|easy|easy|cbv; tauto|easy].
+   |intros i I; cbn in I; each_of_seven i; cbv; auto|easy|easy|reflexivity|easy].

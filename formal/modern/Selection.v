@@ -28,10 +28,10 @@ Lemma counter_is_free start t x : is_topic start t -> is_i32 x -> is_topic start
 Proof. intros (? & ? & ? & ?) ?. now do 3 (split; [easy|]). Qed.
 
 (* Before the overflow, the probes walk through the list in its order. *)
-Lemma probe_with_room t steps k : has_room (counter t) steps -> 0 <= k <= steps -> probe t k = (counter t mod 2^31 + k) mod T.size t.
-Proof. unfold has_room, probe. intros. f_equal. by_division. Qed.
+Lemma probe_with_room t steps k : no_overflow (counter t) steps -> 0 <= k <= steps -> probe t k = (counter t mod 2^31 + k) mod T.size t.
+Proof. unfold no_overflow, probe. intros. f_equal. by_division. Qed.
 (* Before the overflow, the n probes after probe number m reach each position. *)
-Lemma pass_is_whole t steps m pos : has_room (counter t) steps -> 0 <= m <= steps - T.size t -> 0 <= pos < T.size t ->
+Lemma pass_is_whole t steps m pos : no_overflow (counter t) steps -> 0 <= m <= steps - T.size t -> 0 <= pos < T.size t ->
   exists k, m < k <= m + T.size t /\ probe t k = pos.
 Proof.
   intros Room M P. destruct (round_is_whole (counter t mod 2^31 + m + 1) _ _ P) as (i & I & <-).

@@ -1,13 +1,13 @@
-(* Proves WholeSend.v. *)
-From Sidestep Require Import Java WholeSend SendRunProofs Proofs.
+(* The send loop has no undefined behaviour, and fails at no broker twice. *)
+From Sidestep Require Import Java SendStatements SendRunProofs Proofs.
 Local Arguments MQFaultStrategy_select_one_message_queue : simpl never.
 Local Arguments MQFaultStrategy_update_fault_item : simpl never.
 
 (* ---- Both calls of the send loop keep the invariant of SendRunProofs.v ---- *)
 
-Lemma selecting : selecting_keeps_order Send_next_attempt is_strategy.
+Lemma selecting : selecting_keeps_order cpp is_strategy.
 Proof.
-  intros count allowed n s random now Order (start & h & topic & New & Count & Valid & Topic & Is) R Now.
+  intros count allowed n s random now Order (start & h & topic & New & Count & Valid & Topic & Is) R Now. cbn [next_attempt cpp].
   destruct (times_total_spec _ _ _ _ Order). open_order. run; [exact Order|].
   rewrite Is. call queue_exists; [easy|now constructor|]. intros [pos next] (Pos & Same & _).
   destruct Topic as (_ & Size & _ & Known). specialize (Known _ Pos). rewrite <- Same in *.
@@ -24,17 +24,13 @@ Proof.
   all: call end_attempt_spec; intros ? (? & ? & ? & ->); execute; exact Order.
 Qed.
 
-Definition send_ends := runs_end _ _ selecting reporting.
 Definition send_is_defined := runs_are_defined _ _ selecting reporting.
 
 (* ---- A send fails at no broker twice ---- *)
 
-Lemma failure_spec start h s what code now : is_remote_failure what -> let s' := report_after start h s what code now in
-  Send.strategy s' = after start (update_of s what now :: h) /\ exists e c f, progress s' = with_result (progress s) e c f.
-Proof. intros Is. repeat destruct Is as [<-|Is]; [..|easy]; (split; [reflexivity|cbn; apply end_attempt_spec]). Qed.
-
-Lemma failures_are_recorded : send_records_its_failures.
-Proof. repeat intro. now apply failure_spec. Qed.
+Lemma report_spec start h s what code now :
+  exists e c f, progress (report_after start h s what code now) = with_result (progress s) e c f.
+Proof. unfold report_after, Send_report. cbn. destruct (negb (_ || _)); cbn; apply end_attempt_spec. Qed.
 
 (* An attempt begins within the timeout, at the queue that the strategy selects. *)
 Lemma attempt_spec s random now : let result := value (Send_next_attempt s random now) in let p := progress s in
@@ -48,17 +44,17 @@ Qed.
 
 Section OneSend.
 Variables (start : S.t) (route : list Z) (good first timeout isolation : Z).
-Hypotheses (New : is_new start) (On : is_on start = true) (Earned : earns start 10000 isolation) (Short : 0 <= timeout < isolation).
+Hypotheses (New : is_new start) (On : is_on start = true) (Earned : table_lookup start 10000 isolation) (Short : 0 <= timeout < isolation).
 
 (* Each tried broker has a failure in the history since the send began, so it stays isolated until the timeout. *)
 Lemma tried_brokers_stay_isolated h s tried : failing start route good first timeout h s tried ->
   P.begin_timestamp_first (progress s) = first /\ P.timeout (progress s) = timeout /\ last_broker s <> good /\
   NoDup tried /\ ~ In good tried /\ incl tried route /\ forall b, In b tried -> exists l r t, In (Update b l true r t) h /\ first <= t.
 Proof.
-  induction 1 as [|before during topic random now what code later h s tried _ (F & T & L & Once & NotGood & Routed & Recorded)
+  induction 1 as [|before during topic random now what code reachable later h s tried _ (F & T & L & Once & NotGood & Routed & Recorded)
     reset result Valid Far Has Free Route Tries Other Failure Later].
   { repeat split; auto using NoDup_nil, incl_nil_l. easy. }
-  destruct (failure_spec start (during ++ before ++ h) (snd result) what code later Failure) as (_ & ? & ? & ? & ->).
+  destruct (report_spec start (during ++ before ++ h) (snd result) what code later) as (? & ? & ? & ->).
   destruct (queue_exists _ _ _ _ _ _ _ New Valid) as [_ Exists].
   destruct (invariant_holds _ _ _ _ _ _ _ New Valid Far) as [_ Avoids].
   { destruct Has as (pos & ? & Is). exists pos. rewrite <- Is. auto. }

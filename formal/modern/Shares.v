@@ -4,11 +4,11 @@ From Sidestep Require Import Selection Proofs.
 Section Series.
 Variables (start : S.t) (history : Z -> list call) (time : Z -> Z) (topic : T.t) (attempts : Z).
 Notation n := (T.size topic).
-Hypotheses (Row : is_row start history time topic attempts) (Room : has_room (counter topic) (3 * n * attempts))
+Hypotheses (Row : is_series start history time topic attempts) (Room : no_overflow (counter topic) (3 * n * attempts))
   (Unchanged : health_is_unchanged start history time topic attempts).
 Notation attempt := (first_attempt start history time).
 Notation topic_before k := (loop 0 k (fun i t => S.tp_info (snd (attempt i t))) topic).
-Notation share k pos := (count k (fun i => taken start history time topic i =? pos)).
+Notation share k pos := (count k (fun i => chosen_position start history time topic i =? pos)).
 
 (* Whether probe number j of attempt k would take the queue. *)
 Definition takes k j pos := accepts (after start (history k)) none (time k) n j (broker_at topic pos).
@@ -85,7 +85,7 @@ Proof.
   { exists 0. split; [lia|]. split; [exact (starts_unadvanced _ _ _ _ _ Row)|]. repeat change (count 0 _) with 0. destruct (wanted p); lia. }
   intros k K IH Few. destruct IH as (m & M & Here & Difference); [lia|].
   destruct (attempt_takes_the_nearest k m) as (j & J & Taken & Next & Wanted & Nearest); [lia..|].
-  exists j. rewrite <- Z.add_1_r, loop_last, !count_last by easy. unfold taken at 2 4. rewrite Here, Taken. split; [lia|]. split; [easy|].
+  exists j. rewrite <- Z.add_1_r, loop_last, !count_last by easy. unfold chosen_position at 2 4. rewrite Here, Taken. split; [lia|]. split; [easy|].
   destruct (wanted p) eqn:W.
   - pose proof (Nearest p P W) as Np. pose proof (Nearest q Q (eq_sym Alike)) as Nq.
     pose proof (probe_range topic m ltac:(lia)) as Rm. pose proof (probe_range topic j ltac:(lia)) as Rj.

@@ -6,7 +6,7 @@ import pathlib
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
-from injection import Bug, refute_all  # noqa: E402
+from injection import GIVES_UP_EARLY, Bug, differs_in, one_send, refute_all  # noqa: E402
 
 
 def one_selection(history, last, contradiction):
@@ -19,7 +19,7 @@ def one_selection(history, last, contradiction):
     )
 
 
-# `H` says that the broker 0 is not isolated, or not both isolated and unreachable.
+# `H` says that the broker 0 is not isolated, or not both isolated and unreachable or the last.
 BUT_IT_IS = "apply H. change (Queue.broker _) with 0. conditions."
 
 BUGS = [
@@ -63,6 +63,13 @@ BUGS = [
         ": true;",
         one_selection("[fails 0 false; fails 1 true]", "none", BUT_IT_IS),
     ),
+    # The second pass may return to the last broker, which a transport error leaves reachable.
+    Bug(
+        "last_resort",
+        "QueueFilter::reachable, last_broker_name,",
+        "QueueFilter::reachable, kNoBroker,",
+        one_selection("[fails 0 true; fails 1 true]", "0", BUT_IT_IS),
+    ),
     # An unreachable broker never comes back, as in 5.1.4.
     Bug(
         "returns",
@@ -102,14 +109,43 @@ BUGS = [
             " as [_ H]; [conditions..|]. vm_compute in H. now decompose [and] H."
         ),
     ),
+    # A timeout does not isolate its broker.
     Bug(
-        "send_records_its_failures",
+        "send_meets_specification",
         "&& !java::is_client_exception(what)",
         "&& what != ObservationKind::silent",
-        """unshelve epose proof (Holds sample [] (sample_send 2) ObservationKind.silent 0 0 _) as H;
-             [cbv; tauto|].
-           apply (f_equal (fun s => item (table s) none)) in H. now vm_compute in H.""",
+        one_send("silent", 0, differs_in("fun t => item (table (final_strategy t)) 0")),
         "modern_send.h",
+    ),
+    # Each attempt gets the whole timeout.
+    Bug(
+        "attempts_end_within_the_timeout",
+        "limit = progress.timeout - (now - progress.begin_timestamp_first);",
+        "limit = progress.timeout;",
+        one_send(
+            "silent",
+            0,
+            """cbv beta in H. set (attempts := attempts_made _) in H. vm_compute in attempts.
+               now apply (H _ (or_intror (or_introl eq_refl))).""",
+        ),
+        "modern_send.h",
+    ),
+    Bug(
+        "send_uses_its_retries",
+        "is_retry_response_code(code));",
+        "!is_retry_response_code(code));",
+        GIVES_UP_EARLY,
+        "modern_send.h",
+    ),
+    # A retry resets the counter with isolation off, too.
+    Bug(
+        "send_tries_all_brokers_before_repeating",
+        "if (!send_latency_fault_enable) return tp_info",
+        "if (reset_index) tp_info.reset_index(0); if (!send_latency_fault_enable) return tp_info",
+        """destruct three_brokers_are_valid as [Topic Grouped].
+           unshelve epose proof (Holds default_options (repeating ObservationKind.silent 0)
+             three_brokers [1; 2] 1 [] defaults_are_valid eq_refl _ Topic Grouped eq_refl _ _ _ 0 _)
+             as H; [easy|easy|now vm_compute|now left|easy|cbn in H; lia].""",
     ),
     # A retry forgets the last broker, and reads a clock that is ahead.
     Bug(
@@ -119,12 +155,12 @@ BUGS = [
         """assert (Run : failing sample [0; 1] 1 0 3000 [] (sample_send 2) []) by now apply begins.
            do 2 times_out Run.
            apply (Holds _ _ _ _ _ 10000) in Run as [_ H];
-             [cbn [length] in H; lia|exact sample_is_new|reflexivity|apply failure_earns; reflexivity
+             [cbn [length] in H; lia|exact sample_is_new|reflexivity|apply failure_duration; reflexivity
              |clear; lia|right; left; reflexivity].""",
         "modern_send.h",
     ),
 ]
 
 if __name__ == "__main__":
-    wording = ["Invariant.v", "Statements.v", "WholeSend.v", "Sample.v"]
+    wording = ["Invariant.v", "Statements.v", "SendStatements.v", "Sample.v"]
     refute_all(pathlib.Path(sys.argv[1]).resolve(), "modern", wording, BUGS)

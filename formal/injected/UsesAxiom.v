@@ -1,4 +1,4 @@
 (* An injected bug: an axiom in place of a proof. The check of assumptions must refuse this file. *)
-Axiom wish : False.
-Theorem wished : False.
-Proof. exact wish. Qed.
+Axiom assumed : False.
+Theorem uses_axiom : False.
+Proof. exact assumed. Qed.

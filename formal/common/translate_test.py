@@ -1,0 +1,94 @@
+"""Checks that the translator refuses C++ whose translation would compute another value.
+
+Each case is a program with a hole. The translator must refuse one way to fill it, for the stated
+reason, and accept the other.
+"""
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+
+TRANSLATE_F = (
+    "import sys, translate; translate.RULES['test'] = ('test.h', ['f']);"
+    " translate.main(sys.argv[1], 'test')"
+)
+
+
+def translate(program, file):
+    """Translates the function `f` of a program, which test.h includes under the name `file`."""
+    with tempfile.TemporaryDirectory(prefix="with space") as folder:
+        pathlib.Path(folder, file).write_text(f"namespace sidestep::core {{\n{program}\n}}\n")
+        pathlib.Path(folder, "test.h").write_text(f'#include "{file}"\n')
+        command = [sys.executable, "-B", "-c", TRANSLATE_F, folder]
+        here = pathlib.Path(__file__).resolve().parent
+        return subprocess.run(command, cwd=here, capture_output=True, text=True)
+
+
+class Refusals(unittest.TestCase):
+    def check(self, program, *, accepted, refused, reason, file="program.h"):
+        result = translate(program.replace("HOLE", accepted), file)
+        self.assertEqual(result.returncode, 0, result.stderr)
+        for text in refused:
+            with self.subTest(text):
+                result = translate(program.replace("HOLE", text), file)
+                self.assertNotEqual(result.returncode, 0)
+                self.assertIn(reason, result.stderr)
+
+    def test_assignment_of_a_struct_with_a_pointer(self):
+        self.check(
+            """struct T { int* a = nullptr; };
+               struct U { T t; };
+               struct S { U now; U old; int f() { HOLE; now.t.a[0] = 2; return old.t.a[0]; } };""",
+            accepted="old.t.a[0] = now.t.a[0]",
+            refused=["old.t = now.t", "old = now"],
+            reason="changes a pointer",
+        )
+
+    def test_copy_of_a_struct_with_a_reference(self):
+        self.check(
+            """struct R { int& x; };
+               struct U { R r; };
+               struct S { U u; int f() { HOLE; u.r.x = 2; return 0; } };""",
+            accepted="const int old = u.r.x",
+            refused=["const R old = u.r", "const U old = u"],
+            reason="refers to something that may change",
+        )
+
+    def test_assignment_operator_of_a_member(self):
+        self.check(
+            """struct M { int v = 0; HOLE { if (v < other.v) v = other.v; } };
+               struct B { M m; };
+               int f() { B a{{2}}; const B b{{1}}; a = b; return a.m.v; }""",
+            accepted="void raise(const M& other)",
+            refused=[
+                "void operator=(const M& other)",
+                "template <class T> void operator=(T&& other)",
+            ],
+            reason="is no plain struct",
+        )
+
+    def test_label_within_a_statement_of_a_switch(self):
+        self.check(
+            "int f(int x) { switch (x) { case 0: { return 0; HOLE } } return 1; }",
+            accepted="",
+            refused=["case 1: return 2;", "default: return 2;"],
+            reason="has a nested label",
+        )
+
+    def test_preprocessor_in_any_included_file(self):
+        for file in ("program.h", "program.hpp", "program"):
+            self.check(
+                "int f() {\nHOLE\nreturn 1; }",
+                accepted="",
+                refused=[
+                    "#ifdef NDEBUG\nreturn 2;\n#endif",
+                    "/**/ #ifdef NDEBUG\nreturn 2;\n/**/ #endif",
+                ],
+                reason="uses the preprocessor",
+                file=file,
+            )
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,32 @@
+(* Each call of modern_send.h makes the step that SendSpec.v specifies. *)
+From Sidestep Require Import SendStatements SendSpecProofs.
+Local Opaque MQFaultStrategy_select_one_message_queue MQFaultStrategy_update_fault_item.
+Local Opaque SendLoop_times_total SendLoop_end_attempt.
+
+Lemma selection_agrees : selection_step cpp modern.
+Proof.
+  intros o strategy n queue start limit [ending code] final random now _.
+  cbn. rewrite times_total_value. destruct (_ || _); [easy|]. cbn.
+  destruct (value (MQFaultStrategy_select_one_message_queue _ _ _ _ _)).
+  unfold min, unless_stored. cbn. rewrite times_total_value. unfold variables.
+  repeat (cbn; by_cases); try lia; do 3 f_equal; lia.
+Qed.
+
+Lemma report_agrees : report_step cpp modern.
+Proof.
+  intros o strategy n queue start limit result what code now. cbv zeta.
+  rewrite <- end_attempt_value with (retryable := value (is_retry_response_code code))
+    by (cbn; lia).
+  each_kind what; lazy -[is_retry_response_code Z.sub]; reflexivity.
+Qed.
+
+Lemma send_agrees : send_meets_specification.
+Proof. now apply (steps_agree _ _ selection_agrees report_agrees). Qed.
+
+Lemma timeout_is_kept : attempts_end_within_the_timeout.
+Proof.
+  apply (send_induction _ _ send_agrees (fun o _ _ t => forall a, In a (attempts_made t) ->
+    attempt_start a + attempt_limit a <= called_at o + send_timeout o)); [easy..|].
+  cbv zeta. intros * _ Rest a [<-|Later]; [clear; cbn; arithmetic|].
+  destruct (is_retried _ _ _); [auto|now destruct Rest as [? ->]].
+Qed.
