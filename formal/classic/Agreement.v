@@ -3,6 +3,9 @@ From Sidestep Require Import SendStatements SendSpecProofs.
 Local Opaque MQFaultStrategy_select_one_message_queue MQFaultStrategy_update_fault_item.
 Local Opaque SendLoop_times_total SendLoop_end_attempt.
 
+Lemma defaults_agree : send_has_java_defaults.
+Proof. repeat split. Qed.
+
 Lemma selection_agrees : selection_step cpp classic.
 Proof.
   intros o strategy n queue start limit result final random now [Timeout _].

@@ -16,7 +16,8 @@ Inductive step :=
 (* A route says how many queues the brokers a, b and c have. *)
 Definition topic_of (route : list Z) :=
   let queues_of broker :=
-    map (fun id => Queue.make broker (Z.of_nat id)) (seq 0 (Z.to_nat (nth (Z.to_nat broker) route 0))) in
+    map (fun id => Queue.make broker (Z.of_nat id))
+      (seq 0 (Z.to_nat (nth (Z.to_nat broker) route 0))) in
   let queues := flat_map queues_of [a; b; c] in
   T.make (array_of (hd Queue.default queues) (tl queues)) (Z.of_nat (length queues))
     (array_of (hd 0 route) (tl route)) ThreadLocalIndex.default.

@@ -60,7 +60,7 @@ Proof. exact SendSpecProofs.named_queue_agrees. Qed.
 
 (* The options of a send default to Java's. *)
 Theorem send_has_java_defaults : SendStatements.send_has_java_defaults.
-Proof. repeat split. Qed.
+Proof. exact Agreement.defaults_agree. Qed.
 
 (* A send returns "stored" only with a store status that a broker gave to one of its attempts. *)
 Theorem stored_requires_a_store_status : SendStatements.stored_requires_a_store_status.

@@ -83,7 +83,8 @@ Lemma loop_visits_all o env broker later pos : 0 <= pos < n ->
   visited m broker \/ In broker earlier ->
   visited m (broker_at t pos) \/ In (broker_at t pos) earlier.
 Proof.
-  intros Pos Others. induction fuel as [|fuel IH]; intros * Here Steps Last; [now destruct earlier|].
+  intros Pos Others.
+  induction fuel as [|fuel IH]; intros * Here Steps Last; [now destruct earlier|].
   cbn [specified_loop].
   destruct (selection_advances s m last (i >? 0) (random_number (env i)) (selected_at (env i)) Here)
     as (k & next & -> & Next & K & Skipped & Leaves).
