@@ -426,6 +426,8 @@ class Send {
       : topic_(topic.topic_), options_(options), thread_(thread) {
     topic.check_belongs_to(strategy);
     detail::check_options(options);
+    detail::require(!options.retry_until_timeout, "retry_until_timeout",
+                    "is supported only by the rule strict");
     progress().timeout = detail::millis(options.timeout, "timeout");
     progress().retry_times_when_send_failed = options.retries;
     progress().retry_another_broker_when_not_store_ok = options.retry_not_ok;

@@ -8,6 +8,7 @@
 #include <iostream>
 #include <sstream>
 
+#include "clusters.h"
 #include "run.h"
 
 namespace sidestep::harm {
@@ -25,19 +26,11 @@ bool is_harm(const Figures& ours, const Figures& java) {
 
 // ---- The grid ----
 
-/// Each combination of two or three brokers.
 std::vector<Cluster> clusters() {
   const Cluster states{{Broker::stores, 5ms}, {Broker::stores, 300ms}, {Broker::stores, 1s},
                        {Broker::stores, 2s},  {Broker::hung},          {Broker::refusing},
                        {Broker::busy, 200ms}, {Broker::lossy, 5ms}};
-  std::vector<Cluster> all;
-  for (auto a = states.begin(); a != states.end(); ++a) {
-    for (auto b = a; b != states.end(); ++b) {
-      all.push_back({*a, *b});
-      for (auto c = b; c != states.end(); ++c) all.push_back({*a, *b, *c});
-    }
-  }
-  return all;
+  return small_clusters(states);
 }
 
 /// A cluster stays as it is, or alternates with a healthy one, or its faults move on by one broker.

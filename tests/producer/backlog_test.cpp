@@ -51,7 +51,7 @@ TEST(Backlog, EachMessageOfABurstIsStoredOnce) {
 }
 
 TEST(Backlog, AnOverloadCostsOnlyTheMessagesThatAreTooMany) {
-  SlowBrokers fixture({.timeout = 300ms, .window = 100});
+  SlowBrokers fixture({.async_timeout = 300ms, .window = 100});
   for (int ms = 0; ms < 1000; ++ms) {
     fixture.send(4);
     fixture.sim.environment.run_for(1);
@@ -69,7 +69,7 @@ TEST(Backlog, AnOverloadCostsOnlyTheMessagesThatAreTooMany) {
 }
 
 TEST(Backlog, ASendWaitsForTwoThirdsOfItsTimeoutAtMost) {
-  SlowBrokers fixture({.timeout = 90ms, .window = 10});
+  SlowBrokers fixture({.async_timeout = 90ms, .window = 10});
   fixture.send(200);
   fixture.sim.environment.run_for(10000);
   ASSERT_EQ(fixture.results.size(), 200U);

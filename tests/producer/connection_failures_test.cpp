@@ -164,9 +164,10 @@ TEST(ConnectionFailures, Report_2240_ErrorNamesTheBrokerAndItsAddress) {
   const SendResult silent = fixture.send();
   EXPECT_EQ(silent.error->kind, SendErrorKind::no_response);
   const producer::AttemptRecord& newest = silent.attempts.back();
-  EXPECT_EQ(silent.error->text,
-            "no response within " + std::to_string(3000 - newest.started.count()) + " ms: broker " +
-                newest.queue.broker_name + " at host-" + newest.queue.broker_name + ":10911");
+  EXPECT_EQ(silent.error->text, "no response within " +
+                                    std::to_string(30000 - newest.started.count()) +
+                                    " ms: broker " + newest.queue.broker_name + " at host-" +
+                                    newest.queue.broker_name + ":10911");
 }
 
 // [PR-24]

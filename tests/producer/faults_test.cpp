@@ -51,7 +51,7 @@ std::size_t copies(SimCluster& sim) {
 TEST(Faults, ASlowClusterStoresEachMessageOnce) {
   for (const auto& [brokers, delay, timeout] :
        {std::tuple(3U, 1200, 3000), {3U, 2200, 3000}, {1U, 1200, 3000}, {3U, 40, 100}}) {
-    WatchedCluster fixture({.timeout = milliseconds(timeout)}, 4, brokers);
+    WatchedCluster fixture({.async_timeout = milliseconds(timeout)}, 4, brokers);
     for (const auto& broker : fixture.sim.brokers) on_messages(*broker, {.delay = delay});
     EXPECT_EQ(failures(send_at_intervals(fixture.sim, 20, 500)), 0) << delay;
     EXPECT_EQ(copies(fixture.sim), 20U) << delay;

@@ -20,7 +20,6 @@ void send_at_once(SimCluster& sim, int n, std::size_t bytes, const producer::Sen
 TEST(LargeBodies, ABurstDelaysSmallSendsOnlyByAWindow) {
   int stored = 0;
   SimCluster sim(1, 1);
-  sim.has_async_defaults = true;
   sim.broker(0).discard_messages(true);
   sim.publish("U", 1);
   sim.environment.set_link_rate(10000);  // 10 MB a second

@@ -65,7 +65,7 @@ TEST(Lifetime, DestroyedWithPendingSends) {
   }
   sim.environment.run_for(10);
   sim.producer.reset();
-  sim.environment.run_for(4000);
+  sim.environment.run_for(31000);
   EXPECT_EQ(unanswered, 3);
 }
 

@@ -182,7 +182,6 @@ TEST(Linger, ALostRequestHoldsUpOnlyItsOwnKeys) {
 TEST(Linger, EachKeyKeepsItsOrderWhileTheBrokerRefusesAtRandom) {
   std::mt19937 random(1);  // the broker still reacts while the producer shuts down
   SimCluster sim{1, 1};
-  sim.has_async_defaults = true;
   sim.start({.linger = 5ms, .batch_size = 500});
   sim.environment.set_latency(1);
   sim.broker(0).react([&random](const protocol::Command&) {
@@ -334,7 +333,7 @@ TEST(Linger, SplitBatchesStoreAtMostThreeCopies) {
 
 // [PR-68]
 TEST(Linger, AResendKeepsTheMessageId) {
-  Lingering fixture;
+  Lingering fixture({.async_timeout = 3s, .linger = 20ms});
   fixture.sim.broker(0).slow_down(4000);
   for (const char* body : {"1", "2"}) fixture.send(body);
   fixture.send({.topic = "T", .body = "3", .delay_level = 1});

@@ -91,7 +91,7 @@ TEST(NameServers, AnUnresponsiveServerLeavesTimeForTheNext) {
 
 // [PR-12]
 TEST(NameServers, AnUnresponsiveServerCostsLittleOfAShortSend) {
-  ThreeNameServers fixture(0, {.timeout = 200ms});
+  ThreeNameServers fixture(0, {.timeout = 200ms, .async_timeout = 200ms});
   fixture.servers[0]->freeze(true);
   const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok());

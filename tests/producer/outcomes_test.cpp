@@ -13,7 +13,8 @@ using test_cluster::Reaction;
 /// One broker, and a producer without retries.
 struct EachRule : testing::TestWithParam<producer::RuleChoice>, WatchedCluster {
   EachRule()
-      : WatchedCluster({.retries = 0,
+      : WatchedCluster({.async_timeout = 3s,
+                        .retries = 0,
                         .async_retries = 0,
                         .rule = GetParam(),
                         .connect_timeout = 500ms,

@@ -13,7 +13,6 @@ using producer::SendResult;
 
 struct OneBroker : SimCluster {
   explicit OneBroker(producer::Settings settings = {}) : SimCluster(1, 2) {
-    has_async_defaults = true;
     environment.set_latency(1);
     start(std::move(settings));
     EXPECT_TRUE(send().ok());

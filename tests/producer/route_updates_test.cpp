@@ -81,7 +81,7 @@ TEST(RouteUpdates, AnUnresponsiveConnectCausesAnEarlyRouteQuery) {
                                                           : IoFault{};
   });
   sim.environment.set_random_numbers({0});
-  sim.start();
+  sim.start({.async_timeout = 3s});
   const SendResult result = sim.send();
   ASSERT_EQ(brokers_tried(result), "a b");
   sim.environment.run_for(1500);

@@ -32,6 +32,7 @@ class StrictSendState {
     if (blocking_ && request.cap == 0) request.cap = request.timeout;
     request.mode = options.oneway ? core::Mode::oneway : core::Mode::sync;
     request.retry_not_ok = options.retry_not_ok;
+    request.retry_until_timeout = options.retry_until_timeout;
     request.explicit_queue = named_.has_value();
     attempts_.reserve(3);  // enough for a send without a retry
     make_room();
@@ -161,8 +162,9 @@ class StrictSendState {
     for (std::int32_t number = 0; const core::AttemptState& attempt : made())
       marks[attempt.queue.broker] = core::mark_after(attempt, ++number);
     const std::int32_t cursor = strategy_->cursor_of(entry());
-    const core::Choice choice = core::select_strict(strategy_->view_of(turn, !made().empty(), now_),
-                                                    core::place_of(cursor, turn.size));
+    core::SelectionView view = strategy_->view_of(turn, !made().empty(), now_);
+    if (state_.request.retry_until_timeout) view.rested = state_.backed_off_after;  // [ST-37]
+    const core::Choice choice = core::select_strict(view, core::place_of(cursor, turn.size));
     core::SendEvent event = core::send_none_selected();
     if (choice.place != core::kNoPosition) {
       const core::Queue queue = entry().list[turn.entries[choice.place].position];
