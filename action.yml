@@ -15,6 +15,11 @@ inputs:
 runs:
   using: composite
   steps:
+    - uses: actions/cache@v4
+      with:
+        path: ${{ runner.temp }}/sidestep-ccache
+        key: sidestep-${{ runner.os }}-${{ runner.arch }}-${{ github.sha }}
+        restore-keys: sidestep-${{ runner.os }}-${{ runner.arch }}-
     - shell: bash
       env:
         COMMAND: ${{ inputs.command }}
@@ -22,13 +27,17 @@ runs:
         OPTIONS: ${{ inputs.options }}
       run: |
         if ! command -v sidestep >/dev/null; then
-          "$GITHUB_ACTION_PATH/dev" build
+          # Without warnings, which the presets treat as errors: the runner's compiler may be newer than ours.
+          CXXFLAGS=-w CCACHE_DIR=$RUNNER_TEMP/sidestep-ccache "$GITHUB_ACTION_PATH/dev" build
           PATH=$PATH:$GITHUB_ACTION_PATH/build/release/bin
         fi
         if [ -n "$RULE" ]; then
           sidestep conform --rule "$RULE" $OPTIONS -- sh -c "$COMMAND"
         else
-          judge() { sidestep check --markdown "$GITHUB_STEP_SUMMARY" $OPTIONS "$@" -- sh -c "$COMMAND"; }
-          if ls sidestep-failures/*.json 2>/dev/null; then judge --cases sidestep-failures; fi
-          judge --out sidestep-failures
+          judge() { sidestep check --markdown "$GITHUB_STEP_SUMMARY" "$@" -- sh -c "$COMMAND"; }
+          if ls sidestep-failures/*.json 2>/dev/null; then
+            # The saved failures run without the options that choose other cases.
+            judge --cases sidestep-failures $(sed -E 's/--(random|seed|time|only|cases)(=| +)[^ ]+//g' <<<"$OPTIONS")
+          fi
+          judge --out sidestep-failures $OPTIONS
         fi

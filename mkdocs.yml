@@ -41,6 +41,7 @@ nav:
       - docs/rule.md
       - docs/producer.md
       - docs/test-your-port.md
+      - docs/test-in-cpp.md
       - docs/test-your-client.md
       - docs/java-advice.md
       - docs/java-advice.zh-CN.md
@@ -51,6 +52,7 @@ nav:
       - spec/classic.md
       - spec/modern.md
       - spec/send.md
+      - spec/vectors/README.md
       - spec/releases.md
       - spec/strict/fault-table.md
       - spec/strict/selection.md

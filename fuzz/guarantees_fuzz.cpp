@@ -6,7 +6,7 @@
 #include "proptests/guarantees/public_classes.h"
 
 using namespace sidestep;
-using namespace sidestep::guarantees;
+using namespace sidestep::testing;
 
 namespace {
 

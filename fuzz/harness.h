@@ -8,7 +8,7 @@
 #include <stdexcept>
 #include <string>
 
-#include "proptests/input_reader.h"
+#include "support/input_reader.h"
 
 /// Each harness defines this function. It runs one input.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size);
@@ -38,7 +38,7 @@ inline const int injected = [] {
   return number == nullptr ? 0 : std::atoi(number);
 }();
 
-using proptests::InputReader;
-using proptests::InputRecord;
+using support::InputReader;
+using support::InputRecord;
 
 }  // namespace sidestep::fuzz

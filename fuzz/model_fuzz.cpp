@@ -1,8 +1,8 @@
 // Classic and Modern against their model: after each call, both have the same result and the same
 // state. The first four bytes choose the start, and each further four are one call.
 #include "fuzz/harness.h"
-#include "proptests/byte_random.h"
 #include "proptests/model/classes.h"
+#include "support/byte_random.h"
 
 using namespace sidestep;
 using namespace sidestep::fuzz;
@@ -35,7 +35,7 @@ Call with_injected_bug(Call call, const ModelProducer& model) {
 }
 
 template <class Rule>
-void compare(ByteRandom random, InputReader bytes) {
+void compare(support::ByteRandom random, InputReader bytes) {
   const std::int32_t first_number = random.int32_edge();
   Classes<Rule> classes(first_number);
   ModelProducer model(classes.kBehaviour, first_number);
@@ -57,6 +57,6 @@ void compare(ByteRandom random, InputReader bytes) {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   InputReader bytes(data, size);
   const InputRecord start = bytes.next();
-  (start.kind % 2 == 0 ? compare<Classic> : compare<Modern>)(ByteRandom(start), bytes);
+  (start.kind % 2 == 0 ? compare<Classic> : compare<Modern>)(support::ByteRandom(start), bytes);
   return 0;
 }

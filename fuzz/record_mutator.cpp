@@ -4,13 +4,13 @@
 #include <random>
 #include <string>
 
-#include "proptests/input_reader.h"
+#include "support/input_reader.h"
 
 extern "C" std::size_t LLVMFuzzerMutate(std::uint8_t* data, std::size_t size, std::size_t most);
 
 extern "C" std::size_t LLVMFuzzerCustomMutator(std::uint8_t* data, std::size_t size,
                                                std::size_t most, unsigned seed) {
-  constexpr std::size_t kRecord = sizeof(sidestep::proptests::InputRecord);
+  constexpr std::size_t kRecord = sizeof(sidestep::support::InputRecord);
   std::mt19937 random(seed);
   const auto random_bytes = [&](std::size_t count) {
     std::string bytes(count, 0);

@@ -2,8 +2,8 @@
 // breaks no property. The first four bytes choose the settings, and each further four are one
 // event.
 #include "fuzz/harness.h"
-#include "proptests/byte_random.h"
 #include "proptests/strict/comparison.h"
+#include "support/byte_random.h"
 
 using namespace sidestep;
 using namespace sidestep::fuzz;
@@ -17,7 +17,7 @@ enum Bug { keeps_old_route = 1, acts_before_it_throws, ignores_latency };
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   InputReader bytes(data, size);
-  ByteRandom random(bytes.next());
+  support::ByteRandom random(bytes.next());
   model::strict::Producer model{random_settings(random)};
   CheckedDriver classes{model.settings, scenario_out};
   classes.injected_bug = [&](Event event) {

@@ -86,9 +86,13 @@ struct Strategy {
   LatencyTable table = default_table(behaviour);
   std::map<std::string, FaultItem> items{};
   std::map<Thread, Counter> which_item_worst{};
+  /// If set, these see the arguments of each select() and update().
+  std::function<void(const std::string& last, bool reset)> on_select{};
+  std::function<void(const std::string& broker, Millis, bool failed, bool reachable)> on_update{};
 
   /// [FT-1] [FT-4] [FT-5] MQFaultStrategy.updateFaultItem
   void update(const std::string& broker, Millis latency, bool failed, bool reachable) {
+    if (on_update) on_update(broker, latency, failed, reachable);
     if (!send_latency_fault_enable) return;
     const auto above = table.upper_bound(failed ? latency_of_a_failure(behaviour) : latency);
     isolate(broker, latency, above == table.begin() ? 0 : std::prev(above)->second, reachable);
@@ -132,6 +136,7 @@ struct Strategy {
   /// MQFaultStrategy.selectOneMessageQueue. The topic must have a queue. `last` is the broker of
   /// the previous attempt, or empty. `reset` is Java's resetIndex.
   Queue select(Topic& topic, const std::string& last, bool reset) {
+    if (on_select) on_select(last, reset);
     const std::optional<Queue> queue = !send_latency_fault_enable ? select_in_turn(topic, last)
                                        : behaviour < v5_1_4       ? select_classic(topic, last)
                                                             : select_modern(topic, last, reset);

@@ -9,9 +9,9 @@ function(sidestep_proptest name cases)
     PROPERTIES ENVIRONMENT_MODIFICATION "RC_PARAMS=string_prepend:max_success=${cases} ")
 endfunction()
 
-add_subdirectory(guarantees)
 add_subdirectory(strict)
 if(SIDESTEP_TESTS OR SIDESTEP_FUZZING_ENGINE)
+  add_subdirectory(guarantees)
   add_subdirectory(model)
 endif()
 if(NOT SIDESTEP_TESTS)
@@ -24,5 +24,6 @@ target_link_libraries(sidestep_classic_proptests PRIVATE rapidcheck GTest::gtest
 sidestep_proptest(classic 10000 sidestep_classic_proptests)
 
 if(NOT SIDESTEP_SANITIZE)
+  add_subdirectory(vectors)
   add_subdirectory(wrong_rules)
 endif()

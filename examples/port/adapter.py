@@ -15,5 +15,5 @@ for line in sys.stdin:
         now += int(name)
     elif kind == "select":
         last = None if rest[0] == "-" else rest[0]
-        queue = strategy.select_one_message_queue(topics[name], last, now)
+        queue = strategy.select_one_message_queue(topics[name], last, bool(last), now)
         print(f"sidestep: {queue.broker}/{queue.id}", flush=True)

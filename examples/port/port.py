@@ -39,8 +39,10 @@ class MQFaultStrategy:
         self.isolated_until[broker] = max(self.isolated_until[broker], end)
         self.reachable[broker] = reachable
 
-    def select_one_message_queue(self, topic, last, now):
+    def select_one_message_queue(self, topic, last, reset_index, now):
         """`last` is the broker of the previous attempt, or None."""
+        if self.enabled and reset_index:
+            topic.counter = random.randrange(len(topic.queues))
         return (
             topic.next_queue(lambda b: b != last and now >= self.isolated_until[b])
             or topic.next_queue(lambda b: b != last and self.reachable[b])

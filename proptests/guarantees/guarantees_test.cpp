@@ -3,12 +3,12 @@
 #include <gtest/gtest.h>  // before RapidCheck, which refers to it
 #include <rapidcheck/gtest.h>
 
-#include "proptests/guarantees/java_defects.h"
-#include "proptests/guarantees/java_release.h"
 #include "proptests/guarantees/public_classes.h"
-#include "support/json/parse.h"
+#include "testing.h"
+#include "testing/java_defects.h"
+#include "testing/java_release.h"
 
-namespace sidestep::guarantees {
+namespace sidestep::testing {
 namespace {
 
 void check_random_scenario(model::Behaviour rule) {
@@ -80,7 +80,7 @@ TEST(JavaReleases, AnUnknownNameGetsItsNeighbours) {
   const auto complaint = [](const std::string& name) -> std::string {
     try {
       return java_release(name).name;
-    } catch (const FormError& error) {
+    } catch (const InputError& error) {
       return error.what();
     }
   };
@@ -107,7 +107,7 @@ TEST(Guarantees, ABadLineIsNamed) {
   const auto complaint = [](const std::string& lines) -> std::string {
     try {
       return lines_of(script_of(lines));
-    } catch (const FormError& error) {
+    } catch (const InputError& error) {
       return error.what();
     }
   };
@@ -118,4 +118,4 @@ TEST(Guarantees, ABadLineIsNamed) {
 }
 
 }  // namespace
-}  // namespace sidestep::guarantees
+}  // namespace sidestep::testing

@@ -3,9 +3,8 @@
 #include <memory>
 
 #include "fault_strategy.h"
-#include "support/text.h"
 
-namespace sidestep::guarantees {
+namespace sidestep::testing {
 
 namespace {
 
@@ -21,47 +20,41 @@ bool is_far_from_overflow(std::int32_t counter) {
 }
 
 template <class Rule>
-class PublicStrategy {
+class PublicStrategy final : public Selector {
  public:
   PublicStrategy(bool send_latency_fault_enable, support::Random& random)
       : strategy_({.send_latency_fault_enable = send_latency_fault_enable,
                    .seed = static_cast<std::uint32_t>(random.below(1U << 30U))}),
-        random_(random),
-        now_(milliseconds(random.of<Millis>({0, 1000, 1'800'000'000'000}))) {}
+        random_(random) {}
 
-  void operator()(const Route& route) {
-    sidestep::Route queues;
-    for (const Broker& broker : route.brokers) queues[broker.name] = broker.queues;
-    topics_.try_emplace(route.topic, strategy_, queues).first->second.set_route(queues);
-    topics_.at(route.topic).set_send_which_queue(any_start());
+  void set_route(const std::string& topic, const Route& route) override {
+    topics_.try_emplace(topic, strategy_, route).first->second.set_route(route);
+    topics_.at(topic).set_send_which_queue(any_start());
   }
 
-  void operator()(const Update& update) {
-    const milliseconds latency(update.latency);
+  void update(const std::string& broker, milliseconds latency, bool isolation, bool reachable,
+              Time now) override {
     if constexpr (kIsModern)
-      strategy_.update_fault_item(update.broker, latency, update.failed, update.reachable, now_);
+      strategy_.update_fault_item(broker, latency, isolation, reachable, now);
     else
-      strategy_.update_fault_item(update.broker, latency, update.failed, now_);
+      strategy_.update_fault_item(broker, latency, isolation, now);
   }
 
-  void operator()(const Wait& wait) { now_ += milliseconds(wait.time); }
-
-  void operator()(const Select& select) {
-    TopicPublishInfo<Rule>& topic = topics_.at(select.topic);
+  MessageQueue select(const std::string& name, const std::string& last, Time now) override {
+    TopicPublishInfo<Rule>& topic = topics_.at(name);
     MessageQueue queue;
     if constexpr (kIsModern) {
       // Java's synchronous send resets the counter for a retry, and the asynchronous one does not.
-      const bool resets = !select.last.empty() && random_.percent(50);
-      queue = strategy_.select_one_message_queue(topic, select.last, resets, now_);
+      const bool resets = !last.empty() && random_.percent(50);
+      queue = strategy_.select_one_message_queue(topic, last, resets, now);
       const std::int32_t counter = topic.send_which_queue();
       if (resets && (counter < 0 || !is_far_from_overflow(counter))) may_overflow = true;
     } else {
-      queue = strategy_.select_one_message_queue(topic, select.last, now_);
+      queue = strategy_.select_one_message_queue(topic, last, now);
     }
-    answers.push_back(name_of({queue.broker_name, queue.queue_id}));
+    return queue;
   }
 
-  Answers answers;
   bool may_overflow = false;  ///< the one exception of the guarantees
 
  private:
@@ -79,47 +72,29 @@ class PublicStrategy {
   MQFaultStrategy<Rule> strategy_;
   std::map<std::string, TopicPublishInfo<Rule>> topics_;
   support::Random& random_;
-  Time now_;
 };
 
 template <class Rule>
 std::optional<Answers> run_on(const Script& script, support::Random& random) {
   PublicStrategy<Rule> strategy(script.send_latency_fault_enable, random);
-  try {
-    for (const Call& call : script.calls) std::visit(strategy, call);
-  } catch (const std::exception& error) {
-    strategy.answers.push_back(std::string("an exception: ") + error.what());
-  }
-  return strategy.may_overflow ? std::nullopt : std::optional(std::move(strategy.answers));
+  const Time start(milliseconds(random.of<Millis>({0, 1000, 1'800'000'000'000})));
+  Answers answers = run_script(strategy, script, start);
+  return strategy.may_overflow ? std::nullopt : std::optional(std::move(answers));
 }
 
-/// The number of selections before the first one that may reach a defect of `classic`.
-std::size_t selections_that_classic_keeps(const Script& script, Guarantee guarantee) {
-  Cluster cluster(isolation_rule_of(model::classic), script.send_latency_fault_enable);
-  std::size_t selections = 0;
-  for (const Call& call : script.calls) {
+/// Whether no selection up to the breach may have reached a defect of `classic`.
+bool is_kept_by_classic(const Script& script, const Breach& breach) {
+  if (breach.guarantee <= Guarantee::exists || !script.send_latency_fault_enable) return true;
+  Cluster cluster(isolation_rule_of(model::classic), true);
+  for (const Call& call : std::span(script.calls).first(breach.call + 1)) {
     cluster.apply(call);
     const auto* select = std::get_if<Select>(&call);
     if (select == nullptr) continue;
-    if (script.send_latency_fault_enable &&
-        (!select->last.empty() || cluster.alternatives(*select).empty()))
-      break;
+    if (!select->last.empty() || cluster.alternatives(*select).empty()) return false;
     const bool has_isolation = cluster.not_isolated(select->topic) != cluster.route(select->topic);
-    if (guarantee == Guarantee::shares && has_isolation) break;
-    ++selections;
+    if (breach.guarantee == Guarantee::shares && has_isolation) return false;
   }
-  return selections;
-}
-
-/// Gives only the answers for which the rule keeps the guarantee.
-Runner where_kept(model::Behaviour rule, Guarantee guarantee, const Runner& runner) {
-  if (rule == model::modern || guarantee <= Guarantee::exists) return runner;
-  return [runner, guarantee](const Script& script) {
-    std::optional<Answers> answers = runner(script);
-    if (answers)
-      answers->resize(std::min(answers->size(), selections_that_classic_keeps(script, guarantee)));
-    return answers;
-  };
+  return true;
 }
 
 }  // namespace
@@ -134,24 +109,15 @@ Runner public_runner(model::Behaviour rule, std::uint32_t seed) {
 
 std::optional<std::string> broken_guarantee(model::Behaviour rule, const Runner& runner,
                                             const Scenario& scenario) {
-  const IsolationRule isolation = isolation_rule_of(rule);
-  const Script script = script_of(scenario).value();
-  const std::optional<Answers> answers = runner(script);
-  if (!answers) return std::nullopt;
-  const Runner same_answers = [&](const Script&) { return answers; };
-  for (const Breach& breach : judge(isolation, script, *answers)) {
-    const Guarantee guarantee = breach.guarantee;
-    const auto kept =
-        Search{where_kept(rule, guarantee, same_answers), isolation, guarantee}.in(script, 1);
-    if (!kept) continue;
-    const Evidence shrunk =
-        Search{where_kept(rule, guarantee, runner), isolation, guarantee}.shrink(scenario, *kept);
-    const GuaranteeText& text = text_of(guarantee);
-    return std::string(rule == model::modern ? "modern" : "classic") + " breaks " +
-           std::string(text.name) + " (" + std::string(text.sentence) + "):\n  " +
-           support::join(in_words(shrunk, isolation), "\n  ");
+  const BreachFilter is_kept = [rule](const Script& script, const Breach& breach) {
+    return rule == model::modern || is_kept_by_classic(script, breach);
+  };
+  try {
+    check_scenario(runner, isolation_rule_of(rule), scenario, is_kept);
+  } catch (const Violation& violation) {
+    return std::string(rule == model::modern ? "modern: " : "classic: ") + violation.what();
   }
   return std::nullopt;
 }
 
-}  // namespace sidestep::guarantees
+}  // namespace sidestep::testing

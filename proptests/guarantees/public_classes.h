@@ -2,10 +2,10 @@
 // share this check.
 #pragma once
 
-#include "proptests/guarantees/evidence.h"
-#include "proptests/guarantees/java_release.h"
+#include "testing/evidence.h"
+#include "testing/java_release.h"
 
-namespace sidestep::guarantees {
+namespace sidestep::testing {
 
 /// Runs scripts on Classic or Modern. The seed decides where the counters start.
 Runner public_runner(model::Behaviour rule, std::uint32_t seed);
@@ -17,4 +17,4 @@ Runner public_runner(model::Behaviour rule, std::uint32_t seed);
 std::optional<std::string> broken_guarantee(model::Behaviour rule, const Runner& runner,
                                             const Scenario& scenario);
 
-}  // namespace sidestep::guarantees
+}  // namespace sidestep::testing

@@ -49,7 +49,7 @@ def home_of(name):
     return {
         "PR": "src/sidestep/producer/",
         "DL": "tools/check/",
-        "GU": "proptests/guarantees/",
+        "GU": "src/sidestep/testing/",
     }.get(name[:2], "src/")
 
 

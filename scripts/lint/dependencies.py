@@ -2,7 +2,7 @@
 
 The project has three layers: library <- reference <- everything else. In src,
 core <- support <- protocol <- producer, and the tools use these. The model includes only the
-vocabulary of the core. Nothing under src includes the model.
+vocabulary of the core. Under src, only the testing library includes the model.
 """
 import os
 import re
@@ -45,10 +45,15 @@ RULES = (
     *(f"src/sidestep/{header}" for header in HEADERS.split()),
 )
 SUPPORT = (*RULES, "src/sidestep/support")
+SUPPORT_WITHOUT_BOOST = [
+    f"src/sidestep/support/{header}" for header in ("byte_random", "input_reader", "random", "text")
+]
 LIBRARY = (*SUPPORT, "src/sidestep/protocol", "src/sidestep/producer")
+TESTING = "src/sidestep/testing"
 ALLOWED = {
     "src/sidestep/core": (RULES, ()),
     "src/sidestep/support": (SUPPORT, ("boost/json",)),
+    TESTING: ((*RULES, *SUPPORT_WITHOUT_BOOST, TESTING, "model"), ()),
     "src/sidestep/protocol": ((*SUPPORT, "src/sidestep/protocol"), ("boost/", "zlib.h")),
     "src/sidestep/producer": (
         LIBRARY,
@@ -68,7 +73,7 @@ ALLOWED = {
         ("boost/", "fcntl.h", "pugixml.hpp", "sys/", "unistd.h"),
     ),
     "tools/test_cluster": ((*LIBRARY, "tools/test_cluster"), ("boost/",)),
-    "tools/conform": ((*SUPPORT, "proptests", "tools/common", "tools/conform"), ()),
+    "tools/conform": ((*SUPPORT, TESTING, "tools/common", "tools/conform"), ()),
     "tools/check": (
         (*LIBRARY, "tools/common", "tools/test_cluster", "tools/check"),
         (
@@ -82,7 +87,7 @@ ALLOWED = {
         ),
     ),
     "tools/simulator": ((*SUPPORT, "tools/simulator"), ("boost/json/",)),
-    "tools/cli": ((*LIBRARY, "proptests", "tools"), ("boost/", "CLI/")),
+    "tools/cli": ((*LIBRARY, TESTING, "proptests/strict", "tools"), ("boost/", "CLI/")),
     "model": (("model", *RULES), ()),
 }
 

@@ -41,3 +41,8 @@ if(SIDESTEP_PRODUCER)
   add_subdirectory(protocol)
   add_subdirectory(producer)
 endif()
+
+add_subdirectory(testing)
+if(SIDESTEP_INSTALL_TESTING)
+  sidestep_public_headers(testing testing.h)
+endif()

@@ -200,6 +200,8 @@ def violations_of(verdict):
 
 
 class Checking(Scratch):
+    fail_on = ("--fail-on", "weak")
+
     def path(self, name):
         return os.path.join(self.folder, name)
 
@@ -217,6 +219,8 @@ class Checking(Scratch):
     def start(self, *arguments):
         """Checks start one after the other, else they would keep each other from judging. Each of
         their processes inherits SCRATCH."""
+        if "--fail-on" not in arguments:
+            arguments = (*self.fail_on, *arguments)
         with STARTING:
             process = self.enterContext(
                 subprocess.Popen(
@@ -591,9 +595,10 @@ class Command(Checking):
         self.check(0, "--only", "one-busy", *known, *client("never-retries"))
         self.check(0, "--only", "one-busy", *known, *client())
 
-    def test_fail_on_broken(self):
-        self.check(0, "--fail-on", "broken", "--only", "one-busy", *client("never-retries"))
-        self.check(1, "--fail-on", "broken", "--only", "one-killed", *client("never-retries"))
+    def test_by_default_only_a_broken_case_fails(self):
+        self.fail_on = ()
+        self.check(0, "--only", "one-busy", *client("never-retries"))
+        self.check(1, "--only", "one-killed", *client("never-retries"))
 
     def test_list(self):
         self.assertEqual(self.once("--list"), 0)

@@ -16,15 +16,19 @@ import xml.etree.ElementTree
 from running import ROOT, SIDESTEP, Scratch, adapter, content, ended, eventually, run
 
 SAMPLE = pathlib.Path(ROOT, "examples/port")
+CHANGED_FILES = "port.py", "adapter.py", "send.py", "send_test.py"
+RESET = "topic.counter = random.randrange(len(topic.queues))"
 NEXT = "queue = self.queues[self.counter % len(self.queues)]"
 ANSWER = 'print(f"sidestep: {queue.broker}/{queue.id}", flush=True)'
 FIRST_PASS = "b != last and now >= self.isolated_until[b]"
 
 # Each is a list of (old text, new text).
 SOUND_DESIGNS = {
+    "a retry continues the rotation": [(RESET, "pass")],
+    "a retry uses a copy of the counter": [(RESET, "import copy; topic = copy.copy(topic)")],
     "brokers take turns": [
         ("self.counter = random", "self.queues.sort(key=lambda q: q.id); self.counter = random")
-    ]
+    ],
 }
 # As in Java up to 5.1.3, the queue after an isolated broker gets its share.
 HOT_QUEUE = [
@@ -34,6 +38,8 @@ HOT_QUEUE = [
         "queue = self.queues[(self.counter + i) % len(self.queues)]",
     ),
 ]
+# With HOT_QUEUE, the fallback then steps the counter three times, as in Java.
+THREE_STEPS = [("b != last and self.reachable[b]", "False")]
 # The finding -> the bug.
 BUGS = {
     "answers": [("or topic.next_queue(lambda b: True)", "or topic.queues[len(topic.queues)]")],
@@ -50,8 +56,30 @@ BUGS = {
         ("self.counter = random", "self.queues += self.queues[:1] * 2; self.counter = random")
     ],
 }
+LOOP_BUGS = [
+    ("range(1 + retries)", "range(max(1, retries))"),
+    ('0 if options["mode"] == "oneway" else ', ""),
+    ("last, attempt > 0", "None, attempt > 0"),
+    ("attempt > 0", "True"),
+    ("deadline - start", 'options["sendMsgTimeout"]'),
+    ("clock() - start", 'clock() - deadline + options["sendMsgTimeout"]'),
+    ("if attempt < retries", "if True"),
+    ("204, 205", "204"),
+    ('stored or ("call', '("call'),
+    ("stored or unwrapped", "unwrapped"),
+    ("stored or error", "error or stored"),
+    ("stored = kind, code", "stored = stored or (kind, code)"),
+]
+# The flag of a defect -> its fix.
+FIXES = {
+    "AttemptWithoutTime": ("limit < 0", "limit <= 0"),
+    "ReachableInverted": ('kind != "error_code"', "kind not in TRANSPORT_ERRORS"),
+    "MessageErrorIsolates": ("start, failed,", "start, failed and code != 13,"),
+    "TransientCodeNotRetried": ("205,", "205, 215,"),
+}
 TYPO_IN_THE_TABLES = [("6000, 10000", "600, 10000")]
 CLASSIC = [
+    (RESET, "pass"),
     ("1800, 3000, 5000", "1000, 2000, 3000"),
     ("2000, 5000, 6000, 10000, 30000", "30000, 60000, 120000, 180000, 600000"),
     ("ERROR_LATENCY = 10000", "ERROR_LATENCY = 30000"),
@@ -65,10 +93,12 @@ CLASSIC_RETRY = [
         "(last in (None, b) if self.enabled else b != last) and now >= self.isolated_until[b]",
     )
 ]
+# The port erases isolations in its fallback, as Java does, but on other occasions.
+ERASES = [(f"{FIRST_PASS})", f"{FIRST_PASS}) or self.isolated_until.clear()")]
 REAL_CLOCK = [
     ("import sys", "import os, sys, time"),
     ('== "1", now)', '== "1", now + time.time() * 1000)'),
-    ("[name], last, now)", "[name], last, now + time.time() * 1000)"),
+    ("bool(last), now)", "bool(last), now + time.time() * 1000)"),
 ]
 
 
@@ -81,7 +111,7 @@ class Ports(Scratch):
         """The folder of a changed copy of the sample."""
         files = {path.name: path.read_text(encoding="utf-8") for path in SAMPLE.glob("*.py")}
         for old, new in changes:
-            name = "port.py" if old in files["port.py"] else "adapter.py"
+            name = next(name for name in CHANGED_FILES if old in files[name])
             self.assertEqual(files[name].count(old), 1, old)
             files[name] = files[name].replace(old, new)
         for name, text in files.items():
@@ -98,17 +128,31 @@ class Ports(Scratch):
         code, out, err = run("conform", "--rule", rule, *chosen, *options, *port, limits=limits)
         return code, out + err
 
+    def passes(self, changes, runner, vectors):
+        test = os.path.join(self.changed(changes), runner)
+        command = [sys.executable, "-B", test, f"{ROOT}/spec/vectors/{vectors}"]
+        done = subprocess.run(command, capture_output=True, text=True, check=False)
+        self.assertRegex(done.stdout + done.stderr, "passed|AssertionError|IndexError")
+        return done.returncode == 0
+
     def passes_table(self, changes, rule="modern"):
-        test, table = (
-            os.path.join(self.changed(changes), "table_test.py"),
-            f"{ROOT}/spec/{rule}.txt",
-        )
-        return (
-            subprocess.run(
-                [sys.executable, "-B", test, table], capture_output=True, check=False
-            ).returncode
-            == 0
-        )
+        return self.passes(changes, "selection_test.py", f"{rule}_selection.txt")
+
+
+class SendVectors(Ports):
+    def passes_send_vectors(self, *changes):
+        return self.passes(changes, "send_test.py", "modern_send.json")
+
+    def test_the_sample_passes_and_each_bug_fails(self):
+        self.assertTrue(self.passes_send_vectors())
+        for bug in LOOP_BUGS:
+            self.assertFalse(self.passes_send_vectors(bug), bug)
+
+    def test_a_port_that_fixes_a_defect_skips_its_flag(self):
+        for flag, fix in FIXES.items():
+            with self.subTest(flag):
+                self.assertFalse(self.passes_send_vectors(fix))
+                self.assertTrue(self.passes_send_vectors(fix, ("= set()", f"= {{{flag!r}}}")))
 
 
 class Findings(Ports):
@@ -129,6 +173,34 @@ class Findings(Ports):
                 self.assertEqual(findings(out), [name], out)
                 self.assertIn("Not checked: how long an isolation lasts", out)
                 self.assertFalse(self.passes_table(changes))
+
+    def test_subtle_bugs_of_retries_and_of_reachability_are_found(self):
+        for name, bug in [
+            ("last-resort", ("b != last and self.reachable[b]", "self.reachable[b]")),
+            ("last-resort", ("[broker] = reachable", "[broker] &= reachable")),
+            ("returns", (RESET, "topic.counter = 0")),
+        ]:
+            with self.subTest(bug):
+                self.assertEqual(findings(self.conform([bug], "--part=vectors")[1]), [name])
+                self.assertFalse(self.passes_table([bug]))
+
+    def test_hot_queues_of_the_only_broker_are_inherited_only_with_javas_stride(self):
+        for stride, origin in (2, "own"), (3, "inherited"):
+            fallback = "topic.next_queue(lambda b: b != last and self.reachable[b])"
+            skips = [(fallback, f"[{fallback} for _ in range({stride})][0]")]
+            out = self.conform(CLASSIC + skips, rule="4.9.3")[1]
+            self.assertEqual(findings(out, origin), ["shares"], out)
+
+    def test_an_inherited_finding_says_if_java_passes_its_scenario(self):
+        saved = pathlib.Path(self.folder, "saved")
+        saved.mkdir()
+        script = "case on\nroute T a 1\nupdate a 5 1 1\nselect T -\nroute T a 1 b 1\n"
+        (saved / "erased.txt").write_text(script + "select T -\n" * 2, encoding="utf-8")
+        out = self.conform(CLASSIC + ERASES, "--part=saved", f"--out={saved}", rule="4.9.8")[1]
+        self.assertEqual(findings(out, "inherited"), ["avoids"], out)
+        self.assertIn("The model of Java 4.9.8 passes this scenario", out)
+        out = self.conform(CLASSIC + HOT_QUEUE + THREE_STEPS, rule="4.9.8")[1]
+        self.assertNotIn("passes this scenario", out)
 
     def test_a_scenario_is_short_and_other_guarantees_are_still_judged(self):
         out = self.conform(BUGS["moves-on"] + BUGS["last-resort"])[1]
@@ -167,15 +239,13 @@ class Findings(Ports):
         for changes in HOT_QUEUE, first_queue:
             self.assertEqual(findings(self.conform(changes)[1]), ["shares"])
             self.assertFalse(self.passes_table(changes))
-        code, out = self.conform(CLASSIC + HOT_QUEUE, rule="classic")
+        code, out = self.conform(CLASSIC + HOT_QUEUE + THREE_STEPS, rule="classic")
         self.assertEqual((code, findings(out, "inherited")), (0, ["shares"]), out)
 
     def test_the_origin_does_not_depend_on_the_seed(self):
-        """The port erases isolations in its fallback, as Java does, but on other occasions."""
-        erases = [(f"{FIRST_PASS})", f"{FIRST_PASS}) or self.isolated_until.clear()")]
         for seed in range(1, 6):
             options = "--part=random", "--random=100", f"--seed={seed}"
-            code, out = self.conform(CLASSIC + erases, *options, rule="4.9.8")
+            code, out = self.conform(CLASSIC + ERASES, *options, rule="4.9.8")
             self.assertEqual(code, 0, out)
             self.assertIn("avoids", findings(out, "inherited"))
 
@@ -206,7 +276,7 @@ class Findings(Ports):
         code, out = self.conform(plain, rule="round-robin")
         self.assertEqual(code, 0, out)
         self.assertEqual(re.findall(r"(\S+) +does not apply", out), ["avoids", "last-resort"])
-        self.assertIn("not checked; `sidestep check`", out)
+        self.assertIn("The send loop was not checked", out)
         out = self.conform(plain + BUGS["moves-on"], rule="round-robin")[1]
         self.assertEqual(findings(out), ["moves-on"])
 
@@ -352,7 +422,7 @@ class Adapters(Ports):
             self.assertIn(words, out)
 
     def test_a_late_crash_is_not_blamed_on_its_scenario_alone(self):
-        counting = "for number, line in enumerate(sys.stdin):\n    assert number < 20000"
+        counting = "n = 0\nfor line in sys.stdin:\n    n += 'case' in line\n    assert n < 500"
         code, out = self.conform([("for line in sys.stdin:", counting)], cases=200)
         self.assertEqual((code, findings(out)), (1, ["answers"]), out)
         self.assertIn("earlier scenarios may be the cause", out)
@@ -360,6 +430,14 @@ class Adapters(Ports):
     def test_a_crash_in_an_update_is_a_finding(self):
         code, out = self.conform([("if not self.enabled:", "if self.missing:")], "--clock")
         self.assertEqual((code, findings(out)), (1, ["answers"]), out)
+        for name in "avoids", "last-resort", "shares":
+            self.assertRegex(out, rf"\n{name} +not judged\n")
+
+    def test_a_long_stack_trace_does_not_hide_the_message(self):
+        trace = r"'Error: out of luck' + '\n\tat Port.update(Port.java:1)' * 1024"
+        out = self.conform([("if not self.enabled:", f"if exit({trace}):")], "--part=vectors")[1]
+        self.assertIn("Error: out of luck", out)
+        self.assertEqual(out.count("Port.update"), 2, out)
 
     def test_a_failing_exit_code_is_reported(self):
         code, out = self.conform([(ANSWER, ANSWER + "\nsys.exit(3)")], cases=1)

@@ -54,14 +54,15 @@ foreach(name first modern strict)
     -I${work}/prefix/include ${PROJECT_SOURCE_DIR}/examples/core/${name}.cpp -o ${work}/${name}_alone)
   set_tests_properties(consumer.headers_alone_${name} PROPERTIES FIXTURES_REQUIRED installed LABELS consumer)
 endforeach()
-add_test(NAME consumer.core_without_rapidcheck CONFIGURATIONS Long COMMAND ${CMAKE_COMMAND} --fresh
-  -S ${PROJECT_SOURCE_DIR}/examples/core -B ${work}/core_without_rapidcheck -G ${CMAKE_GENERATOR}
-  -DCMAKE_PREFIX_PATH=${work}/core_prefix ${compiler} -DCMAKE_DISABLE_FIND_PACKAGE_rapidcheck=ON)
 add_test(NAME consumer.core_fetch_content COMMAND ${CMAKE_CTEST_COMMAND}
   --build-and-test ${PROJECT_SOURCE_DIR}/examples/core/fetch_content ${work}/core_fetched --build-generator ${CMAKE_GENERATOR}
   --build-options -DSIDESTEP_SOURCE=${PROJECT_SOURCE_DIR} ${bare}
   --test-command app)
 set_tests_properties(consumer.core_install PROPERTIES FIXTURES_SETUP core_installed LABELS consumer)
-set_tests_properties(consumer.core_page consumer.core_without_rapidcheck
-  PROPERTIES FIXTURES_REQUIRED core_installed LABELS consumer)
+set_tests_properties(consumer.core_page PROPERTIES FIXTURES_REQUIRED core_installed LABELS consumer)
 set_tests_properties(consumer.core_fetch_content PROPERTIES PASS_REGULAR_EXPRESSION "at 29999 ms:( broker-b/[01])+\n" LABELS consumer)
+
+# docs/test-in-cpp.md, without Boost. ./dev slow examples also runs its fuzzer, with FetchContent.
+add_test(NAME consumer.testing COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/testing_example.sh ${work}/testing "corpus regression property"
+  -G ${CMAKE_GENERATOR} -DCMAKE_PREFIX_PATH=${work}/prefix ${compiler})
+set_tests_properties(consumer.testing PROPERTIES FIXTURES_REQUIRED installed LABELS consumer)

@@ -60,6 +60,7 @@ struct RandomOptions {
   std::uint64_t seed = 1;
   std::uint64_t sequences = 0;
   std::optional<std::chrono::seconds> time;  ///< no sequence begins after this time
+  Grade fail_on = Grade::broken;             ///< a milder failure does not end the search
 };
 
 /// Runs random sequences of faults. Returns the shortest form of the first failure, or one

@@ -64,7 +64,7 @@ Case case_of(const Episodes& episodes, const std::string& id) {
   return with_varied_work(c);
 }
 
-/// Deletes episodes while the same requirement fails.
+/// Deletes episodes while the same requirement fails, with at least the same grade.
 Verdict shrink(const Check& check, Episodes episodes, Verdict failure) {
   const auto still_fail = [&](const std::vector<Episodes>& rests) {
     std::vector<Verdict> verdicts(rests.size());
@@ -74,8 +74,10 @@ Verdict shrink(const Check& check, Episodes episodes, Verdict failure) {
       return n < rests.size();
     });
     std::vector<bool> fails(rests.size());
-    const auto same = std::ranges::find(verdicts, failure.judgement.requirement(),
-                                        [](const Verdict& v) { return v.judgement.requirement(); });
+    const auto same = std::ranges::find_if(verdicts, [&](const Verdict& v) {
+      return v.judgement.requirement() == failure.judgement.requirement() &&
+             v.judgement.grade >= failure.judgement.grade;
+    });
     if (same == verdicts.end()) return fails;
     fails[static_cast<std::size_t>(same - verdicts.begin())] = true;
     failure = std::move(*same);
@@ -99,7 +101,7 @@ Verdict check_at_random(const Check& check, const RandomOptions& options,
   const auto begin = std::chrono::steady_clock::now();
   std::mutex mutex;
   // by number, so that a seed gives the same report each time
-  std::map<std::size_t, std::pair<Episodes, Verdict>> failures;
+  std::map<std::size_t, std::pair<Episodes, Verdict>> failures, tolerated;
   std::size_t good = 0, not_judged = 0;
   check.in_parallel([&](std::size_t n) {
     if (n >= options.sequences) return false;
@@ -110,11 +112,13 @@ Verdict check_at_random(const Check& check, const RandomOptions& options,
     if (are_runs_interrupted()) return false;
     const std::lock_guard lock(mutex);
     check.options().progress(verdict.definition.id + " is " + word(verdict.judgement.grade));
-    if (verdict.has_failed()) failures[n] = {episodes, verdict};
+    if (verdict.has_failed())
+      (verdict.judgement.grade >= options.fail_on ? failures : tolerated)[n] = {episodes, verdict};
     ++(verdict.judgement.grade == Grade::not_judged ? not_judged : good);
     const bool has_time = !options.time || std::chrono::steady_clock::now() - begin < *options.time;
     return failures.empty() && has_time;
   });
+  if (failures.empty()) failures = std::move(tolerated);
   if (!failures.empty())
     return shrink(check, failures.begin()->second.first, failures.begin()->second.second);
   const bool was_too_busy = not_judged > good;

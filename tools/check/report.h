@@ -19,7 +19,7 @@ struct Report {
   std::vector<Verdict> verdicts;
   KnownFailures known_failures;
   std::string specification;  ///< the pages of spec/, from which the reports quote
-  Grade fail_on = Grade::weak;
+  Grade fail_on = Grade::broken;
 
   /// All cases, the worst first. Of equal ones, known failures come last.
   std::vector<const Verdict*> sorted() const;

@@ -9,7 +9,6 @@
 
 namespace sidestep::cli {
 
-std::vector<support::TextFile> built_in_guarantees_corpus();
 std::vector<support::TextFile> built_in_scenarios();
 std::vector<support::TextFile> built_in_check_cases();
 std::vector<support::TextFile> built_in_pages();  ///< of spec/

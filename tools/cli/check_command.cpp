@@ -21,13 +21,13 @@ The check emulates a cluster for about two minutes. Ctrl-C prints a partial repo
 
 Example: sidestep check --html report.html -- python3 my_program.py
 
-Exit code: 0 no failure; 1 a case failed; 2 the check could not run, or could not judge on a
-busy machine.)";
+Exit code: 0 no failure; 1 a case is broken, or weak with --fail-on weak; 2 the check could not
+run, or could not judge on a busy machine.)";
 
 struct CheckArguments : JudgeArguments {
   std::vector<std::string> only, saved;
   std::string html, markdown, json;
-  std::string fail_on = "weak";
+  std::string fail_on = "broken";
   bool list = false, allow_skips = false;
   std::uint64_t random = 0;
   std::size_t jobs = check::CheckOptions{}.jobs;
@@ -147,7 +147,8 @@ int run_check(const CheckArguments& arguments) {
   report.is_grpc = check.is_grpc();
   std::cerr << "The program works and uses " << (report.is_grpc ? "gRPC" : "remoting")
             << ". Running the cases.\n";
-  const check::RandomOptions random{arguments.seed, arguments.random, arguments.time};
+  const check::RandomOptions random{arguments.seed, arguments.random, arguments.time,
+                                    report.fail_on};
   if (random.sequences == 0)
     report.verdicts = check.run(cases);
   else

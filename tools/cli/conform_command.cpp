@@ -5,14 +5,13 @@
 #include <memory>
 #include <random>
 
-#include "cli/built_in.h"
 #include "cli/commands.h"
 #include "cli/options.h"
 #include "cli/terminal.h"
 #include "conform/tables.h"
 #include "conform/verdict_report.h"
-#include "proptests/guarantees/java_release.h"
 #include "support/text.h"
+#include "testing/java_release.h"
 
 namespace sidestep::cli {
 namespace {
@@ -74,18 +73,18 @@ conform::VerdictOptions verdict_options(const ConformArguments& arguments) {
   options.adapter = adapter_options(arguments);
   if (arguments.rule == "round-robin") {
     if (!arguments.tables.empty()) throw FormError("--tables: round-robin has no tables");
-    options.release = guarantees::java_release("modern");  // which has no defect to inherit
+    options.release = testing::java_release("modern");  // which has no defect to inherit
   } else {
-    options.release = guarantees::java_release(arguments.rule);
+    options.release = testing::java_release(arguments.rule);
     options.rule = arguments.tables.empty()
-                       ? guarantees::isolation_rule_of(options.release.behaviour)
+                       ? testing::isolation_rule_of(options.release.behaviour)
                        : conform::parse_tables(arguments.tables, options.release.behaviour);
   }
   options.has_clock = arguments.has_clock;
   options.runs_fixed_scenarios = arguments.has_part("vectors");
   if (arguments.has_part("saved"))
     options.saved = support::without_empty_files(conform::load_findings(arguments.out));
-  if (arguments.has_part("corpus")) options.corpus = built_in_guarantees_corpus();
+  options.runs_corpus = arguments.has_part("corpus");
   if (arguments.has_part("random")) options.random_scenarios = arguments.random;
   options.seed = arguments.seed;
   options.from = arguments.from;
@@ -101,7 +100,7 @@ int run_conform(const ConformArguments& arguments) {
   const std::set<std::string> known = arguments.known_failures();
   for (const std::string& name : known) {
     if (name != conform::kTablesFinding &&
-        std::ranges::count(guarantees::kGuarantees, name, &guarantees::GuaranteeText::name) == 0)
+        std::ranges::count(testing::kGuarantees, name, &testing::GuaranteeText::name) == 0)
       throw FormError(arguments.known_failures_file + ": " + name +
                       " is neither a guarantee nor `tables`");
   }
@@ -135,9 +134,8 @@ int run_conform(const ConformArguments& arguments) {
   std::string conforms =
       verdict.findings.empty() ? "Conforms." : "Conforms: all findings are inherited from Java.";
   if (!known.empty()) conforms = "Conforms, except for the known failures.";
-  return say(
-      conforms + "\nThe send loop and the routes were not checked; `sidestep check` does that.",
-      kExitSuccess);
+  return say(conforms + "\nThe send loop was not checked; test it with the files in spec/vectors.",
+             kExitSuccess);
 }
 
 void add_guarantee_options(CLI::App& command, ConformArguments& arguments) {

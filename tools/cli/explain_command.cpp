@@ -13,10 +13,10 @@
 #include "cli/plain_text.h"
 #include "cli/rules.h"
 #include "cli/scenarios.h"
-#include "proptests/guarantees/judge.h"
 #include "proptests/strict/properties.h"
 #include "simulator/balancers.h"
 #include "support/text.h"
+#include "testing/judge.h"
 
 namespace sidestep::cli {
 namespace {
@@ -93,7 +93,7 @@ std::vector<std::string> java_name_texts(const std::string& subject) {
 /// A text for each thing with this id.
 std::vector<std::string> texts_about(const std::string& id, std::uint64_t seed) {
   std::vector<std::string> texts;
-  for (const guarantees::GuaranteeText& guarantee : guarantees::kGuarantees)
+  for (const testing::GuaranteeText& guarantee : testing::kGuarantees)
     if (guarantee.name == id) texts.push_back(requirement_text(std::string(guarantee.id)));
   if (std::string text = requirement_text(id); !text.empty()) texts.push_back(std::move(text));
   for (const check::Case& c : check::read_cases(built_in_check_cases()))

@@ -13,11 +13,11 @@
 #include "cli/plain_text.h"
 #include "cli/rules.h"
 #include "cli/scenarios.h"
-#include "proptests/guarantees/judge.h"
 #include "proptests/strict/properties.h"
 #include "simulator/balancers.h"
 #include "support/json/printable.h"
 #include "support/text.h"
+#include "testing/judge.h"
 
 namespace sidestep::cli {
 namespace {
@@ -39,7 +39,7 @@ TextTable rules_table() {
 
 TextTable guarantees_table() {
   TextTable rows{{"id", "name", "text"}};
-  for (const guarantees::GuaranteeText& entry : guarantees::kGuarantees)
+  for (const testing::GuaranteeText& entry : testing::kGuarantees)
     rows.push_back({std::string(entry.id), std::string(entry.name), std::string(entry.sentence)});
   return rows;
 }

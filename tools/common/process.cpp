@@ -18,7 +18,7 @@ using std::chrono::milliseconds;
 
 namespace {
 
-constexpr std::size_t kStderrTailBytes = 4096;
+constexpr std::size_t kStderrTailBytes = 131072;  ///< enough for the 1024 frames of a Java trace
 constexpr milliseconds kMemoryCheckInterval{100};
 
 }  // namespace

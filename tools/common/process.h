@@ -53,7 +53,7 @@ class Process {
   /// the process has failed, such as "exited with 3"; empty if it succeeded or had to be killed.
   std::string finish(std::chrono::milliseconds grace = std::chrono::seconds(5));
 
-  /// The last 4 KiB of stderr.
+  /// The last 128 KiB of stderr.
   std::string stderr_tail() const;
 
  private:

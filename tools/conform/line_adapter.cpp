@@ -2,21 +2,22 @@
 
 #include <algorithm>
 #include <future>
+#include <sstream>
 #include <thread>
 
 #include "support/text.h"
 
 namespace sidestep::conform {
 
-using namespace guarantees;
+using namespace testing;
 using std::chrono::milliseconds;
 
 namespace {
 
 /// An answer follows this mark. All other output belongs to the port or to its test runner.
 constexpr std::string_view kMark = "sidestep: ";
-constexpr std::size_t kShownBytes = 200, kShownBytesOfAScript = 600;
-constexpr int kShownLines = 5;
+constexpr std::size_t kShownBytes = 200, kShownBytesOfALine = 400, kShownBytesOfAScript = 600;
+constexpr int kShownLines = 30, kShownFrames = 2;
 constexpr std::chrono::seconds kSlowStart{3};
 
 constexpr const char* kHowToAnswer =
@@ -42,9 +43,24 @@ class Stopwatch {
   std::chrono::system_clock::time_point system_ = std::chrono::system_clock::now();
 };
 
+/// Java, JavaScript and C# print an exception's message first, and then a line for each frame.
+std::string with_short_stack_traces(const std::string& text) {
+  std::istringstream lines(text);
+  std::string kept;
+  int frames = 0;
+  for (std::string line; std::getline(lines, line);) {
+    const std::size_t indent = line.find_first_not_of(" \t");
+    const bool is_frame = indent > 0 && indent < line.size() && line.compare(indent, 3, "at ") == 0;
+    frames = is_frame ? frames + 1 : 0;
+    if (frames <= kShownFrames) kept += line.substr(0, kShownBytesOfALine) + "\n";
+    if (frames == kShownFrames + 1) kept += line.substr(0, indent) + "...\n";
+  }
+  return kept;
+}
+
 std::string quoted_output(const std::string& stream, const std::string& text) {
   if (text.empty()) return "";
-  std::string lines = support::last_lines(text, kShownLines);
+  std::string lines = support::last_lines(with_short_stack_traces(text), kShownLines);
   if (lines.ends_with('\n')) lines.pop_back();
   return "\nlast lines of " + stream + ":\n" + lines;
 }
@@ -85,8 +101,8 @@ void LineAdapter::start() {
   }
   // An adapter that answers too many lines would shift all answers. Two topics reveal that.
   // The calls are as plain as possible, so that a crash of the port comes later, as a finding.
-  const Script greeting{false,
-                        {Route{"T", {{"a", 4}}}, Select{"T"}, Route{"U", {{"b", 4}}}, Select{"U"}}};
+  const Script greeting{
+      false, {SetRoute{"T", {{"a", 4}}}, Select{"T"}, SetRoute{"U", {{"b", 4}}}, Select{"U"}}};
   std::future<void> notice;
   std::promise<void> started;  // its destructor ends the wait
   notice = std::async(std::launch::async, [this, done = started.get_future()] {
@@ -158,9 +174,9 @@ void LineAdapter::check_that_the_clock_stands_still(const IsolationRule& rule) {
   // A slow machine may need more than the time that is left of the isolation. Then we leave more.
   for (Millis left = 50; left < std::min<Millis>(rule.after_failure, 4000); left *= 4) {
     if (!process_) start();
-    const Script almost_over{
-        true,
-        {Route{"T", {{"a", 1}, {"b", 1}}}, Update{"a", 0, true}, Wait{rule.after_failure - left}}};
+    const Script almost_over{true,
+                             {SetRoute{"T", {{"a", 1}, {"b", 1}}}, Update{"a", 0, true},
+                              Wait{rule.after_failure - left}}};
     if (!avoids_a(lines_of(almost_over) + selections)) continue;
     std::this_thread::sleep_for(milliseconds(left + 10));
     if (!process_ || avoids_a(selections)) return;

@@ -5,7 +5,7 @@
 #include <memory>
 
 #include "common/process.h"
-#include "proptests/guarantees/judge.h"
+#include "testing/judge.h"
 
 namespace sidestep::conform {
 
@@ -29,16 +29,16 @@ class LineAdapter {
   explicit LineAdapter(AdapterOptions options) : options_(std::move(options)) {}
 
   struct Transcript {
-    guarantees::Answers answers;
+    testing::Answers answers;
     std::chrono::milliseconds time{};  ///< of the machine's clocks, until the last queue
   };
   /// Waits up to `timeout` for each answer. Throws AdapterError if the adapter cannot be started,
   /// or does not answer two simple selections after its start, or gives too many or too few
   /// answers.
-  Transcript run(const guarantees::Script& script, std::chrono::milliseconds timeout);
+  Transcript run(const testing::Script& script, std::chrono::milliseconds timeout);
 
   /// Throws AdapterError if an isolation ends although no line `wait` has moved the clock.
-  void check_that_the_clock_stands_still(const guarantees::IsolationRule& rule);
+  void check_that_the_clock_stands_still(const testing::IsolationRule& rule);
 
   /// Closes the adapter's stdin. Returns how it has failed then, or an empty text.
   std::string finish();

@@ -4,12 +4,12 @@
 #include <regex>
 #include <sstream>
 
-#include "proptests/guarantees/java_release.h"
 #include "support/json/parse.h"
+#include "testing/java_release.h"
 
 namespace sidestep::conform {
 
-using namespace guarantees;
+using namespace testing;
 
 namespace {
 
@@ -24,7 +24,7 @@ struct NoTables {};
 
 /// Whether the broker a gets no message after these calls, while b is healthy.
 bool avoids_a(const Runner& runner, std::vector<Call> calls) {
-  calls.insert(calls.begin(), Route{"T", {{"a", 1}, {"b", 1}}});
+  calls.insert(calls.begin(), SetRoute{"T", {{"a", 1}, {"b", 1}}});
   calls.insert(calls.end(), kSelectionsPerProbe, Select{"T"});
   const std::optional<Answers> answers = runner({true, calls});
   const auto is_known = [](const std::string& answer) {

@@ -3,17 +3,16 @@
 #include <algorithm>
 
 #include "conform/tables.h"
-#include "proptests/guarantees/java_defects.h"
-#include "proptests/guarantees/java_release.h"
+#include "testing/corpus.h"
+#include "testing/java_defects.h"
+#include "testing/java_release.h"
 
 namespace sidestep::conform {
 
-using namespace guarantees;
+using namespace testing;
 
 namespace {
 
-/// A port may start at a random queue, so one run of a scenario may miss a breach.
-constexpr std::size_t kRunsOfAFixedScenario = 4, kRunsOfASavedScenario = 30, kReplays = 100;
 /// A scenario is too slow only if it is so in each of these runs.
 constexpr int kRunsOnASlowMachine = 3;
 /// Each crash or hang costs a new start of the adapter.
@@ -51,11 +50,10 @@ class Trial {
       for (const auto& [name, scenario] : fixed_scenarios(verdict_.rule, options_.has_clock))
         judged.fixed += examine(scenario, "the scenario \"" + name + "\"", kRunsOfAFixedScenario);
     }
-    for (const auto& [name, text] : options_.corpus) {
-      const proptests::InputReader bytes(reinterpret_cast<const std::uint8_t*>(text.data()),
-                                         text.size());
-      judged.corpus += examine(scenario_of(bytes, verdict_.rule, options_.has_clock),
-                               "an input of the corpus", 1);
+    if (options_.runs_corpus) {
+      for (const CorpusFile& file : corpus_files())
+        judged.corpus += examine(scenario_of(file.input(), verdict_.rule, options_.has_clock),
+                                 "an input of the corpus", 1);
     }
     examine_random_scenarios();
     verdict_.failed_exit = adapter_.finish();
@@ -78,12 +76,8 @@ class Trial {
         if (!options_.has_clock && std::ranges::any_of(script.calls, is_wait))
           ++verdict_.need_a_clock;
         else
-          scenarios.push_back(
-              {file,
-               {script.send_latency_fault_enable, {script.calls.begin(), script.calls.end()}}});
-        if (!scenarios.empty() && !script_of(scenarios.back().scenario))
-          throw FormError("a broker returns to the routes after it had an update and left them");
-      } catch (const FormError& error) {
+          scenarios.push_back({file, scenario_of(script)});
+      } catch (const InputError& error) {
         throw FormError(file + ": " + error.what());
       }
     return scenarios;
@@ -160,7 +154,8 @@ class Trial {
         return done > 0;
       }
       const bool has_hung = adapter_.has_hung();
-      const std::vector<Breach> breaches = judge(verdict_.rule, script, *answers);
+      const std::vector<Breach> breaches =
+          judge(verdict_.rule, script, *answers, &verdict_.exercised);
       for (const Breach& breach : breaches) {
         if (breach.guarantee != Guarantee::answers)
           note_breach(scenario, script, breach, source);

@@ -4,49 +4,49 @@
 #include <functional>
 
 #include "conform/line_adapter.h"
-#include "proptests/guarantees/evidence.h"
-#include "proptests/guarantees/java_release.h"
 #include "support/files.h"
+#include "testing/evidence.h"
+#include "testing/java_release.h"
 
 namespace sidestep::conform {
 
 struct VerdictOptions {
   AdapterOptions adapter;
-  guarantees::JavaRelease release{};  ///< the Java release that the port copies
-  guarantees::IsolationRule rule;     ///< the release's tables, or the port's own
-  bool has_clock = false;             ///< the adapter executes the line `wait`
+  testing::JavaRelease release{};  ///< the Java release that the port copies
+  testing::IsolationRule rule;     ///< the release's tables, or the port's own
+  bool has_clock = false;          ///< the adapter executes the line `wait`
 
-  bool runs_fixed_scenarios = true;
-  std::vector<support::TextFile> saved;   ///< the lines of earlier findings
-  std::vector<support::TextFile> corpus;  ///< inputs of the guarantees' fuzzer
-  std::uint64_t seed = 1, from = 0;       ///< the first random scenario is number `from`
+  bool runs_fixed_scenarios = true, runs_corpus = true;
+  std::vector<support::TextFile> saved;  ///< the lines of earlier findings
+  std::uint64_t seed = 1, from = 0;      ///< the first random scenario is number `from`
   std::uint64_t random_scenarios = 0;
   std::optional<std::chrono::seconds> time;  ///< for the random scenarios
   std::function<void(std::uint64_t done)> progress;
 };
 
 struct PortFinding {
-  guarantees::Evidence evidence;
+  testing::Evidence evidence;
   /// The release breaks the guarantee in such situations, too. Otherwise the finding is the port's
   /// own.
   bool is_inherited = false;
   std::string source;  ///< such as "scenario 7 of seed 1"
 
-  guarantees::Guarantee guarantee() const { return evidence.breach.guarantee; }
+  testing::Guarantee guarantee() const { return evidence.breach.guarantee; }
 };
 
 struct Verdict {
   /// The tables by which the selection was judged: those that the port follows.
-  guarantees::IsolationRule rule;
+  testing::IsolationRule rule;
   /// Set if these are not the expected tables. It says how they differ.
   std::optional<std::string> other_tables;
   /// Set if the port behaves like the other one of `classic` and `modern`: that name.
   std::optional<std::string> better_rule;
   std::vector<PortFinding> findings;  ///< at most one for each guarantee; own ones first
   /// Guarantees that are broken, too, each with the own finding that probably causes this.
-  std::map<guarantees::Guarantee, guarantees::Guarantee> consequences;
-  bool never_isolates = false;  ///< although the rule does; nothing else was judged
-  std::string failed_exit;      ///< how the adapter has failed at the end of its input, if it has
+  std::map<testing::Guarantee, testing::Guarantee> consequences;
+  std::set<testing::Guarantee> exercised;  ///< the others were not judged
+  bool never_isolates = false;             ///< although the rule does; nothing else was judged
+  std::string failed_exit;  ///< how the adapter has failed at the end of its input, if it has
 
   struct {
     std::uint64_t fixed = 0, saved = 0, corpus = 0, random = 0;

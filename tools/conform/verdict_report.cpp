@@ -5,13 +5,13 @@
 
 #include "common/junit.h"
 #include "conform/tables.h"
-#include "proptests/guarantees/java_defects.h"
-#include "proptests/guarantees/java_release.h"
 #include "support/text.h"
+#include "testing/java_defects.h"
+#include "testing/java_release.h"
 
 namespace sidestep::conform {
 
-using namespace guarantees;
+using namespace testing;
 
 namespace {
 
@@ -92,6 +92,13 @@ std::string VerdictReport::later_releases(const PortFinding& finding) const {
 
 std::string VerdictReport::finding_text(const PortFinding& finding) const {
   std::vector<std::string> lines = in_words(finding.evidence, verdict_.rule);
+  const Search in_java{java_runner(options_.release.behaviour, verdict_.rule), verdict_.rule,
+                       finding.guarantee()};
+  if (finding.is_inherited && !in_java.in(finding.evidence.script, kReplays)) {
+    lines.push_back("The model of Java " + options_.release.name +
+                    " passes this scenario, and breaks the guarantee only in\nsimilar ones. So "
+                    "this may be a bug of the port.");
+  }
   lines.push_back(finding.is_inherited ? later_releases(finding)
                                        : "Found in " + finding.source + ".");
   return (finding.is_inherited ? "inherited finding, " : "own finding, ") + finding_name(finding) +
@@ -106,7 +113,7 @@ std::string VerdictReport::result_of(Guarantee guarantee) const {
       return finding.is_inherited ? "broken: inherited" : "broken: own";
   if (verdict_.consequences.contains(guarantee))
     return "broken: see " + std::string(text_of(verdict_.consequences.at(guarantee)).name);
-  return verdict_.judged.total() == 0 ? "not judged" : "holds";
+  return verdict_.exercised.contains(guarantee) ? "holds" : "not judged";
 }
 
 std::string VerdictReport::summary() const {
@@ -190,7 +197,7 @@ void VerdictReport::write_junit(const std::string& suite, const std::string& fil
   for (const GuaranteeText& one : kGuarantees) {
     support::JUnitTest& test = tests.emplace_back(support::JUnitTest{suite, std::string(one.name)});
     if (!applies(one.guarantee) || verdict_.consequences.contains(one.guarantee) ||
-        verdict_.judged.total() == 0)
+        !verdict_.exercised.contains(one.guarantee))
       test.skipped = result_of(one.guarantee);
     for (const PortFinding& finding : verdict_.findings) {
       if (finding.guarantee() != one.guarantee) continue;

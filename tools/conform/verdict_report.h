@@ -37,12 +37,12 @@ class VerdictReport {
   bool counts(const PortFinding& finding) const {
     return !finding.is_inherited || fails_on_inherited_;
   }
-  bool applies(guarantees::Guarantee guarantee) const;
+  bool applies(testing::Guarantee guarantee) const;
   std::set<std::string> found() const;
   std::string tables_text() const;
   std::string finding_text(const PortFinding& finding) const;
   std::string later_releases(const PortFinding& finding) const;
-  std::string result_of(guarantees::Guarantee guarantee) const;
+  std::string result_of(testing::Guarantee guarantee) const;
   std::string summary() const;
 
   const VerdictOptions& options_;

@@ -3,8 +3,8 @@
 #include <cstdlib>
 
 #include "fault_strategy.h"
-#include "proptests/guarantees/judge.h"
 #include "support/text.h"
+#include "testing/judge.h"
 
 using namespace sidestep;
 using std::chrono::milliseconds;
@@ -13,7 +13,7 @@ namespace {
 
 constexpr const char* kTopic = "the topic";
 constexpr std::int32_t kQueuesOfABroker = 2;
-const std::vector<guarantees::Broker> kBrokers = {
+const std::vector<testing::Broker> kBrokers = {
     {"a", kQueuesOfABroker}, {"b", kQueuesOfABroker}, {"c", kQueuesOfABroker}};
 
 // Boost.JSON would be most of this module. No text here has a character that needs an escape.
@@ -31,7 +31,7 @@ std::string json_object(const std::map<std::string, std::string>& members) {
 }
 
 std::string name_of(const MessageQueue& queue) {
-  return guarantees::name_of({queue.broker_name, queue.queue_id});
+  return testing::name_of({queue.broker_name, queue.queue_id});
 }
 
 /// A strategy with one topic and a clock. It notes each call for the judge.
@@ -41,34 +41,34 @@ class Stepper {
   explicit Stepper(bool send_latency_fault_enable)
       : strategy_({.send_latency_fault_enable = send_latency_fault_enable, .seed = 1}),
         topic_(strategy_, {}),
-        script_{send_latency_fault_enable, {guarantees::Route{kTopic, kBrokers}}} {
+        script_{send_latency_fault_enable, {testing::SetRoute{kTopic, kBrokers}}} {
     Route route;
-    for (const guarantees::Broker& broker : kBrokers) route[broker.name] = broker.queues;
+    for (const testing::Broker& broker : kBrokers) route[broker.name] = broker.queues;
     topic_.set_route(route);
     // The first message goes to the first queue.
     topic_.set_send_which_queue(std::ssize(topic_.message_queue_list()) - 1);
   }
 
   void select(const std::string& last) {
-    script_.calls.push_back(guarantees::Select{kTopic, last});
+    script_.calls.push_back(testing::Select{kTopic, last});
     answers_.push_back(name_of(strategy_.select_one_message_queue(topic_, last, Time(now_))));
   }
 
   void update(const std::string& broker, milliseconds latency, bool failed) {
-    script_.calls.push_back(guarantees::Update{broker, latency.count(), failed});
+    script_.calls.push_back(testing::Update{broker, latency.count(), failed});
     strategy_.update_fault_item(broker, latency, failed, Time(now_));
   }
 
   void wait(milliseconds time) {
-    script_.calls.push_back(guarantees::Wait{time.count()});
+    script_.calls.push_back(testing::Wait{time.count()});
     now_ += time;
   }
 
   std::string state() const {
     const auto queue = [](const MessageQueue& entry) { return json_text(name_of(entry)); };
-    const auto item = [&](const guarantees::Broker& broker) { return fault_item(broker.name); };
-    const auto breach = [&](const guarantees::Breach& found) {
-      const guarantees::GuaranteeText& text = guarantees::text_of(found.guarantee);
+    const auto item = [&](const testing::Broker& broker) { return fault_item(broker.name); };
+    const auto breach = [&](const testing::Breach& found) {
+      const testing::GuaranteeText& text = testing::text_of(found.guarantee);
       return json_object({{"name", json_text(text.name)},
                           {"sentence", json_text(text.sentence)},
                           {"why", json_text(found.why)},
@@ -83,7 +83,7 @@ class Stepper {
          {"latencyMax", json_array(strategy_.latency_max(), json_number)},
          {"notAvailableDuration", json_array(strategy_.not_available_duration(), json_number)},
          {"errorLatency", json_number(kErrorLatency)},
-         {"breaches", json_array(guarantees::judge(isolation_rule(), script_, answers_), breach)}});
+         {"breaches", json_array(testing::judge(isolation_rule(), script_, answers_), breach)}});
   }
 
  private:
@@ -94,7 +94,7 @@ class Stepper {
   milliseconds time_of(std::size_t call) const {
     milliseconds time{};
     for (std::size_t i = 0; i < call; ++i)
-      if (const auto* waited = std::get_if<guarantees::Wait>(&script_.calls[i]))
+      if (const auto* waited = std::get_if<testing::Wait>(&script_.calls[i]))
         time += milliseconds(waited->time);
     return time;
   }
@@ -109,8 +109,8 @@ class Stepper {
                         {"available", table.is_available(broker, Time(now_)) ? "true" : "false"}});
   }
 
-  guarantees::IsolationRule isolation_rule() const {
-    guarantees::IsolationRule rule{
+  testing::IsolationRule isolation_rule() const {
+    testing::IsolationRule rule{
         {}, strategy_.compute_not_available_duration(kErrorLatency).count(), kIsModern};
     for (const milliseconds latency : strategy_.latency_max())
       rule.levels[latency.count()] = strategy_.compute_not_available_duration(latency).count();
@@ -120,8 +120,8 @@ class Stepper {
   MQFaultStrategy<Rule> strategy_;
   TopicPublishInfo<Rule> topic_;
   milliseconds now_{};
-  guarantees::Script script_;
-  guarantees::Answers answers_;
+  testing::Script script_;
+  testing::Answers answers_;
 };
 
 std::variant<Stepper<Classic>, Stepper<Modern>> stepper(std::in_place_index<0>, true);

@@ -149,7 +149,7 @@ class Report(unittest.TestCase):
         folder = self.enterContext(tempfile.TemporaryDirectory())
         file = pathlib.Path(folder, "report.html")
         done = subprocess.run(
-            [SIDESTEP, "check", "--html", str(file), *arguments],
+            [SIDESTEP, "check", "--fail-on=weak", "--html", str(file), *arguments],
             cwd=ROOT,
             capture_output=True,
             text=True,

@@ -1,7 +1,10 @@
 import com.alibaba.fastjson.JSON;
+import com.alibaba.fastjson.JSONArray;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -47,7 +50,7 @@ final class Adapter {
     }
 
     /** Returns null if the line has no response. */
-    private String execute(String[] words) throws ReflectiveOperationException {
+    private String execute(String[] words) throws Exception {
         switch (words[0]) {
             case "case": newProducer(words[1].equals("on")); break;
             case "route": impl.updateTopicPublishInfo(words[1], publishInfo(words)); break;
@@ -65,9 +68,20 @@ final class Adapter {
                 break;
             case "item": return faultItem(strategy, words[1], Injected.now);
             case "send": return new ScriptedSend(words).run(producer);
+            case "vectors": return checkSendVectors(Path.of(words[1]));
             default: throw new IllegalArgumentException("unknown line: " + words[0]);
         }
         return null;
+    }
+
+    private String checkSendVectors(Path file) throws Exception {
+        JSONArray cases = JSON.parseObject(Files.readString(file)).getJSONArray("cases");
+        for (int i = 0; i < cases.size(); i++) {
+            newProducer(false);
+            execute("route T a 1".split(" "));
+            new SendVector(cases.getJSONObject(i)).check(producer);
+        }
+        return "the jar passes the " + cases.size() + " cases of " + file;
     }
 
     /** The producer only believes that it was started. It opens no socket and runs no timer. */

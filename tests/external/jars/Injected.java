@@ -19,11 +19,14 @@ public final class Injected {
     /** The order of the brokers after each shuffle. If null, it varies. */
     static List<String> order;
     static ScriptedSend send;
+    /** If set, it replaces the fault strategy in the send loop. */
+    static SendVector vector;
 
     static void reset() {
         now = 1_800_000_000_000L;
         randomNumber = null;
         order = null;
+        vector = null;
     }
 
     public static long currentTimeMillis() {
@@ -47,9 +50,40 @@ public final class Injected {
         }
     }
 
+    public static MessageQueue selectOneMessageQueue(
+            Object strategy, TopicPublishInfo info, String last) throws Exception {
+        return selectOneMessageQueue(strategy, info, last, false);
+    }
+
+    public static MessageQueue selectOneMessageQueue(Object strategy, TopicPublishInfo info,
+            String last, boolean resetIndex) throws Exception {
+        if (vector != null) {
+            return vector.select(last, resetIndex);
+        }
+        return (MessageQueue) Reflect.call(
+                strategy, "selectOneMessageQueue", info, last, resetIndex);
+    }
+
+    public static void updateFaultItem(
+            Object strategy, String broker, long latency, boolean isolation) throws Exception {
+        updateFaultItem(strategy, broker, latency, isolation, true);
+    }
+
+    public static void updateFaultItem(Object strategy, String broker, long latency,
+            boolean isolation, boolean reachable) throws Exception {
+        if (vector != null) {
+            vector.update(broker, latency, isolation, reachable);
+        } else {
+            Reflect.call(strategy, "updateFaultItem", broker, latency, isolation, reachable);
+        }
+    }
+
     public static SendResult sendKernelImpl(Object producer, Message message, MessageQueue queue,
             CommunicationMode mode, SendCallback callback, TopicPublishInfo info, long timeout)
             throws Exception {
+        if (vector != null) {
+            vector.attempt(queue, timeout);
+        }
         return send.attempt(queue, timeout);
     }
 }

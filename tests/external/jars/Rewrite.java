@@ -12,7 +12,8 @@ import org.objectweb.asm.Opcodes;
 
 /**
  * Copies the classes of a client jar, and redirects their calls of the clock, of random numbers, of
- * the shuffle and of sendKernelImpl to {@link Injected}. Arguments: JAR FOLDER
+ * the shuffle, of the fault strategy and of sendKernelImpl to {@link Injected}. Arguments: JAR
+ * FOLDER
  */
 final class Rewrite extends ClassVisitor {
     public static void main(String[] arguments) throws IOException {
@@ -47,7 +48,10 @@ final class Rewrite extends ClassVisitor {
         @Override
         public void visitMethodInsn(
                 int opcode, String owner, String name, String descriptor, boolean isInterface) {
-            if (!name.matches("currentTimeMillis|nextInt|shuffle|sendKernelImpl")) {
+            String redirected = owner.endsWith("/MQFaultStrategy")
+                    ? "selectOneMessageQueue|updateFaultItem"
+                    : "currentTimeMillis|nextInt|shuffle|sendKernelImpl";
+            if (!name.matches(redirected)) {
                 super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
                 return;
             }

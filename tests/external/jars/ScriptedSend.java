@@ -50,19 +50,19 @@ final class ScriptedSend {
         int code = nextNumber();
         Injected.now += nextNumber();
         switch (outcome) {
-            case "response":
+            case "stored":
                 SendResult result = new SendResult();
                 result.setSendStatus(STATUSES.get(STATUS_CODES.indexOf(code)));
                 return result;
-            case "handed_off": return null;
-            case "broker_error": throw new MQBrokerException(code, outcome);
+            case "written": return null;
+            case "error_code": throw new MQBrokerException(code, outcome);
             case "connect_failed": throw new RemotingConnectException(outcome);
-            case "send_failed": throw new RemotingSendRequestException(outcome);
+            case "request_failed": throw new RemotingSendRequestException(outcome);
             case "timed_out": throw new RemotingTimeoutException(outcome);
             case "flow_control": throw new RemotingTooMuchRequestException(outcome);
             case "client_error": throw new MQClientException(outcome, null);
             case "interrupted": throw new InterruptedException();
-            case "undecodable": throw new NullPointerException();
+            case "invalid_response": throw new NullPointerException();
             default: throw new IllegalArgumentException("unknown outcome: " + outcome);
         }
     }
@@ -72,7 +72,7 @@ final class ScriptedSend {
         try {
             if (mode.equals("oneway")) {
                 producer.sendOneway(message);
-                return "handed_over";
+                return "written";
             }
             SendResult result = mode.equals("named")
                     ? producer.send(message, new MessageQueue(message.getTopic(), "a", 0))
@@ -85,11 +85,11 @@ final class ScriptedSend {
         } catch (RemotingTooMuchRequestException e) {
             return "call_timeout";
         } catch (RemotingException e) {
-            return "remoting_error";
+            return "transport_error";
         } catch (InterruptedException e) {
             return "interrupted";
         } catch (NullPointerException e) {
-            return "unchecked";
+            return "unchecked_error";
         }
     }
 

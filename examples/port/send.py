@@ -1,0 +1,52 @@
+"""The send loop of `modern` (spec/send.md). Outcomes and results are pairs of a kind and a code,
+with the names of spec/vectors/README.md. Times are in ms."""
+
+RETRIED_CODES = {1, 2, 14, 16, 17, 204, 205, 1500}
+TRANSPORT_ERRORS = {"connect_failed": 10001, "timed_out": 10002, "request_failed": -1}
+
+
+def unwrapped(kind, code):
+    """The result of a send that ends with this outcome, without a retry."""
+    if kind in TRANSPORT_ERRORS:
+        return "transport_error", TRANSPORT_ERRORS[kind]
+    return {
+        "error_code": ("broker_error", code),
+        "client_error": ("client_error", -1),
+        "invalid_response": ("unchecked_error", None),
+    }.get(kind, (kind, code))
+
+
+def send_to_queue(queue, transport, options):
+    return unwrapped(*transport(queue, options["sendMsgTimeout"]))
+
+
+def send(strategy, topic, transport, clock, options):
+    """`transport(queue, time_limit)` makes one attempt, and returns its outcome."""
+    retries = 0 if options["mode"] == "oneway" else options["retryTimesWhenSendFailed"]
+    deadline = clock() + options["sendMsgTimeout"]
+    last = stored = error = None
+    for attempt in range(1 + retries):
+        queue = strategy.select_one_message_queue(topic, last, attempt > 0, clock())
+        last, start = queue.broker, clock()
+        limit = deadline - start
+        if limit < 0:
+            return stored or ("call_timeout", None)
+        if attempt < retries:
+            limit = min(limit, options.get("sendMsgMaxTimeoutPerRequest", limit))
+
+        kind, code = transport(queue, limit)
+        if kind != "invalid_response":
+            failed = kind == "error_code" or kind in TRANSPORT_ERRORS
+            strategy.update_fault_item(last, clock() - start, failed, kind != "error_code", clock())
+
+        if kind == "stored" and code != 0 and options["retryAnotherBrokerWhenNotStoreOK"]:
+            stored = kind, code
+        elif kind == "error_code":
+            if code not in RETRIED_CODES:
+                return stored or unwrapped(kind, code)
+            error = "client_error", code
+        elif kind in TRANSPORT_ERRORS or kind == "client_error":
+            error = "client_error", TRANSPORT_ERRORS.get(kind, 10003)
+        else:
+            return unwrapped(kind, code)
+    return stored or error

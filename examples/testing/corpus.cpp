@@ -1,0 +1,3 @@
+#include "checker.h"
+
+int main() { checker.replay_corpus(); }

@@ -1,0 +1,94 @@
+// The options and the errors of <sidestep/testing.h>. tests/consumer runs its example project.
+#include <gtest/gtest.h>
+
+#include "fault_strategy.h"
+#include "testing.h"
+
+namespace sidestep::testing {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// `classic`, with its defects, and with a latency table of its own.
+class CustomClassic : public Selector {
+ public:
+  explicit CustomClassic(bool enabled)
+      : strategy_({.send_latency_fault_enable = enabled,
+                   .latency_max = {{200ms, 900ms}},
+                   .not_available_duration = {{1s, 7s}},
+                   .seed = 1}) {}
+
+  void set_route(const std::string& topic, const Route& route) override {
+    topics_.insert_or_assign(topic, TopicPublishInfo(strategy_, route));
+  }
+  void update(const std::string& broker, std::chrono::milliseconds latency, bool isolation, bool,
+              Time now) override {
+    strategy_.update_fault_item(broker, latency, isolation, now);
+  }
+  MessageQueue select(const std::string& topic, const std::string& last, Time now) override {
+    if (topic == "X") throw std::runtime_error("out of luck");
+    return strategy_.select_one_message_queue(topics_.at(topic), last, now);
+  }
+
+ private:
+  MQFaultStrategy<Classic> strategy_;
+  std::map<std::string, TopicPublishInfo<Classic>> topics_;
+};
+
+const SelectorFactory kFactory = [](bool on) { return std::make_unique<CustomClassic>(on); };
+const LatencyTable kTable{{200ms, 1s}, {900ms, 7s}};
+
+/// The guarantee that the corpus finds violated, or "none". Its script must fail again.
+std::string violated_with(const Options& options) {
+  const Checker checker(kFactory, options);
+  try {
+    checker.replay_corpus();
+  } catch (const Violation& violation) {
+    EXPECT_THROW(checker.replay(violation.script), Violation) << violation.what();
+    return violation.guarantee;
+  }
+  return "none";
+}
+
+template <class Error>
+std::string replay_error(const SelectorFactory& factory, const Options& options,
+                         const std::string& script = "case on\nroute X a 1\nselect X -") {
+  try {
+    Checker(factory, options).replay(script);
+  } catch (const Error& error) {
+    return error.what();
+  }
+  return "no error";
+}
+
+TEST(Checker, JudgesByTheTablesOfTheUser) {
+  EXPECT_EQ(violated_with({.rule = "classic", .latency_table = kTable}), "none");
+  EXPECT_EQ(violated_with({.rule = "classic"}), "returns");
+  EXPECT_EQ(violated_with({.rule = "classic", .latency_table = kTable, .failure_isolation = 8s}),
+            "avoids");
+}
+
+TEST(Checker, ReportsJavasDefectsOnRequest) {
+  EXPECT_EQ(violated_with({.rule = "classic", .latency_table = kTable, .fail_on_inherited = true}),
+            "moves-on");
+}
+
+TEST(Checker, ShowsTheMessageOfAnException) {
+  const std::string message = replay_error<Violation>(kFactory, {});
+  EXPECT_NE(message.find("^ an exception: out of luck"), std::string::npos) << message;
+}
+
+TEST(Checker, NamesInvalidInput) {
+  EXPECT_EQ(replay_error<InputError>({}, {}), "factory: must not be empty");
+  EXPECT_EQ(replay_error<InputError>([](bool) { return nullptr; }, {}),
+            "factory: returned no selector");
+  EXPECT_EQ(replay_error<InputError>(kFactory, {.latency_table = LatencyTable{{1s, -1ms}}}),
+            "latency_table: -1 ms is not from 0 to 24 hours");
+  EXPECT_EQ(replay_error<InputError>(kFactory, {.failure_isolation = 25h}),
+            "failure_isolation: 90000000 ms is not from 0 to 24 hours");
+  EXPECT_EQ(replay_error<InputError>(kFactory, {}, "case on\nselect T -"),
+            "line 2: the topic T has no route yet");
+}
+
+}  // namespace
+}  // namespace sidestep::testing

@@ -1,0 +1,27 @@
+// The inputs of the send vectors. The model supplies the expectations.
+#pragma once
+
+#include "model/send.h"
+
+namespace sidestep::testing {
+
+struct ScriptedOutcome {
+  std::string kind;  ///< a key of kOutcomesByName
+  std::int32_t code = 0;
+  model::Millis latency = 200;
+};
+
+struct SendCase {
+  std::string name;
+  std::vector<std::string> requirements;
+  std::vector<ScriptedOutcome> outcomes;  ///< the last one repeats
+  model::SendOptions options{};
+  /// Two defects affect almost every retry: `reachable` in modern, and the time limit in classic.
+  /// Only these cases expect them, so that a port which fixes them has few cases to skip.
+  bool expects_all_arguments = false;
+  std::int32_t brokers = 3;  ///< the selections take them in turn
+};
+
+std::vector<SendCase> send_cases(model::Behaviour rule);
+
+}  // namespace sidestep::testing

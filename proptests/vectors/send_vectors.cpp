@@ -1,0 +1,185 @@
+// The send vectors: runs each case on the model, and writes down the calls of its loop.
+#include <boost/json.hpp>
+
+#include "core/common/codes.h"
+#include "send_cases.h"
+#include "send_names.h"
+#include "support/text.h"
+#include "testing/java_release.h"
+#include "vectors.h"
+
+namespace sidestep::testing {
+namespace {
+
+namespace json = boost::json;
+
+const std::map<std::string, std::string> kFlagNotes{
+    {"AttemptWithoutTime",
+     "Java makes an attempt with 0 ms left, which isolates a healthy broker."},
+    {"ClientErrorIsolates", "Java isolates a broker for an error inside the client."},
+    {"InvalidResponseEscapes", "Java neither retries nor isolates after an invalid response."},
+    {"MessageErrorIsolates", "Java isolates a broker that rejects one invalid message."},
+    {"ReachableInverted",
+     "Java marks a broker unreachable if it responds with an error, but not if it is down."},
+    {"ReachableWithoutResponse", "Java marks a broker reachable without having heard from it."},
+    {"StoreStatusLost", "Java reports an error although it knows that a broker has the message."},
+    {"TimeoutPerAttempt", "Java gives each attempt the whole timeout, so a send can exceed it."},
+    {"TransientCodeNotRetried", "Java gives up although another broker could take the message."}};
+
+/// One send of the model. Isolation is off, so that the selections return a, b, c in turn.
+class RecordedSend {
+ public:
+  RecordedSend(model::Behaviour rule, const SendCase& test)
+      : test_(test),
+        is_modern_(rule == model::modern),
+        requirements_(test.requirements.begin(), test.requirements.end()) {
+    std::map<std::string, std::int32_t> route;
+    for (std::int32_t i = 0; i < test.brokers; ++i) route[broker(i)] = 1;
+    model::Topic topic(route);
+    model::Strategy strategy{rule, false, [&] { return test.brokers - 1; }, {}};
+    strategy.on_select = std::bind_front(&RecordedSend::record_select, this);
+    strategy.on_update = std::bind_front(&RecordedSend::record_update, this);
+
+    model::Send send(strategy, topic, test.options);
+    while (!send.end) {
+      outcome_ = test.outcomes[std::min(outcomes_.size(), test.outcomes.size() - 1)];
+      record_attempt(send.attempt);
+      strategy.now += outcome_.latency;
+      send.report(strategy, topic, kOutcomesByName.at(outcome_.kind), outcome_.code);
+    }
+    record_result(*send.end);
+  }
+
+  const std::set<std::string>& flags() const { return flags_; }
+
+  json::object to_json() const {
+    return {{"name", test_.name},
+            {"requirements", json::value_from(requirements_)},
+            {"flags", json::value_from(flags_)},
+            {"options", options()},
+            {"selections", selections_},
+            {"outcomes", outcomes_},
+            {"expectedCalls", calls_},
+            {"expectedResult", result_}};
+  }
+
+ private:
+  std::string broker(std::ptrdiff_t selection) const {
+    return {static_cast<char>('a' + selection % test_.brokers)};
+  }
+
+  json::object options() const {
+    const model::SendOptions& given = test_.options;
+    json::object all{{"mode", given.oneway  ? "oneway"
+                              : given.queue ? "named"
+                                            : "sync"},
+                     {"sendMsgTimeout", given.timeout},
+                     {"retryTimesWhenSendFailed", given.retries},
+                     {"retryAnotherBrokerWhenNotStoreOK", given.retry_not_ok}};
+    if (given.cap) all["sendMsgMaxTimeoutPerRequest"] = *given.cap;
+    return all;
+  }
+
+  void record_select(const std::string& last, bool reset) {
+    json::object call{{"call", "select"}, {"lastBroker", nullptr}};
+    if (!last.empty()) call["lastBroker"] = last;
+    if (is_modern_) call["resetIndex"] = reset;
+    if (is_modern_ && reset) requirements_.insert("SL-28");
+    calls_.push_back(call);
+    selections_.emplace_back(broker(std::ssize(selections_)));
+  }
+
+  void record_attempt(const model::Send::Attempt& attempt) {
+    json::object call{{"call", "send"}, {"broker", attempt.queue.broker}};
+    const bool exceeds_timeout = attempt.start + attempt.timeout > test_.options.timeout;
+    if (!exceeds_timeout || expects_defect("TimeoutPerAttempt"))
+      call["timeLimitMs"] = attempt.timeout;
+    if (attempt.start >= test_.options.timeout)
+      flags_.insert(is_modern_ ? "AttemptWithoutTime" : "TimeoutPerAttempt");
+    calls_.push_back(call);
+
+    json::object outcome{{"kind", outcome_.kind}};
+    if (outcome_.kind == "stored" || outcome_.kind == "error_code") outcome["code"] = outcome_.code;
+    outcome["latencyMs"] = outcome_.latency;
+    outcomes_.push_back(outcome);
+    if (outcome_.kind == "stored") is_stored_ = true;
+  }
+
+  void record_update(const std::string& name, Millis latency, bool isolation, bool reachable) {
+    json::object call{
+        {"call", "update"}, {"broker", name}, {"latencyMs", latency}, {"isolation", isolation}};
+    const char* const defect = isolation ? "ReachableInverted" : "ReachableWithoutResponse";
+    if (is_modern_ && (outcome_.kind == "stored" || expects_defect(defect)))
+      call["reachable"] = reachable;
+    if (isolation && outcome_.kind == "client_error") flags_.insert("ClientErrorIsolates");
+    if (outcome_.code == core::kMessageIllegal) flags_.insert("MessageErrorIsolates");
+    calls_.push_back(call);
+  }
+
+  void record_result(model::Send::End end) {
+    result_["kind"] = kResultNames.at(end.ending);
+    using enum core::Ending;
+    if (has_code(end.ending)) result_["code"] = end.code;
+    if (end.ending == unchecked) flags_.insert("InvalidResponseEscapes");
+    if (end.ending != stored && is_stored_) flags_.insert("StoreStatusLost");
+    const std::set transient{core::kSystemBusy, core::kFlowControl, core::kGoAway};
+    if (end.ending == broker_error && transient.contains(end.code))
+      flags_.insert("TransientCodeNotRetried");
+  }
+
+  /// Whether the case expects an argument that depends on this defect. If so, it gets the flag.
+  bool expects_defect(const char* flag) {
+    if (test_.expects_all_arguments) flags_.insert(flag);
+    return test_.expects_all_arguments;
+  }
+
+  const SendCase& test_;
+  bool is_modern_;
+  ScriptedOutcome outcome_;  ///< of the latest attempt
+  bool is_stored_ = false;
+  std::set<std::string> requirements_, flags_;
+  json::array selections_, outcomes_, calls_;
+  json::object result_;
+};
+
+/// Formats for reading, which Boost.JSON cannot: a short, flat object or array takes one line.
+std::string pretty(const json::value& value, const std::string& indent = "") {
+  constexpr std::size_t kMaxLine = 120;
+  if (value.is_primitive()) return json::serialize(value);
+  const std::string inner = indent + "  ";
+  std::vector<std::string> parts;
+  if (value.is_object()) {
+    for (const auto& member : value.get_object())
+      parts.push_back(json::serialize(member.key()) + ": " + pretty(member.value(), inner));
+  } else {
+    for (const json::value& element : value.get_array()) parts.push_back(pretty(element, inner));
+  }
+  std::string body = support::join(parts, ", ");
+  if (body.size() > kMaxLine || (parts.size() > 1 && body.starts_with('{')))
+    body = "\n" + inner + support::join(parts, ",\n" + inner) + "\n" + indent;
+  return value.is_object() ? "{" + body + "}" : "[" + body + "]";
+}
+
+}  // namespace
+
+std::string send_vectors(const std::string& rule_name) {
+  const JavaRelease release = java_release(rule_name);
+  json::array cases;
+  json::object notes;
+  for (const SendCase& test : send_cases(release.behaviour)) {
+    const RecordedSend send(release.behaviour, test);
+    cases.push_back(send.to_json());
+    for (const std::string& flag : send.flags()) notes[flag] = kFlagNotes.at(flag);
+  }
+  const json::object file{
+      {"description", "Test vectors for the send loop of the rule " + rule_name},
+      {"javaRelease", release.name},
+      {"version", kVersion},
+      {"license", kLicense},
+      {"format", kFormat},
+      {"flags", notes},
+      {"cases", cases}};
+  return pretty(file) + "\n";
+}
+
+}  // namespace sidestep::testing

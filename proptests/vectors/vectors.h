@@ -1,0 +1,17 @@
+// The contents of the files in spec/vectors. Format: spec/vectors/README.md.
+#pragma once
+
+#include <string>
+
+namespace sidestep::testing {
+
+/// The header of each file has these.
+inline constexpr const char* kVersion = "sidestep " SIDESTEP_VERSION;
+inline constexpr const char* kLicense = "Apache-2.0";
+inline constexpr const char* kFormat = "see spec/vectors/README.md in sidestep";
+
+/// `rule_name` is "classic" or "modern".
+std::string selection_vectors(const std::string& rule_name);
+std::string send_vectors(const std::string& rule_name);
+
+}  // namespace sidestep::testing

@@ -1,0 +1,142 @@
+// The scenarios that run first. They also open the selection vectors in spec/vectors.
+#include <algorithm>
+
+#include "testing/scenario.h"
+
+namespace sidestep::testing {
+
+namespace {
+
+const std::string kA = broker_name(0), kB = broker_name(1), kC = broker_name(2),
+                  kD = broker_name(3);
+const SetRoute kTwoBrokers{"T", {{kA, 1}, {kB, 1}}};
+const SetRoute kThreeBrokers{"T", {{kA, 2}, {kB, 1}, {kC, 2}}};
+const Rounds kFirstAttempts{{"T"}};
+
+Update fails(const std::string& broker) { return {broker, kFast, true}; }
+Update is_down(const std::string& broker) { return {broker, kFast, true, false}; }
+Rounds retries_after(const std::string& broker) { return {{"T"}, broker}; }
+
+/// Looks at the start of the isolation, 1 ms before its end, and at its end.
+Scenario isolation(const Update& update, Millis duration) {
+  Scenario scenario{true, {kTwoBrokers, update, kFirstAttempts}};
+  if (duration > 0)
+    scenario.steps.insert(scenario.steps.end(),
+                          {Wait{duration - 1}, kFirstAttempts, Wait{1}, kFirstAttempts});
+  return scenario;
+}
+
+std::vector<NamedScenario> edges_of_the_tables(const IsolationRule& rule) {
+  std::vector<NamedScenario> scenarios;
+  for (const auto& level : rule.levels) {
+    for (const Millis latency : {level.first - 1, level.first}) {
+      if (latency < 0) continue;
+      scenarios.push_back({"a latency of " + std::to_string(latency) + " ms",
+                           isolation({kA, latency}, rule.after_latency(latency))});
+    }
+  }
+  scenarios.push_back({"a failed attempt", isolation(fails(kA), rule.after_failure)});
+  return scenarios;
+}
+
+std::vector<NamedScenario> situations(const IsolationRule& rule) {
+  const Wait whole{rule.after_failure}, half{rule.after_failure / 2};
+  const SetRoute other_topic{"U", {{kC, 1}, {kD, 1}}};
+  SetRoute many_brokers{"T", {}};
+  for (int i = 0; i < 12; ++i) many_brokers.brokers.push_back({broker_name(i), 1});
+  Scenario only_one_is_left{true, {many_brokers}};
+  for (int i = 0; i < 11; ++i) only_one_is_left.steps.emplace_back(fails(broker_name(i)));
+  only_one_is_left.steps.emplace_back(kFirstAttempts);
+
+  return {
+      {"one queue",
+       {true, {SetRoute{"T", {{kA, 1}}}, kFirstAttempts, fails(kA), retries_after(kA)}}},
+      {"brokers with unequal numbers of queues",
+       {true, {SetRoute{"T", {{kA, 1}, {kB, 4}}}, kFirstAttempts}}},
+      {"two topics in turn", {true, {kTwoBrokers, other_topic, Rounds{{"T", "U"}}}}},
+      {"sendLatencyFaultEnable is off",
+       {false, {kThreeBrokers, fails(kA), kFirstAttempts, retries_after(kA)}}},
+      {"a retry while no broker is isolated", {true, {kThreeBrokers, retries_after(kA)}}},
+      {"a retry after a failure", {true, {kThreeBrokers, fails(kA), retries_after(kA)}}},
+      {"a retry while another broker is isolated",
+       {true, {kThreeBrokers, fails(kA), fails(kB), retries_after(kA)}}},
+      {"a retry after a healthy broker while another is isolated",
+       {true, {kThreeBrokers, fails(kB), retries_after(kA)}}},
+      {"a fast response during an isolation",
+       {true, {kTwoBrokers, fails(kA), Update{kA, kFast}, kFirstAttempts}}},
+      {"a slow response during an isolation",
+       {true, {kTwoBrokers, fails(kA), Update{kA, 550}, half, kFirstAttempts}}},
+      {"a second failure during an isolation",
+       {true,
+        {kTwoBrokers, fails(kA), half, fails(kA), half, kFirstAttempts, half, kFirstAttempts}}},
+      {"all brokers fail, and return",
+       {true,
+        {kThreeBrokers, fails(kA), fails(kB), fails(kC), kFirstAttempts, whole, kFirstAttempts}}},
+      {"all brokers fail, and one is reachable",
+       {true,
+        {kThreeBrokers, is_down(kA), fails(kB), is_down(kC), kFirstAttempts, retries_after(kA)}}},
+      {"a broker becomes reachable again",
+       {true, {kTwoBrokers, is_down(kA), is_down(kB), fails(kA), kFirstAttempts}}},
+      {"a fast response makes a broker reachable again",
+       {true, {kTwoBrokers, is_down(kA), is_down(kB), Update{kA, kFast}, kFirstAttempts}}},
+      {"an isolated broker becomes unreachable",
+       {true, {kTwoBrokers, fails(kA), fails(kB), is_down(kA), kFirstAttempts}}},
+      {"a retry leaves a failed broker for a slow one",
+       {true, {SetRoute{"T", {{kA, 4}, {kB, 1}}}, Update{kB, 550}, fails(kA), retries_after(kA)}}},
+      {"first attempts and retries alternate",
+       {true,
+        {SetRoute{"T", {{kA, 1}, {kB, 4}}}, fails(kA),
+         Rounds{.topics = {"T"}, .last = kA, .alternates = true}}}},
+      {"an unreachable broker returns",
+       {true, {kTwoBrokers, is_down(kA), kFirstAttempts, whole, kFirstAttempts}}},
+      {"an isolation holds for all topics",
+       {true, {kTwoBrokers, SetRoute{"U", {{kA, 1}, {kC, 1}}}, fails(kA), Rounds{{"U", "T"}}}}},
+      {"all brokers of another topic fail",
+       {true,
+        {kTwoBrokers, other_topic, fails(kA), fails(kC), fails(kD), Rounds{{"U"}},
+         kFirstAttempts}}},
+      {"an isolation outlasts a new route",
+       {true, {kTwoBrokers, fails(kA), kThreeBrokers, kFirstAttempts}}},
+      {"a route shrinks", {true, {kThreeBrokers, kFirstAttempts, kTwoBrokers, kFirstAttempts}}},
+      {"a broker with many queues fails",
+       {true, {SetRoute{"T", {{kA, 40}, {kB, 1}}}, fails(kA), kFirstAttempts}}},
+      {"a broker with half of the queues fails",
+       {true, {SetRoute{"T", {{kA, 8}, {kB, 8}}}, fails(kA), kFirstAttempts}}},
+      {"the only broker fails",
+       {true, {SetRoute{"T", {{kA, 6}}}, fails(kA), kFirstAttempts, is_down(kA), kFirstAttempts}}},
+      {"the only broker is slow, and has 4 queues",
+       {true, {SetRoute{"T", {{kA, 4}}}, Update{kA, 600}, kFirstAttempts}}},
+      {"the only broker fails, and has 70 queues",
+       {true, {SetRoute{"T", {{kA, 70}}}, fails(kA), kFirstAttempts, is_down(kA), kFirstAttempts}}},
+      {"one broker's name is a prefix of the other's",
+       {true, {kTwoBrokers, retries_after(kA), retries_after(kB), fails(kB), kFirstAttempts}}},
+      {"retries after all brokers have returned",
+       {true,
+        {kTwoBrokers, fails(kA), Update{kB, 100, true}, kFirstAttempts, whole, retries_after(kA)}}},
+      {"a failure takes long", isolation({kA, 20000, true}, rule.after_failure)},
+      {"a broker loses and gains queues",
+       {true,
+        {SetRoute{"T", {{kA, 3}, {kB, 1}}}, kFirstAttempts, SetRoute{"T", {{kA, 1}, {kB, 3}}},
+         kFirstAttempts}}},
+      {"one of twelve brokers is left", only_one_is_left},
+  };
+}
+
+bool is_wait(const Step& step) {
+  const auto* call = std::get_if<Call>(&step);
+  return call != nullptr && std::holds_alternative<Wait>(*call);
+}
+
+}  // namespace
+
+std::vector<NamedScenario> fixed_scenarios(const IsolationRule& rule, bool has_clock) {
+  std::vector<NamedScenario> scenarios = edges_of_the_tables(rule);
+  std::ranges::move(situations(rule), std::back_inserter(scenarios));
+  if (has_clock) return scenarios;
+  for (auto& [name, scenario] : scenarios)
+    scenario.steps.erase(std::ranges::find_if(scenario.steps, is_wait), scenario.steps.end());
+  std::erase_if(scenarios, [](const NamedScenario& named) { return !script_of(named.scenario); });
+  return scenarios;
+}
+
+}  // namespace sidestep::testing

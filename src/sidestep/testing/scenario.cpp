@@ -1,0 +1,133 @@
+#include "testing/scenario.h"
+
+#include <algorithm>
+
+namespace sidestep::testing {
+
+namespace {
+
+using Routes = std::map<std::string, std::vector<Broker>>;
+
+bool add_rounds(std::vector<Call>& calls, const Rounds& rounds, const Routes& routes) {
+  std::size_t most_queues = 0;
+  for (const std::string& topic : rounds.topics) {
+    if (!routes.contains(topic)) return false;
+    most_queues = std::max(most_queues, queues_of(routes.at(topic)).size());
+  }
+  const std::size_t turns = most_queues * (rounds.alternates ? kRoundsWithRetries : kRounds);
+  for (std::size_t turn = 0; turn < turns; ++turn) {
+    if (turn > 0 && !rounds.responding.empty())
+      calls.emplace_back(Update{rounds.responding, kFast});
+    for (const std::string& topic : rounds.topics) {
+      if (rounds.alternates) calls.emplace_back(Select{topic});
+      calls.emplace_back(Select{topic, rounds.last});
+    }
+  }
+  return true;
+}
+
+bool is_routed(const Routes& routes, const std::string& broker) {
+  return std::ranges::any_of(routes, [&](const auto& route) {
+    return std::ranges::count(route.second, broker, &Broker::name) > 0;
+  });
+}
+
+bool is_a_last_broker(const Scenario& scenario, const std::string& broker) {
+  return std::ranges::any_of(scenario.steps, [&](const Step& step) {
+    if (const auto* rounds = std::get_if<Rounds>(&step)) return rounds->last == broker;
+    const auto* select = std::get_if<Select>(&std::get<Call>(step));
+    return select != nullptr && select->last == broker;
+  });
+}
+
+std::vector<Step> simpler_routes(const Scenario& scenario, const SetRoute& route) {
+  std::vector<Step> steps;
+  for (std::size_t i = 0; i < route.brokers.size() && route.brokers.size() > 1; ++i) {
+    // A retry after a broker that is in no route would make a strange scenario.
+    if (is_a_last_broker(scenario, route.brokers[i].name)) continue;
+    SetRoute fewer = route;
+    fewer.brokers.erase(fewer.brokers.begin() + static_cast<std::ptrdiff_t>(i));
+    steps.emplace_back(fewer);
+  }
+  for (std::size_t i = 0; i < route.brokers.size(); ++i) {
+    const std::int32_t queues = route.brokers[i].queues;
+    for (const std::int32_t smaller : std::set{1, 2, 3, queues / 2, queues - 1}) {
+      if (smaller < 1 || smaller >= queues) continue;
+      SetRoute fewer = route;
+      fewer.brokers[i].queues = smaller;
+      steps.emplace_back(fewer);
+    }
+  }
+  return steps;
+}
+
+std::vector<Step> simpler_steps(const Scenario& scenario, const Step& step) {
+  if (const auto* rounds = std::get_if<Rounds>(&step)) {
+    return {Rounds{{rounds->topics.front()}, rounds->last, rounds->responding},
+            Rounds{{rounds->topics.back()}, rounds->last, rounds->responding},
+            Rounds{rounds->topics, "", rounds->responding}, Rounds{rounds->topics, rounds->last}};
+  }
+  const Call& call = std::get<Call>(step);
+  if (const auto* route = std::get_if<SetRoute>(&call)) return simpler_routes(scenario, *route);
+  if (const auto* select = std::get_if<Select>(&call)) return {Select{select->topic}};
+  if (const auto* update = std::get_if<Update>(&call)) {
+    return {Update{update->broker, kFast, update->failed, update->reachable},
+            Update{update->broker, update->latency, update->failed, true}};
+  }
+  return {};
+}
+
+}  // namespace
+
+std::string broker_name(int number) {
+  return std::string("broker-") + static_cast<char>('a' + number / 2) +
+         (number % 2 == 0 ? "" : "2");
+}
+
+std::optional<Script> script_of(const Scenario& scenario) {
+  Script script{scenario.send_latency_fault_enable, {}};
+  Routes routes;
+  std::set<std::string> updated;
+  for (const Step& step : scenario.steps) {
+    if (const auto* rounds = std::get_if<Rounds>(&step)) {
+      if (!add_rounds(script.calls, *rounds, routes)) return std::nullopt;
+      if (!rounds->responding.empty()) updated.insert(rounds->responding);
+      continue;
+    }
+    const Call& call = script.calls.emplace_back(std::get<Call>(step));
+    if (const auto* update = std::get_if<Update>(&call)) updated.insert(update->broker);
+    if (const auto* select = std::get_if<Select>(&call); select && !routes.contains(select->topic))
+      return std::nullopt;
+    if (const auto* route = std::get_if<SetRoute>(&call)) {
+      for (const Broker& broker : route->brokers)
+        if (updated.contains(broker.name) && !is_routed(routes, broker.name)) return std::nullopt;
+      routes[route->topic] = route->brokers;
+    }
+  }
+  if (script.calls.empty() || !std::holds_alternative<Select>(script.calls.back()))
+    return std::nullopt;
+  return script;
+}
+
+Scenario scenario_of(const Script& script) {
+  Scenario scenario{script.send_latency_fault_enable, {script.calls.begin(), script.calls.end()}};
+  if (!script_of(scenario))
+    throw InputError("a broker returns to the routes after it had an update and left them");
+  return scenario;
+}
+
+std::vector<Scenario> simpler_scenarios(const Scenario& scenario) {
+  std::vector<Scenario> scenarios;
+  // From the end, because the steps after a breach can always go.
+  for (std::size_t i = scenario.steps.size(); i-- > 0;) {
+    std::vector<Step>& fewer = scenarios.emplace_back(scenario).steps;
+    fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(i));
+  }
+  for (std::size_t i = scenario.steps.size(); i-- > 0;) {
+    for (const Step& simpler : simpler_steps(scenario, scenario.steps[i]))
+      if (simpler != scenario.steps[i]) scenarios.emplace_back(scenario).steps[i] = simpler;
+  }
+  return scenarios;
+}
+
+}  // namespace sidestep::testing
