@@ -115,7 +115,7 @@ int main(int argc, char** argv) {
   }
   Settings settings;
   settings.name_servers = argv[1];
-  settings.log = [](const std::string& line) { std::cerr << line << "\n"; };
+  settings.log = [](const auto& record) { std::cerr << record << "\n"; };
   if (std::getenv("SECRET_KEY")) secure(settings);
   if (std::getenv("JAVA_RULE")) use_java_rule(settings);
   Producer producer(settings);

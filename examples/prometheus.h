@@ -1,4 +1,4 @@
-// A producer's counters in the text format of Prometheus.
+// A producer's counters in the text format of Prometheus. alerts.yml has rules for them.
 #pragma once
 
 #include <sidestep/producer/producer.h>
@@ -8,31 +8,65 @@
 #include <sstream>
 #include <string>
 
-/// Servers choose the names of brokers, so a name may contain a line break.
-inline std::string one_line(std::string name) {
-  std::ranges::replace(name, '\n', ' ');
-  return name;
+/// `name="value"`. Servers choose the names of brokers, so a value may contain a line break.
+inline std::string label(const char* name, std::string value) {
+  std::ranges::replace(value, '\n', ' ');
+  std::ostringstream out;
+  out << name << '=' << std::quoted(value);
+  return out.str();
 }
 
 inline std::string prometheus(const sidestep::producer::Counters& counters) {
   std::ostringstream out;
-  out << "# TYPE rocketmq_failed_total counter\n";
-  for (const auto& [kind, count] : counters.failed)
-    out << "rocketmq_failed_total{kind=\"" << sidestep::producer::text(kind) << "\"} " << count
-        << "\n";
-  out << "# TYPE rocketmq_attempts_total counter\nrocketmq_attempts_total " << counters.attempts
-      << "\n";
-  out << "# TYPE rocketmq_in_flight gauge\nrocketmq_in_flight " << counters.in_flight
-      << "\n# TYPE rocketmq_isolated gauge\n";
-  for (const auto& broker : counters.isolated)
-    out << "rocketmq_isolated{broker=" << std::quoted(one_line(broker)) << "} 1\n";
-  // rocketmq_sent_ms_count is the number of sends without an error
-  out << "# TYPE rocketmq_sent_ms histogram\n";
+  out.imbue(std::locale::classic());
+  out.precision(15);
+  std::string metric;
+  const auto declare = [&](const std::string& name, const char* type, const char* help) {
+    metric = "rocketmq_producer_" + name;
+    out << "# HELP " << metric << ' ' << help << "\n# TYPE " << metric << ' ' << type << '\n';
+  };
+  const auto sample = [&](const std::string& labels, auto value, const char* suffix = "") {
+    out << metric << suffix << (labels.empty() ? "" : '{' + labels + '}') << ' ' << value << '\n';
+  };
+
+  declare("pending_sends", "gauge", "Sends that have not ended.");
+  sample("", counters.in_flight);
+
+  // Each series starts at 0, because increase() would miss the first failure otherwise.
+  declare("failed_sends_total", "counter", "Sends that ended with an error.");
+  using sidestep::producer::SendErrorKind;
+  for (int number = 0; number <= static_cast<int>(SendErrorKind::forked); ++number) {
+    const auto kind = static_cast<SendErrorKind>(number);
+    sample(label("kind", text(kind)),
+           counters.failed.contains(kind) ? counters.failed.at(kind) : 0);
+  }
+
+  declare("send_duration_seconds", "histogram", "Duration of the successful sends.");
   for (std::size_t i = 0; i < counters.took.size(); ++i)
-    out << "rocketmq_sent_ms_bucket{le=\"" << counters.kBounds[i] << "\"} " << counters.took[i]
-        << "\n";
-  out << "rocketmq_sent_ms_bucket{le=\"+Inf\"} " << counters.sent << "\n";
-  out << "rocketmq_sent_ms_sum " << counters.total_time.count() << "\nrocketmq_sent_ms_count "
-      << counters.sent << "\n";
+    out << metric << "_bucket{le=\"" << static_cast<double>(counters.kBounds[i]) / 1000 << "\"} "
+        << counters.took[i] << '\n';
+  sample(label("le", "+Inf"), counters.sent, "_bucket");
+  sample("", std::chrono::duration<double>(counters.total_time).count(), "_sum");
+  sample("", counters.sent, "_count");
+
+  declare("attempts_total", "counter", "Attempts that have ended.");
+  for (const auto& [name, broker] : counters.brokers)
+    for (const auto& [status, count] : broker.attempts)
+      sample(label("broker", name) + ',' + label("outcome", text(status)), count);
+
+  declare("hedges_total", "counter", "Attempts made while another broker had not responded.");
+  for (const auto& [name, broker] : counters.brokers) sample(label("broker", name), broker.hedges);
+
+  declare("requests_in_flight", "gauge", "Attempts that wait for a connection or a response.");
+  for (const auto& [name, broker] : counters.brokers)
+    sample(label("broker", name), broker.in_flight);
+
+  declare("broker_isolated", "gauge", "Whether the producer avoids the broker.");
+  for (const auto& [name, broker] : counters.brokers)
+    sample(label("broker", name), broker.isolated);
+
+  declare("broker_health", "gauge", "1 for the current state of the broker.");
+  for (const auto& [name, broker] : counters.brokers)
+    sample(label("broker", name) + ',' + label("state", text(broker.health)), 1);
   return out.str();
 }

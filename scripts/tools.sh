@@ -6,11 +6,13 @@ CLANG_FORMAT_VERSION=19
 BLACK_VERSION=23.1.0
 OLDEST_CLANG=16
 
+is_debian_12() { grep -qs '^VERSION_CODENAME=bookworm' /etc/os-release; }
+
 # The Debian packages of a group.
 packages() {
   local boost="" llvm=""
   # The defaults of Debian 12 are too old: Clang 14, and Boost 1.74 without Boost.JSON.
-  if grep -qs '^VERSION_CODENAME=bookworm' /etc/os-release; then boost=1.81 llvm=-$OLDEST_CLANG; fi
+  if is_debian_12; then boost=1.81 llvm=-$OLDEST_CLANG; fi
   case $1 in
     compiler) echo cmake make ninja-build g++ ;;
     reference) packages compiler; echo libboost{,-json}$boost-dev libgtest-dev librapidcheck-dev ;;
@@ -26,6 +28,7 @@ packages() {
     python) echo python3 ;;
     bench) echo libbenchmark-dev ;;
     cover) echo gcovr ;;
+    promtool) echo promtool ;;
     venv) echo python3 python3-venv ;;
     faults) echo nftables strace iproute2 ;;  # for the real servers of tests/external/clients
     proof) echo clang$llvm coq ocaml-nox ocaml-findlib ;;
@@ -44,7 +47,7 @@ packages() {
 # The program that we run from a package, if any. CMake reports missing compilers and libraries.
 program_of() {
   case $1 in
-    cmake | git | python3 | gcovr | npm | chromium | strace | mmdebstrap) echo "$1" ;;
+    cmake | git | python3 | gcovr | npm | chromium | strace | mmdebstrap | promtool) echo "$1" ;;
     ninja-build | cargo-web | gnuplot-nox) echo "${1%-*}" ;;
     maven) echo mvn ;;
     default-jdk-headless) echo javac ;;
@@ -99,6 +102,17 @@ need() {
 
 # need_programs PROGRAM…: for compilers and interpreters, which may come from anywhere. Each has a group of its name.
 need_programs() { local program; for program; do has "$program" || need "$program"; done; }
+
+# Debian 12 has promtool only in the package of the server. Installing that would start a daemon, so it is only unpacked.
+find_promtool() {
+  export PATH=$PATH:$PWD/build/promtool/usr/bin
+  if ! has promtool && is_debian_12 && can_install; then
+    as_root apt-get -qq -o Acquire::Retries=3 update
+    mkdir -p build/promtool
+    (cd build/promtool && apt-get -qq -o Acquire::Retries=3 download prometheus && dpkg-deb -x prometheus_*.deb .)
+  fi
+  need_programs promtool
+}
 
 # The major version of a program of Clang, or 0 if it is none.
 clang_version() {

@@ -10,6 +10,7 @@ import re
 import signal
 import subprocess
 import sys
+import tempfile
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path.append(os.path.join(HERE, "../external/real_servers"))
@@ -22,7 +23,7 @@ PRINTED = {
     "send": r"(?:[ab]/\d after 1 attempt\(s\)\n){10}",
     "await": r"stored on [ab]\n",
 }
-STORED = 22 + 10000 + len(service.LINES)  # the manual also sends in bulk
+STORED = 23 + 10000 + len(service.LINES)  # the manual also sends in bulk
 
 
 def check_blocking_producer(sidestep, program):
@@ -58,6 +59,19 @@ def check_blocking_producer(sidestep, program):
                 yield f"blocking_producer printed with {rule}: {done.stdout}{done.stderr}"
 
 
+def check_service(program, address):
+    """A failed line sets the exit code, a last line needs no newline, and promtool accepts the
+    metrics and the alerts."""
+    with tempfile.TemporaryDirectory() as folder:
+        file = os.path.join(folder, "service.prom")
+        done = subprocess.run([program, address, "T", file], input=" no key\nlast line", capture_output=True, text=True, timeout=60)
+        if (done.returncode, done.stdout) != (1, "not stored:  no key\nstored: last line\n"):
+            yield f"the service ended with code {done.returncode}: {done.stdout}{done.stderr}"
+        with open(file) as metrics:
+            subprocess.run(["promtool", "check", "metrics"], stdin=metrics, check=True)
+    subprocess.run(["promtool", "check", "rules", f"{HERE}/../../examples/alerts.yml"], check=True)
+
+
 def main():
     sidestep, folder = sys.argv[1:]
     complaints = list(check_blocking_producer(sidestep, os.path.join(folder, "blocking_producer")))
@@ -79,6 +93,7 @@ def main():
                         f"the example {name} ended with code {done.returncode} and this output:"
                         f" {done.stdout}{done.stderr}"
                     )
+            complaints += check_service(os.path.join(folder, "service"), address)
             complaints += service.run(
                 os.path.join(folder, "service"), address, "T", servers.send_signal
             )

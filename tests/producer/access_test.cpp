@@ -180,7 +180,8 @@ TEST(Access, TheLogShowsNoSecret) {
   std::string logged;
   SimCluster sim(1, 1);
   sim.start({.credentials = Credentials{"me", "hidden-1", "hidden-2"},
-             .log = [&logged](const std::string& line) { logged += line; }});
+             .log = [&logged](const auto& record) { logged += record.text; },
+             .log_level = producer::LogLevel::debug});
   EXPECT_TRUE(sim.send().ok());
   const auto refuse = [](const protocol::Command&) {
     return Reaction{.kind = Reaction::Kind::refuse, .remark = "check signature failed."};

@@ -32,6 +32,29 @@ struct TwoSends {
   }
 };
 
+// [PR-116]
+TEST(Cancellation, EndsTheWaitOfAFlushAndTheSendsOfAShutdown) {
+  boost::asio::cancellation_signal signal;
+  int completions = 0;
+  const auto token = boost::asio::bind_cancellation_slot(signal.slot(), [&] { ++completions; });
+  SimCluster sim(1);
+  sim.start();
+  sim.broker(0).freeze(true);
+  const auto results = sim.stream(1, 10);
+
+  sim.producer->async_flush(token);
+  signal.emit(boost::asio::cancellation_type::terminal);
+  sim.environment.run_for(1);
+  EXPECT_EQ(completions, 1);
+  EXPECT_TRUE(results->empty());
+
+  sim.producer->async_shutdown(token);
+  signal.emit(boost::asio::cancellation_type::terminal);
+  sim.environment.run_for(1000);
+  EXPECT_EQ(completions, 2);
+  EXPECT_EQ(results->at(0).error.value().kind, SendErrorKind::cancelled);
+}
+
 TEST(Cancellation, EndsOnlyTheSendThatWasMeant) {
   TwoSends fixture;
   fixture.sim.start();

@@ -13,7 +13,7 @@ class DirectClient {
       : environment_(&environment),
         timeout_(settings.timeout),
         queue_(settings, [] {}),
-        instance_(environment, queue_, settings, {{10, 0, 0, 1}, 7, 42}) {
+        instance_(environment, queue_, monitor_, settings, {{10, 0, 0, 1}, 7, 42}) {
     queue_.open();
     set_name_servers(std::move(name_servers));
   }
@@ -44,6 +44,7 @@ class DirectClient {
   producer::Environment* environment_;
   Duration timeout_;
   producer::SendQueue queue_;
+  producer::BrokerMonitor monitor_;
   producer::ClientInstance instance_;
 };
 

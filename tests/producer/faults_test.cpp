@@ -114,8 +114,8 @@ TEST(Faults, BrokersThatRefuseEverythingAreIsolated) {
       on_messages(sim.broker(i), {.kind = Reaction::Kind::refuse, .code = code});
     sim.start();
     EXPECT_EQ(failures(send_at_intervals(sim, 600, 20)), 0) << code;
-    EXPECT_EQ(sim.producer->counters().isolated, (std::set<std::string>{"a", "b", "c"})) << code;
-    EXPECT_LE(sim.producer->counters().attempts, 615U) << code;
+    EXPECT_EQ(sim.isolated(), "abc") << code;
+    EXPECT_LE(sim.attempts(), 615U) << code;
   }
 }
 

@@ -43,9 +43,7 @@ struct JavaCluster : WatchedCluster {
   /// The isolated brokers after so many ms. The producer looks once a second.
   std::string isolated_after(Millis wait) {
     sim.environment.run_for(wait);
-    std::string all;
-    for (const std::string& name : sim.producer->counters().isolated) all += name;
-    return all;
+    return sim.isolated();
   }
 };
 

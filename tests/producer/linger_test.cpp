@@ -126,7 +126,7 @@ TEST(Linger, WhatABatchCannotHoldGoesAloneAndAtOnce) {
 
 // [PR-46]
 TEST(Linger, APropertyThatBrokersIgnoreInABatchIsNeverBatched) {
-  for (const std::string name : {"__LITE_TOPIC", "_SYS_MSG_PRIORITY_"}) {
+  for (const std::string name : {"__LITE_TOPIC", "_SYS_MSG_PRIORITY_", "INNER_MULTI_DISPATCH"}) {
     Lingering fixture;
     for (const char* body : {"1", "2"})
       fixture.send({.topic = "T", .body = body, .properties = {{name, "1"}}});

@@ -32,6 +32,34 @@ struct OneBroker : test_cluster::Cluster {
   producer::Settings settings() const { return {.name_servers = name_servers()}; }
 };
 
+// [PR-116]
+TEST(Teardown, ALimitEndsTheWaitForAContextThatNobodyRuns) {
+  for (const bool is_stopped : {true, false}) {
+    OneBroker servers;
+    boost::asio::io_context context;
+    producer::Producer producer(context.get_executor(), servers.settings());
+    producer.start();
+    producer.async_send({.topic = "T", .body = "x"}, [](const SendResult&) {});
+    if (is_stopped) context.stop();
+    EXPECT_FALSE(producer.flush(10ms));
+    producer.shutdown(10ms);
+    EXPECT_EQ(producer.pending(), 1U);
+    context.restart();
+    context.run();
+    EXPECT_EQ(producer.pending(), 0U);
+  }
+}
+
+// [PR-116]
+TEST(Teardown, BlockingCallsThrowOnTheProducersExecutor) {
+  boost::asio::io_context context;
+  EXPECT_THROW(producer::Producer(boost::asio::make_strand(context), {}), producer::SettingsError);
+  EXPECT_THROW(producer::Producer(boost::asio::any_io_executor(), {}), producer::SettingsError);
+  producer::Producer producer(context.get_executor(), {});
+  boost::asio::post(producer.get_executor(), [&] { producer.shutdown(1s); });
+  EXPECT_THROW(context.run(), std::logic_error);
+}
+
 TEST(Teardown, AfterAShutdownNothingUsesTheEnvironment) {
   OneBroker servers;
   boost::asio::io_context context;
@@ -106,7 +134,7 @@ TEST(Teardown, InAChildProcessSendsFailAndTheDestructorReturns) {
   OneBroker servers;
   const auto state = std::make_shared<int>();
   producer::Settings settings = servers.settings();
-  settings.log = [state](const std::string&) {};
+  settings.log = [state](const producer::LogRecord&) {};
   auto producer = std::make_unique<producer::Producer>(settings);
   producer->start();
   EXPECT_TRUE(producer->send({.topic = "T", .body = "x"}).ok());

@@ -12,9 +12,12 @@ sidestep_library(producer
   io/process.cpp
   io/request.cpp
   message.cpp
+  monitor/broker_monitor.cpp
+  monitor/health_tracker.cpp
   producer.cpp
   routes/brokers.cpp
   routes/name_servers.cpp
+  routes/route_log.cpp
   routes/routes.cpp
   rule.cpp
   secure/signer.cpp

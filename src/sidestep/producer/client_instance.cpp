@@ -11,11 +11,13 @@ namespace sidestep::producer {
 namespace {
 
 constexpr Millis kFirstHeartbeatDelay = 1000;
-constexpr Millis kIsolatedInterval = 1000;  ///< between two updates of Counters::isolated
+constexpr Millis kMonitorInterval = 1000;  ///< between two updates of the brokers' health
 /// the longest time between two searches for idle connections [PR-11]
 constexpr Millis kIdleCheckInterval = 30000;
 /// how long a shutdown waits for the brokers' responses [PR-24]
 constexpr Millis kUnregisterTimeout = 500;
+/// [PR-114] no longer than the first back-off of a send, whose retry therefore connects again
+constexpr Millis kReconnectBackOff = 100;
 
 std::string client_id(const Settings& settings, const protocol::ClientOrigin& origin) {
   std::string id;
@@ -24,35 +26,44 @@ std::string client_id(const Settings& settings, const protocol::ClientOrigin& or
   return id + "@" + settings.instance + "@" + std::to_string(origin.pid);
 }
 
+Connections::Limits connection_limits(const Settings& settings) {
+  // Java's rules would count an attempt that fails during the back-off as a retry.
+  const bool is_strict = std::holds_alternative<StrictRule>(settings.rule);
+  return {.connect = in_ms(settings.connect_timeout),
+          .reconnect_back_off = is_strict ? kReconnectBackOff : 0};
+}
+
 Settings normalized(Settings settings) {
   settings.group = protocol::in_namespace(settings.name_space, settings.group);
   if (settings.log)
-    settings.log = [log = std::move(settings.log)](const std::string& line) {
-      log(in_brief(line));
+    settings.log = [log = std::move(settings.log),
+                    level = settings.log_level](const LogRecord& record) {
+      if (record.level < level) return;
+      log({record.level, in_brief(record.text), in_brief(record.broker), in_brief(record.address)});
     };
   return settings;
 }
 
 }  // namespace
 
-ClientInstance::ClientInstance(Environment& environment, SendQueue& queue, Settings settings,
-                               protocol::ClientOrigin origin)
+ClientInstance::ClientInstance(Environment& environment, SendQueue& queue, BrokerMonitor& monitor,
+                               Settings settings, protocol::ClientOrigin origin)
     : environment_(environment),
       settings_(normalized(std::move(settings))),
-      queue_(queue),
+      monitor_(monitor),
       client_id_(client_id(settings_, origin)),
       rule_(make_rule(settings_.rule, environment)),
       brokers_(settings_.broker_addresses),
       signer_(settings_.credentials),
       preparer_(settings_, signer_, std::move(origin)),
-      connections_(environment, {.connect = in_ms(settings_.connect_timeout)}, &signer_),
+      connections_(environment, connection_limits(settings_), &signer_),
       probes_(environment, connections_, signer_, {client_id_, {settings_.group}}),
       name_servers_(environment, connections_, {}, in_ms(settings_.name_server_timeout),
                     in_ms(settings_.timeout)),
       routes_(environment, *rule_, brokers_, name_servers_, signer_,
               {.poll = in_ms(settings_.poll)}, settings_.default_queue_nums),
       sends_({environment, settings_, queue, preparer_, *rule_, routes_, brokers_, connections_,
-              probes_, signer_}) {}
+              probes_, signer_, monitor}) {}
 
 void ClientInstance::start(std::vector<Address> name_servers,
                            std::shared_ptr<const TlsContext> tls) {
@@ -62,7 +73,7 @@ void ClientInstance::start(std::vector<Address> name_servers,
   connections_.set_log(settings_.log);
   routes_.set_log(settings_.log);
   routes_.on_move([this] { sends_.follow_moved_brokers(); });
-  isolated_timer_ = environment_.after(kIsolatedInterval, [this] { update_isolated(); });
+  monitor_timer_ = environment_.after(kMonitorInterval, [this] { update_monitor(); });
   periodic_timer_ = environment_.after(kFirstHeartbeatDelay, [this] { run_periodic_tasks(); });
 }
 
@@ -70,7 +81,7 @@ void ClientInstance::shut_down(std::function<void()> done) {
   was_shut_down_ = true;
   const bool was_running = std::exchange(is_started_, false);
   periodic_timer_.reset();
-  isolated_timer_.reset();
+  monitor_timer_.reset();
   probes_.stop();
   routes_.stop();
   name_servers_.stop();
@@ -79,18 +90,10 @@ void ClientInstance::shut_down(std::function<void()> done) {
   unregister(std::move(done));
 }
 
-void ClientInstance::update_isolated() {
-  isolated_timer_ = environment_.after(kIsolatedInterval, [this] { update_isolated(); });
-  const std::set<std::string> before =
-      std::exchange(isolated_, rule_->isolated(brokers_, detail::time_of(environment_.now())));
-  queue_.set_isolated(isolated_);
-  if (!settings_.log) return;
-  for (const std::string& broker : isolated_) {
-    if (!before.contains(broker)) settings_.log("isolated: broker " + broker);
-  }
-  for (const std::string& broker : before) {
-    if (!isolated_.contains(broker)) settings_.log("no longer isolated: broker " + broker);
-  }
+void ClientInstance::update_monitor() {
+  monitor_timer_ = environment_.after(kMonitorInterval, [this] { update_monitor(); });
+  const Millis now = environment_.now();
+  monitor_.update(brokers_, rule_->isolated(brokers_, detail::time_of(now)), settings_.log, now);
 }
 
 void ClientInstance::run_periodic_tasks() {

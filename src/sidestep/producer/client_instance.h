@@ -10,9 +10,9 @@ namespace sidestep::producer {
 
 class ClientInstance {
  public:
-  /// `environment` and `queue` must outlive this object.
-  ClientInstance(Environment& environment, SendQueue& queue, Settings settings,
-                 protocol::ClientOrigin origin);
+  /// `environment`, `queue` and `monitor` must outlive this object.
+  ClientInstance(Environment& environment, SendQueue& queue, BrokerMonitor& monitor,
+                 Settings settings, protocol::ClientOrigin origin);
 
   /// Starts the timers. Connections are encrypted unless `tls` is null. Later calls only replace
   /// the list of name servers.
@@ -26,7 +26,7 @@ class ClientInstance {
   std::size_t open_requests() const { return connections_.pending(); }
 
  private:
-  void update_isolated();
+  void update_monitor();
   void run_periodic_tasks();
   /// [PR-52] Closes the connections to servers that neither a route nor the list of name servers
   /// names any more.
@@ -38,7 +38,7 @@ class ClientInstance {
 
   Environment& environment_;
   Settings settings_;
-  SendQueue& queue_;
+  BrokerMonitor& monitor_;
   bool is_started_ = false, was_shut_down_ = false;
   std::string client_id_;
   std::unique_ptr<Rule> rule_;
@@ -50,8 +50,7 @@ class ClientInstance {
   NameServers name_servers_;
   Routes routes_;
   Sends sends_;
-  std::set<std::string> isolated_;
-  std::unique_ptr<Timer> isolated_timer_;
+  std::unique_ptr<Timer> monitor_timer_;
   std::unique_ptr<Timer> periodic_timer_;
   Millis next_heartbeat_ = 0;
   std::unique_ptr<Timer> unregister_timer_;

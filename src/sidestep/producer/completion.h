@@ -1,6 +1,7 @@
-// Calls a completion handler of Boost.Asio on its executor. Private to producer.h.
+// Starts and completes asynchronous operations as Boost.Asio expects. Private to producer.h.
 #pragma once
 
+#include <boost/asio/any_io_executor.hpp>
 #include <boost/asio/dispatch.hpp>
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>
@@ -12,8 +13,42 @@
 #if BOOST_VERSION >= 107700
 #include <boost/asio/associated_cancellation_slot.hpp>
 #endif
+#if BOOST_VERSION >= 108000
+#include <boost/asio/deferred.hpp>
+#endif
 
 namespace sidestep::producer::completion {
+
+#if BOOST_VERSION >= 108000
+using DefaultToken = boost::asio::deferred_t;
+#else
+using DefaultToken = void;  // each call needs a token
+#endif
+
+/// Calls `make_canceller` if the handler can be cancelled, and its result when that happens.
+template <class Handler, class MakeCanceller>
+void on_cancellation([[maybe_unused]] Handler& handler,
+                     [[maybe_unused]] MakeCanceller make_canceller) {
+#if BOOST_VERSION >= 107700
+  if (auto slot = boost::asio::get_associated_cancellation_slot(handler); slot.is_connected())
+    slot.assign([cancel = make_canceller()](boost::asio::cancellation_type) { cancel(); });
+#endif
+}
+
+/// The function that starts an operation. Adapters such as cancel_after need its executor.
+template <class IoObject, class Function>
+struct Initiation : Function {
+  using executor_type = boost::asio::any_io_executor;
+  executor_type get_executor() const noexcept { return object->get_executor(); }
+  IoObject* object;
+};
+
+template <class Signature, class Token, class IoObject, class Function, class... Arguments>
+auto initiate(IoObject* object, Function start, Token& token, Arguments&&... arguments) {
+  return boost::asio::async_initiate<Token, Signature>(
+      Initiation<IoObject, Function>{std::move(start), object}, token,
+      std::forward<Arguments>(arguments)...);
+}
 
 /// Whether this thread refuses a send inside async_send(). Asio promises that a handler with an
 /// executor never runs there. [PR-20]

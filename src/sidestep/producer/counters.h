@@ -4,12 +4,53 @@
 #include <array>
 #include <cstdint>
 #include <map>
-#include <set>
 #include <string>
 
 #include "result.h"
 
 namespace sidestep::producer {
+
+/// [PR-111] The outcome of an attempt, as the metrics group it.
+enum class AttemptStatus : std::uint8_t {
+  stored,           ///< with any store status
+  written,          ///< a oneway request was handed to the socket
+  busy,             ///< code 2 or 215
+  broker_error,     ///< any other error code
+  connect_failed,   ///< also if the broker has no address
+  connection_lost,  ///< also if the response was invalid
+  timed_out,        ///< also if another broker confirmed the message after the hedging delay
+  cancelled,        ///< the send ended first, or this machine could not make the request
+};
+inline constexpr std::size_t kAttemptStatuses =
+    static_cast<std::size_t>(AttemptStatus::cancelled) + 1;
+
+/// [PR-112] A broker's latest problem. Unlike an isolation, it also shows if all brokers have it.
+enum class BrokerHealth : std::uint8_t {
+  healthy,
+  slow,          ///< it stores messages, but the rule has isolated it for its latency
+  busy,          ///< it refuses messages because it is overloaded
+  failing,       ///< it responds with errors or a store status other than OK, or drops connections
+  unresponsive,  ///< requests get no response
+  unreachable,   ///< connects fail
+};
+
+/// The name of the enumerator.
+const char* text(AttemptStatus status);
+/// The name of the enumerator.
+const char* text(BrokerHealth health);
+
+/// The metrics of one broker. `health` and `isolated` are updated once a second.
+struct BrokerCounters {
+  /// The attempts that have ended. Each status has an entry, so that its rate is defined from 0 on.
+  std::map<AttemptStatus, std::uint64_t> attempts{};
+  /// Attempts that started while their send was still waiting for another broker.
+  std::uint64_t hedges = 0;
+  /// Attempts that are connecting or waiting for a response.
+  std::uint64_t in_flight = 0;
+  BrokerHealth health = BrokerHealth::healthy;
+  /// Whether the rule avoids the broker for some topic.
+  bool isolated = false;
+};
 
 /// What a producer has done since it was created.
 struct Counters {
@@ -21,16 +62,15 @@ struct Counters {
   std::uint64_t sent = 0;
   /// Failed sends, by kind of error.
   std::map<SendErrorKind, std::uint64_t> failed{};
-  /// The attempts of all sends, retries included. With `linger`, sends share requests.
-  std::uint64_t attempts = 0;
   /// Pending sends.
   std::size_t in_flight = 0;
   /// Successful sends that took at most kBounds[i] ms.
   std::array<std::uint64_t, kBounds.size()> took{};
   /// The total duration of all successful sends.
   milliseconds total_time{};
-  /// The brokers that are currently isolated. The set is updated once a second.
-  std::set<std::string> isolated{};
+  /// By name, each broker that has had an attempt, until it leaves all routes. With `linger`, sends
+  /// share attempts.
+  std::map<std::string, BrokerCounters> brokers{};
 };
 
 }  // namespace sidestep::producer

@@ -84,7 +84,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     send->is_from_producer = environment_.running_in_this_thread();
     send->may_wait = settings_.wait_for_room && !send->is_from_producer;
     // The user's context may have stopped.
-    if (blocks && was_shut_down_ && own_environment_ && !own_thread_)
+    if (blocks && was_shut_down_ && external_context() != nullptr)
       return queue_->refuse(*send, shut_down_error());
     if (settings_.validate && !was_shut_down_)
       send->result.error = ask_hook(settings_, send->messages());  // on the caller's thread [PR-43]
@@ -108,7 +108,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   /// once, or later if `deferred` is true.
   void flush(bool deferred, std::function<void()> done) {
     if (is_in_child()) return done();
-    if (settings_.linger > Duration::zero() && counters().in_flight > 0)
+    if (settings_.linger > Duration::zero() && pending() > 0)
       post([last = queue_->last_number()](Impl& self) { self.client_->sends().hurry(last); });
     if (!deferred) return queue_->on_all_ended(std::move(done));
     queue_->on_all_ended(
@@ -163,7 +163,21 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     return !is_in_child() && environment_.running_in_this_thread();
   }
   /// In a child process, another thread may have held the queue's mutex during the fork.
-  Counters counters() const { return is_in_child() ? Counters{} : queue_->counters(); }
+  std::size_t pending() const { return is_in_child() ? 0 : queue_->counters().in_flight; }
+  Counters counters() const {
+    if (is_in_child()) return {};
+    Counters all = queue_->counters();
+    all.brokers = monitor_.counters();
+    return all;
+  }
+  executor_type get_executor() const {
+    return own_environment_ ? own_environment_->get_executor() : executor_type();
+  }
+  /// The user's context, if the producer runs on one.
+  const boost::asio::io_context* external_context() const {
+    if (!own_environment_ || own_thread_) return nullptr;
+    return &own_environment_->get_executor().get_inner_executor().context();
+  }
 
  private:
   template <class F>
@@ -239,7 +253,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
       });
     });
   }
-  void make_client() { client_.emplace(environment_, *queue_, settings_, origin_); }
+  void make_client() { client_.emplace(environment_, *queue_, monitor_, settings_, origin_); }
 
   unsigned forks_ = forks();
   std::shared_ptr<OwnThread> own_thread_;
@@ -247,6 +261,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   Environment& environment_;
   const Settings settings_;
   std::shared_ptr<SendQueue> queue_;
+  BrokerMonitor monitor_;
   std::mutex setup_mutex_;  ///< for the next two members
   std::string name_servers_ = settings_.name_servers;
   /// absent before start(); null without TLS

@@ -20,6 +20,25 @@ struct BlockingSend {
   }
 };
 
+/// A running context ends a shutdown within this time after its limit [PR-23] [PR-24].
+constexpr milliseconds kMaxShutdownOverrun{2000};
+
+boost::asio::io_context& context_of(const Producer::executor_type& executor) {
+  using Executor = boost::asio::io_context::executor_type;
+  if (!executor || executor.target_type() != typeid(Executor))
+    throw SettingsError("executor", "must be the result of io_context::get_executor()");
+  return executor.target<Executor>()->context();
+}
+
+bool is_ready_within(const std::future<void>& future, Duration limit) {
+  return future.wait_for(std::clamp(limit, Duration::zero(), kLongest)) ==
+         std::future_status::ready;
+}
+
+void call_unless_called(const std::shared_ptr<std::function<void()>>& handler) {
+  if (handler && *handler) std::exchange(*handler, nullptr)();
+}
+
 }  // namespace
 
 Producer::Producer(Settings settings) {
@@ -30,6 +49,9 @@ Producer::Producer(Settings settings) {
 
 Producer::Producer(boost::asio::io_context& context, Settings settings)
     : impl_(std::make_shared<Impl>(nullptr, &context, nullptr, std::move(settings))) {}
+
+Producer::Producer(const executor_type& executor, Settings settings)
+    : Producer(context_of(executor), std::move(settings)) {}
 
 Producer::Producer(Environment& environment, Settings settings)
     : impl_(std::make_shared<Impl>(nullptr, nullptr, &environment, std::move(settings))) {}
@@ -49,27 +71,34 @@ Producer::~Producer() {
   impl_->stop_thread();
 }
 
+Producer::executor_type Producer::get_executor() const noexcept { return impl_->get_executor(); }
+
 void Producer::start() { impl_->start(); }
 
-void Producer::shutdown(Duration limit) {
+void Producer::shutdown(SaturatedDuration limit) {
   if (impl_->running_in_this_thread())
     throw std::logic_error(
         "shutdown() would block forever on the producer's own thread; use async_shutdown()");
   if (impl_->has_ended()) return;  // the user's context may have stopped
+  const boost::asio::io_context* const context = impl_->external_context();
   auto ended = std::make_shared<std::promise<void>>();
   std::future<void> end = ended->get_future();
   begin_shutdown(limit, [held = std::move(ended)] { held->set_value(); });
+  if (context == nullptr) return end.wait();
   // also returns if the context is destroyed, because the promise is destroyed with it
-  end.wait();
+  if (is_ready_within(end, limit)) return;
+  // [PR-116] Only a running context can cancel the remaining sends. Asio does not tell whether a
+  // context that has not stopped is being run, so this wait is bounded, too.
+  if (!context->stopped()) end.wait_for(kMaxShutdownOverrun);
 }
 
-bool Producer::flush(Duration limit) {
+bool Producer::flush(SaturatedDuration limit) {
   if (impl_->running_in_this_thread())
     throw std::logic_error("flush() would block the producer's own thread; use async_flush()");
   auto ended = std::make_shared<std::promise<void>>();
   std::future<void> end = ended->get_future();
   impl_->flush(false, [held = std::move(ended)] { held->set_value(); });
-  return end.wait_for(std::clamp(limit, Duration::zero(), kLongest)) == std::future_status::ready;
+  return is_ready_within(end, limit);
 }
 
 void Producer::set_name_servers(const std::string& list) { impl_->set_name_servers(list); }
@@ -89,7 +118,7 @@ SendResult Producer::send_oneway(Message message, SendOptions options) {
 }
 
 Counters Producer::counters() const { return impl_->counters(); }
-std::size_t Producer::pending() const { return counters().in_flight; }
+std::size_t Producer::pending() const { return impl_->pending(); }
 
 SharedSend Producer::make_send(Call&& call) { return std::make_shared<Send>(std::move(call)); }
 
@@ -97,10 +126,24 @@ std::function<void()> Producer::make_canceller(const SharedSend& send) {
   return [impl = std::weak_ptr(impl_), weak = std::weak_ptr(send)] { Impl::cancel(impl, weak); };
 }
 
+std::function<void()> Producer::make_canceller(const std::shared_ptr<FlushHandler>& flush) {
+  return [impl = std::weak_ptr(impl_), weak = std::weak_ptr(flush)] {
+    Impl::resume(impl, [weak] { call_unless_called(weak.lock()); });
+  };
+}
+
+std::function<void()> Producer::make_shutdown_canceller() {
+  return [impl = std::weak_ptr(impl_)] {
+    if (const auto held = impl.lock(); held && !held->has_ended()) held->begin_shutdown({}, [] {});
+  };
+}
+
 void Producer::begin(SharedSend send, SendCallback done) {
   impl_->begin(std::move(send), false, std::move(done));
 }
-void Producer::begin_flush(std::function<void()> done) { impl_->flush(true, std::move(done)); }
+void Producer::begin_flush(const std::shared_ptr<FlushHandler>& flush) {
+  impl_->flush(true, [flush] { call_unless_called(flush); });
+}
 void Producer::begin_shutdown(Duration limit, std::function<void()> done) {
   impl_->begin_shutdown(limit, std::move(done));
 }

@@ -31,13 +31,22 @@ namespace sidestep::producer {
 class Environment;
 struct Send;
 
+/// Tells a completion token from the optional argument before it.
+template <class T>
+concept IsToken = !std::convertible_to<T, OptionsRef> && !std::convertible_to<T, Duration>;
+
 class Producer {
  public:
+  using executor_type = boost::asio::any_io_executor;
+
   /// Runs on its own thread.
   explicit Producer(Settings settings);
   /// Runs on the threads that run `context`, which must outlive the producer and all calls of it.
-  /// Before a shutdown, send() and shutdown() block until some thread runs the context.
+  /// Before a shutdown, send() and a shutdown() without a limit block until some thread runs it.
   Producer(boost::asio::io_context& context, Settings settings);
+  /// The same for the context of `executor`. Throws SettingsError unless that is the result of
+  /// `io_context::get_executor()`.
+  Producer(const executor_type& executor, Settings settings);
   /// Runs in `environment`, which must outlive the producer. Tests pass a simulated one.
   Producer(Environment& environment, Settings settings);
   /// Shuts the producer down if you have not, and waits for pending sends like shutdown(). If the
@@ -47,16 +56,22 @@ class Producer {
   Producer(const Producer&) = delete;
   Producer& operator=(const Producer&) = delete;
 
+  /// [PR-116] The strand that runs the producer and the handlers without an executor of their own.
+  /// Do not block it, and destroy its copies before the producer. Empty with your own Environment.
+  executor_type get_executor() const noexcept;
+
   /// Checks the settings; throws SettingsError. The first send opens the first connection. A second
   /// start() has no effect; after a shutdown start() throws std::logic_error.
   void start();
   /// Waits until every pending send has ended, unregisters from the brokers, and closes the
   /// connections. Later sends end with `shut_down`. Sends that have not ended after `limit` end
-  /// with `cancelled`; SendResult::may_be_stored tells what became of the message.
-  void shutdown(Duration limit = kLongest);
+  /// with `cancelled`; SendResult::may_be_stored tells what became of the message. If your context
+  /// has stopped, the call returns at `limit`, and the shutdown continues when the context runs
+  /// again.
+  void shutdown(SaturatedDuration limit = kLongest);
   /// Waits until every send that has begun by now has ended, but at most `limit`. Returns
   /// whether they all have.
-  bool flush(Duration limit);
+  bool flush(SaturatedDuration limit);
   /// Replaces the list of name servers, before or after start(). Throws SettingsError.
   void set_name_servers(const std::string& list);
 
@@ -73,6 +88,9 @@ class Producer {
   /// use_awaitable. A function is called on the producer's thread, so it must not block. It must
   /// not throw either: an exception ends the process.
   ///
+  /// The default token is `deferred`, so `co_await producer.async_send(message)` works. It needs
+  /// Boost 1.80, and adapters such as `cancel_after` need 1.86 [PR-116].
+  ///
   /// If the queue is full, the send ends with `too_much_in_flight`, and its function runs on your
   /// thread, inside async_send() [PR-20]. With Settings::wait_for_room, async_send() first waits
   /// [PR-62]. After any error, SendResult::messages has the message.
@@ -82,64 +100,85 @@ class Producer {
   ///
   /// In a co_await, write `{.topic = "T"}` or the name of a variable, not `Message{.topic = "T"}`,
   /// which GCC 12 destroys twice.
-  template <class Token>
-  auto async_send(MessageRef message, OptionsRef options, Token&& token) {
+  template <class Token = completion::DefaultToken>
+  auto async_send(MessageRef message, OptionsRef options = {}, Token&& token = {}) {
     return initiate(
         {.message = message.copy(), .mode = core::Mode::async, .options = options.copy()},
         std::forward<Token>(token));
   }
-  template <IsMessage M, class Token>
-  auto async_send(M&& message, OptionsRef options, Token&& token) {
+  template <IsMessage M, class Token = completion::DefaultToken>
+  auto async_send(M&& message, OptionsRef options = {}, Token&& token = {}) {
     return initiate(
         {.message = std::forward<M>(message), .mode = core::Mode::async, .options = options.copy()},
         std::forward<Token>(token));
   }
   /// The same without options.
-  template <class Token>
+  template <IsToken Token>
   auto async_send(MessageRef message, Token&& token) {
     return async_send(message, {}, std::forward<Token>(token));
   }
-  template <IsMessage M, class Token>
+  template <IsMessage M, IsToken Token>
   auto async_send(M&& message, Token&& token) {
     return async_send(std::forward<M>(message), {}, std::forward<Token>(token));
   }
-  template <class Token>
-  auto async_send_batch(std::vector<Message> messages, OptionsRef options, Token&& token) {
+  /// Sends several messages of one topic in one request.
+  template <class Token = completion::DefaultToken>
+  auto async_send_batch(std::vector<Message> messages, OptionsRef options = {},
+                        Token&& token = {}) {
     return initiate({{}, std::move(messages), true, core::Mode::async, options.copy()},
                     std::forward<Token>(token));
   }
+  template <IsToken Token>
+  auto async_send_batch(std::vector<Message> messages, Token&& token) {
+    return async_send_batch(std::move(messages), {}, std::forward<Token>(token));
+  }
   /// Completes when the request was handed to the socket.
-  template <class Token>
-  auto async_send_oneway(MessageRef message, OptionsRef options, Token&& token) {
+  template <class Token = completion::DefaultToken>
+  auto async_send_oneway(MessageRef message, OptionsRef options = {}, Token&& token = {}) {
     return initiate(
         {.message = message.copy(), .mode = core::Mode::oneway, .options = options.copy()},
         std::forward<Token>(token));
   }
-  template <IsMessage M, class Token>
-  auto async_send_oneway(M&& message, OptionsRef options, Token&& token) {
+  template <IsMessage M, class Token = completion::DefaultToken>
+  auto async_send_oneway(M&& message, OptionsRef options = {}, Token&& token = {}) {
     return initiate({.message = std::forward<M>(message),
                      .mode = core::Mode::oneway,
                      .options = options.copy()},
                     std::forward<Token>(token));
   }
-  /// These do the same as shutdown() and flush(), without blocking. `token` is a completion token
-  /// for void().
-  template <class Token>
-  auto async_shutdown(Duration limit, Token&& token) {
-    return boost::asio::async_initiate<Token, void()>(
-        [this, limit](auto handler) {
-          begin_shutdown(limit, completion::once<void()>(std::move(handler)));
-        },
-        token);
+  template <IsToken Token>
+  auto async_send_oneway(MessageRef message, Token&& token) {
+    return async_send_oneway(message, {}, std::forward<Token>(token));
   }
-  template <class Token>
+  template <IsMessage M, IsToken Token>
+  auto async_send_oneway(M&& message, Token&& token) {
+    return async_send_oneway(std::forward<M>(message), {}, std::forward<Token>(token));
+  }
+  /// shutdown() without blocking. `token` is a completion token for void(). A cancellation acts
+  /// like the end of `limit`.
+  template <class Token = completion::DefaultToken>
+  auto async_shutdown(SaturatedDuration limit = kLongest, Token&& token = {}) {
+    const auto start = [this, limit](auto handler) {
+      completion::on_cancellation(handler, [&] { return make_shutdown_canceller(); });
+      begin_shutdown(limit, completion::once<void()>(std::move(handler)));
+    };
+    return completion::initiate<void(), Token>(this, start, token);
+  }
+  template <IsToken Token>
   auto async_shutdown(Token&& token) {
     return async_shutdown(kLongest, std::forward<Token>(token));
   }
-  template <class Token>
-  auto async_flush(Token&& token) {
-    return boost::asio::async_initiate<Token, void()>(
-        [this](auto handler) { begin_flush(completion::once<void()>(std::move(handler))); }, token);
+  /// flush() without blocking. `token` is a completion token for void(). A cancellation ends only
+  /// the wait; see pending().
+  template <class Token = completion::DefaultToken>
+  auto async_flush(Token&& token = {}) {
+    const auto start = [this](auto handler) {
+      const auto flush = std::make_shared<FlushHandler>();
+      completion::on_cancellation(handler, [&] { return make_canceller(flush); });
+      *flush = completion::once<void()>(std::move(handler));
+      begin_flush(flush);
+    };
+    return completion::initiate<void(), Token>(this, start, token);
   }
 
   /// Returns the current metrics. examples/prometheus.h exports them to Prometheus.
@@ -149,30 +188,26 @@ class Producer {
 
  private:
   class Impl;
+  using FlushHandler = std::function<void()>;  ///< empty once it was called
 
   template <class Token>
   auto initiate(Call call, Token&& token) {
-    return boost::asio::async_initiate<Token, void(SendResult)>(
-        [this](auto handler, auto&& pending_call) {
-          std::shared_ptr<Send> send =
-              make_send(std::forward<decltype(pending_call)>(pending_call));
-#if BOOST_VERSION >= 107700
-          if (auto slot = boost::asio::get_associated_cancellation_slot(handler);
-              slot.is_connected())
-            slot.assign(
-                [cancel = make_canceller(send)](boost::asio::cancellation_type) { cancel(); });
-#endif
-          begin(std::move(send), completion::once<void(SendResult&&)>(std::move(handler)));
-        },
-        token, std::move(call));
+    const auto start = [this](auto handler, auto&& pending_call) {
+      std::shared_ptr<Send> send = make_send(std::forward<decltype(pending_call)>(pending_call));
+      completion::on_cancellation(handler, [&] { return make_canceller(send); });
+      begin(std::move(send), completion::once<void(SendResult&&)>(std::move(handler)));
+    };
+    return completion::initiate<void(SendResult), Token>(this, start, token, std::move(call));
   }
   static std::shared_ptr<Send> make_send(Call&& call);
   /// A deferred operation keeps its call, because it may be started again.
   static std::shared_ptr<Send> make_send(const Call& call) { return make_send(Call(call)); }
-  /// Returns a function that ends the send early.
+  /// Each returns a function that ends the operation early.
   std::function<void()> make_canceller(const std::shared_ptr<Send>& send);
+  std::function<void()> make_canceller(const std::shared_ptr<FlushHandler>& flush);
+  std::function<void()> make_shutdown_canceller();
   void begin(std::shared_ptr<Send> send, SendCallback done);
-  void begin_flush(std::function<void()> done);
+  void begin_flush(const std::shared_ptr<FlushHandler>& flush);
   void begin_shutdown(Duration limit, std::function<void()> done);
   SendResult wait_for(Call call);
 

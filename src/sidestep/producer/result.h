@@ -93,6 +93,8 @@ struct SendResult {
   std::string region{};
 
   /// With timed delivery, this handle recalls the message from a broker of version 5.3 or later.
+  /// It names only the confirmed copy. If `attempts` has several entries, another one may have
+  /// stored the message, too, and a recall misses that copy [PR-113].
   std::string recall_handle{};
 
   std::vector<AttemptRecord> attempts{};

@@ -11,7 +11,7 @@ namespace {
 
 /// Properties that servers and consumers write or obey. A message with one of them may be stored,
 /// but never delivered. In byte order.
-constexpr std::array<std::string_view, 56> kInternal = {
+constexpr std::array<std::string_view, 55> kInternal = {
     "1ST_POP_TIME",
     "ARRIVE_TIME",
     "BORN_TIMESTAMP",
@@ -26,7 +26,6 @@ constexpr std::array<std::string_view, 56> kInternal = {
     "DUP_INFO",
     "EXTEND_UNIQ_INFO",
     "INNER_BASE",
-    "INNER_MULTI_DISPATCH",
     "INNER_MULTI_QUEUE_OFFSET",
     "INNER_NUM",
     "INSTANCE_ID",

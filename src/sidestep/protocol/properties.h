@@ -30,6 +30,8 @@ inline constexpr std::string_view kShardingKey = "__SHARDINGKEY";
 inline constexpr std::string_view kLiteTopic = "__LITE_TOPIC";
 /// in a topic of the type PRIORITY, the broker chooses the message queue by this number
 inline constexpr std::string_view kPriority = "_SYS_MSG_PRIORITY_";
+/// the light message queues that also get the message: `%LMQ%a,%LMQ%b`
+inline constexpr std::string_view kLightQueues = "INNER_MULTI_DISPATCH";
 /// the client's message id, see message_id.h
 inline constexpr std::string_view kUniqueKey = "UNIQ_KEY";
 }  // namespace property

@@ -15,6 +15,10 @@
 #if BOOST_VERSION >= 108100
 #include <boost/asio/any_completion_handler.hpp>
 #endif
+#if BOOST_VERSION >= 108600
+#include <boost/asio/cancel_after.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#endif
 
 #include <iostream>
 
@@ -76,6 +80,23 @@ int main() {
   };
   producer.async_send({.topic = "T", .body = "x"}, {}, std::move(erased));
   expect(!ok.get_future().get(), "any_completion_handler");
+#endif
+#if BOOST_VERSION >= 108000
+  const sidestep::producer::Message message{.topic = "T", .body = "x"};
+  const sidestep::producer::SendOptions options;
+  expect(!producer.async_send(message)(asio::use_future).get().ok() &&
+             !producer.async_send(message, options)(asio::use_future).get().ok() &&
+             !producer.async_send_batch({message})(asio::use_future).get().ok(),
+         "the default token");
+#endif
+#if BOOST_VERSION >= 108600
+  // This name server accepts connections, and never responds.
+  const asio::ip::tcp::acceptor server(context, {asio::ip::address_v4::loopback(), 0});
+  producer.set_name_servers("127.0.0.1:" + std::to_string(server.local_endpoint().port()));
+  auto late =
+      producer.async_send(message, {.timeout = 30s}, asio::cancel_after(50ms, asio::use_future));
+  expect(late.get().error->kind == sidestep::producer::SendErrorKind::cancelled, "cancel_after");
+  producer.async_flush(asio::cancel_after(1s, asio::use_future)).get();
 #endif
   producer.shutdown();
   return all ? 0 : 1;

@@ -2,23 +2,24 @@
 SIGTERM while a send is pending."""
 import collections
 import os
+import pathlib
 import signal
 import subprocess
+import tempfile
 import time
-import urllib.request
 import zlib
 
 KEYS = ("ann", "bob", "eve")
 LINES = [f"{key} {number} pears" for number in range(5) for key in KEYS]
-PENDING = "\nrocketmq_in_flight 1\n"
+SENT = f"\nrocketmq_producer_send_duration_seconds_count {len(LINES) - 1}\n"
+PENDING = "\nrocketmq_producer_pending_sends 1\n"
 
 
-def metrics_at(address):
-    with urllib.request.urlopen(address, timeout=60) as response:
-        return response.read().decode()
+def shows_the_last_send(metrics):
+    return SENT in metrics and PENDING in metrics
 
 
-def end_during_a_send(service, address, signal_brokers):
+def end_during_a_send(service, file, signal_brokers):
     """Sends SIGTERM while the last line waits for frozen brokers. Returns the metrics of this
     moment."""
     signal_brokers(signal.SIGSTOP)
@@ -26,7 +27,7 @@ def end_during_a_send(service, address, signal_brokers):
         time.sleep(0.5)  # the threads of a process do not stop at once
         print(LINES[-1], file=service.stdin, flush=True)
         deadline = time.monotonic() + 5
-        while PENDING not in (metrics := metrics_at(address)) and time.monotonic() < deadline:
+        while not shows_the_last_send(metrics := file.read_text()) and time.monotonic() < deadline:
             time.sleep(0.01)
         service.send_signal(signal.SIGTERM)  # its input is still open
         time.sleep(0.2)  # a service that does not wait cancels the send now
@@ -38,20 +39,19 @@ def end_during_a_send(service, address, signal_brokers):
 def run(program, name_server, topic, signal_brokers, environment=None):
     """Returns complaints about what the service prints, its metrics, and its end. `signal_brokers`
     sends a signal to all brokers."""
-    with subprocess.Popen(
-        [program, name_server, topic, "0"],
+    with tempfile.TemporaryDirectory() as folder, subprocess.Popen(
+        [program, name_server, topic, file := pathlib.Path(folder, "service.prom")],
         stdin=subprocess.PIPE,
         stdout=subprocess.PIPE,
         stderr=subprocess.PIPE,
         text=True,
         env={**os.environ, **(environment or {})},
     ) as service:
-        address = service.stdout.readline().split()[-1]
         printed = []
         for line in LINES[:-1]:
             print(line, file=service.stdin, flush=True)
             printed.append(service.stdout.readline())
-        metrics = end_during_a_send(service, address, signal_brokers)
+        metrics = end_during_a_send(service, file, signal_brokers)
         code = service.wait(60)
         printed.append(service.stdout.readline())
         errors = service.stderr.read()
@@ -60,7 +60,7 @@ def run(program, name_server, topic, signal_brokers, environment=None):
         for line, sent in zip(printed, LINES)
         if line != f"stored: {sent}\n"
     ]
-    if f"\nrocketmq_sent_ms_count {len(LINES) - 1}\n" not in metrics or PENDING not in metrics:
+    if not shows_the_last_send(metrics):
         complaints.append(
             f"the metrics do not show {len(LINES) - 1} sends and a pending one:\n{metrics}"
         )

@@ -20,6 +20,11 @@ class AsioEnvironment : public virtual Environment {
   explicit AsioEnvironment(boost::asio::io_context& context);
   ~AsioEnvironment() override;
 
+  /// The strand on which all callbacks run.
+  const boost::asio::strand<boost::asio::io_context::executor_type>& get_executor() const {
+    return strand_;
+  }
+
   Millis now() const override;
   Millis wall_clock() const override;
   std::int32_t random_number() override;

@@ -16,6 +16,10 @@ void Connections::get(const Address& to, std::function<void(ConnectionOrError)> 
   if (const auto open = find(to)) return done(OpenConnection{open, false});
   // A connection that takes no requests closes itself when none is pending.
   if (const auto old = open_.extract(to)) draining_.push_back(old.mapped());
+  std::erase_if(refused_until_,
+                [now = environment_.now()](const auto& entry) { return entry.second <= now; });
+  if (refused_until_.contains(to))
+    return environment_.post([done = std::move(done)] { done(IoError::refused); });
   PendingConnect& waiting = connecting_[to];
   waiting.waiters.push_back(std::move(done));
   if (waiting.connecting) return;
@@ -32,8 +36,10 @@ void Connections::connected(const Address& to,
                             std::variant<IoError, std::unique_ptr<Stream>> result) {
   const auto node = connecting_.extract(to);
   const IoError* error = std::get_if<IoError>(&result);
-  if (log_) log_((error ? producer::text(*error) : "connected") + (": " + producer::text(to)));
+  log(to, error ? producer::text(*error) : "connected");
   if (error) {
+    if (*error == IoError::refused)
+      refused_until_[to] = environment_.now() + limits_.reconnect_back_off;
     for (const auto& waiter : node.mapped().waiters) waiter(*error);
     return;
   }
@@ -103,12 +109,18 @@ void Connections::on_request(Connection& connection, const protocol::Command& re
 }
 
 void Connections::on_close(Connection& connection) {
-  if (log_)
-    log_("disconnected: " + producer::text(connection.peer()) +
-         (connection.close_reason().empty() ? "" : ": " + connection.close_reason()));
+  log(connection.peer(), "disconnected", connection.close_reason());
   const auto found = open_.find(connection.peer());
   if (found != open_.end() && found->second.get() == &connection) open_.erase(found);
   std::erase_if(draining_, [&](const auto& each) { return each.get() == &connection; });
+}
+
+void Connections::log(const Address& peer, const char* event, const std::string& reason) const {
+  if (!log_) return;
+  const std::string address = text(peer);
+  log_({.level = LogLevel::debug,
+        .text = event + (": " + address) + (reason.empty() ? "" : ": " + reason),
+        .address = address});
 }
 
 }  // namespace sidestep::producer

@@ -21,6 +21,8 @@ class Connections {
     Millis connect = 3000;
     /// close a connection after this time without traffic; servers close it after 120 s
     Millis idle = 85000;
+    /// [PR-114] after a refused connect, get() fails for this time without connecting again
+    Millis reconnect_back_off = 0;
   };
 
   /// Signs all requests. `signer` must outlive this object.
@@ -60,6 +62,7 @@ class Connections {
   void connected(const Address& to, std::variant<IoError, std::unique_ptr<Stream>> result);
   void on_request(Connection& connection, const protocol::Command& request);
   void on_close(Connection& connection);
+  void log(const Address& peer, const char* event, const std::string& reason = "") const;
 
   Environment& environment_;
   Limits limits_;
@@ -69,6 +72,7 @@ class Connections {
   /// take no requests; they wait for responses, or are about to close
   std::vector<std::shared_ptr<Connection>> draining_;
   std::map<Address, PendingConnect> connecting_;
+  std::map<Address, Millis> refused_until_;  ///< the end of each back-off
   std::int32_t opaque_ = 0;
   Log log_;
 };

@@ -14,6 +14,10 @@ std::optional<std::string> master_address(const BrokerData& broker) {
 
 }  // namespace
 
+std::string describe_broker(const std::string& name, const std::optional<Address>& address) {
+  return "broker " + name + (address ? " at " + text(*address) : "");
+}
+
 bool Brokers::update(const std::string& topic, const RouteData& route) {
   bool has_moved = false;
   for (auto& [name, broker] : brokers_) broker.topics.erase(topic);

@@ -8,6 +8,9 @@
 
 namespace sidestep::producer {
 
+/// "broker a at 10.0.0.1:10911", for errors and the log.
+std::string describe_broker(const std::string& name, const std::optional<Address>& address);
+
 class Brokers {
  public:
   /// `address_map`: see Settings::broker_addresses.

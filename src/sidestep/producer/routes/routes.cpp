@@ -14,8 +14,10 @@ namespace sidestep::producer {
 
 namespace {
 
-/// a topic counts as deleted after so many failed route queries in a row
+/// a topic counts as deleted after so many failed route queries in a row …
 constexpr int kMissesUntilDeleted = 3;
+/// … that span this time, in which brokers register twice with a restarted name server
+constexpr Millis kTimeUntilDeleted = 60000;
 
 /// Whether the route offers a queue on a broker with a master. Ordered and static topics also list
 /// the queues of absent brokers.
@@ -230,7 +232,7 @@ Millis Routes::delay_until_next(const TopicState& entry, Millis min_interval) co
 void Routes::start_for_sends(TopicState& entry) {
   const Millis wait =
       delay_until_next(entry, entry.is_unknown ? intervals_.min_unknown : intervals_.min_for_sends);
-  if (wait == 0) return ask(entry);
+  if (wait == 0) return enqueue_query(entry);
   schedule(entry, wait);
 }
 
@@ -246,7 +248,17 @@ void Routes::schedule_next(TopicState& entry) {
     topics_.erase(topics_.find(entry.topic));
 }
 
-void Routes::ask(TopicState& entry) {
+void Routes::enqueue_query(TopicState& entry) {
+  entry.next.reset();
+  limiter_.push(entry.topic, !entry.waiting.empty() || entry.is_doubted);
+  start_queued_queries();
+}
+
+void Routes::start_queued_queries() {
+  while (const auto topic = limiter_.pop()) start_query(state_of(*topic));
+}
+
+void Routes::start_query(TopicState& entry) {
   if (stopped_) return;
   entry.in_flight = true;
   entry.last_route_query = environment_.now();
@@ -257,6 +269,8 @@ void Routes::ask(TopicState& entry) {
                     make_classifier(has_queues(entry.topic), signer_),
                     [this, topic = entry.topic, was_doubted](const NameServerResult& response) {
                       on_route_response(topic, response, was_doubted);
+                      limiter_.on_query_end();
+                      start_queued_queries();
                     });
 }
 
@@ -272,10 +286,11 @@ void Routes::on_route_response(const std::string& topic, const NameServerResult&
   entry.was_in_vain = was_doubted && command && entry.fingerprint == before;
   const bool is_applied = apply(entry, found);
   const auto* failure = std::get_if<RouteQueryFailure>(&found);
-  if (log_)
-    log_("looked up topic " + topic + ": " +
-         (failure ? error_of(*failure, name_server_status()).text : "found"));
   entry.is_unknown = is_unknown_topic(found);
+  const bool has_own_route = entry.polled && !entry.fallback;
+  const char* const verdict = is_applied ? "found" : "the route is invalid";
+  log_.on_query(topic, failure ? error_of(*failure, name_server_status()).text : verdict,
+                entry.is_unknown ? has_own_route : !is_applied, entry.responded_at);
   if (entry.fallback && entry.is_unknown)
     use_template(topic, *entry.fallback, [this, topic](const RouteResult& template_route) {
       on_template_result(topic, template_route);
@@ -302,6 +317,7 @@ bool Routes::apply(TopicState& entry, const RouteResult& found) {
     entry.polled = true;
   }
   if (brokers_.update(entry.topic, *route) && moved_) moved_();
+  if (!entry.is_template) log_.on_route(entry.topic, *route, brokers_);
   if (const auto fallback = std::exchange(entry.fallback, std::nullopt)) drop_template(*fallback);
   return true;
 }
@@ -317,10 +333,11 @@ void Routes::count_miss(TopicState& entry, const RouteResult& found) const {
 
 bool Routes::is_deleted(const TopicState& entry) const {
   return entry.misses >= kMissesUntilDeleted &&
-         environment_.now() - entry.first_miss >= 2 * intervals_.poll;
+         environment_.now() - entry.first_miss >= kTimeUntilDeleted;
 }
 
 void Routes::drop(TopicState& entry) {
+  log_.on_deleted(entry.topic);
   rule_.remove_topic(entry.topic);
   queue_lists_.erase(entry.topic);
   skipped_entries_.erase(entry.topic);
@@ -332,7 +349,7 @@ void Routes::drop(TopicState& entry) {
 }
 
 void Routes::schedule(TopicState& entry, Millis delay) {
-  if (!stopped_) entry.next = environment_.after(delay, [this, &entry] { ask(entry); });
+  if (!stopped_) entry.next = environment_.after(delay, [this, &entry] { enqueue_query(entry); });
 }
 
 // ---- The template topic, whose route replaces that of an unknown topic ----

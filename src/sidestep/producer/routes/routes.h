@@ -3,6 +3,8 @@
 
 #include "producer/routes/brokers.h"
 #include "producer/routes/name_servers.h"
+#include "producer/routes/query_limiter.h"
+#include "producer/routes/route_log.h"
 #include "producer/rule.h"
 #include "publish_info.h"
 
@@ -41,7 +43,7 @@ class Routes {
   Routes(Environment& environment, Rule& rule, Brokers& brokers, NameServers& name_servers,
          const Signer& signer, Intervals intervals, std::int32_t template_queues);
 
-  void set_log(Log log) { log_ = std::move(log); }
+  void set_log(Log log) { log_.set_log(std::move(log)); }
   /// `moved` is called after a route has changed the address of a master.
   void on_move(std::function<void()> moved) { moved_ = std::move(moved); }
   /// Looks up a topic's route for a send. Calls `done` once, never from within this function. A
@@ -112,7 +114,10 @@ class Routes {
 
   TopicState& state_of(const std::string& topic);
   void find_queues(const std::string& topic, QueuesCallback done);
-  void ask(TopicState& entry);
+  /// Starts a route query as soon as the limiter allows.
+  void enqueue_query(TopicState& entry);
+  void start_queued_queries();
+  void start_query(TopicState& entry);
   /// Begins a route query for the sends that wait, as soon as the minimum interval allows.
   void start_for_sends(TopicState& entry);
   /// Decides after a route query when the next one begins. Forgets the topic if there will be none.
@@ -158,7 +163,8 @@ class Routes {
   /// By topic: the callers of queues() that wait.
   std::map<std::string, std::vector<QueuesCallback>> queue_waiters_;
   bool stopped_ = false;
-  Log log_;
+  QueryLimiter limiter_;
+  RouteLog log_;
   std::function<void()> moved_;
   LifetimeToken alive_;
 };

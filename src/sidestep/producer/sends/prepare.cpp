@@ -116,15 +116,14 @@ void add_delay(protocol::Properties& properties, const Message& message, const s
   if (set > 1) refuse(where + "delay", "set only one of delay_level, delay and deliver_at");
 }
 
-bool is_delayed(const Message& message) {
-  return message.delay_level != 0 || message.delay != Duration::zero() ||
-         message.deliver_at != std::chrono::system_clock::time_point();
-}
+bool is_delayed(const Message& message) { return message.delay_level != 0 || is_timed(message); }
 
 /// [PR-63] Returns a property of the message that brokers ignore in a batch, or an empty name.
 std::string_view unbatchable_property(const Message& message) {
   for (const auto& [name, text] : message.properties) {
-    if (name == property::kLiteTopic || name == property::kPriority) return name;
+    if (name == property::kLiteTopic || name == property::kPriority ||
+        name == property::kLightQueues)
+      return name;
   }
   return {};
 }
@@ -310,6 +309,11 @@ const std::string& Preparer::next_id(Millis now) {
 }
 
 /// The properties of the request may repeat the key, and count for the limit of each message.
+bool is_timed(const Message& message) {
+  return message.delay != Duration::zero() ||
+         message.deliver_at != std::chrono::system_clock::time_point();
+}
+
 bool suits_batch(const Send& send) {
   if (send.mode != core::Mode::async || send.as_batch || send.fields.sys_flag != 0) return false;
   if (is_delayed(send.message) || !unbatchable_property(send.message).empty()) return false;

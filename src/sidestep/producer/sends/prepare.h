@@ -15,6 +15,9 @@ void compress(Send& send, const Settings& settings);
 /// there is one; an exception is a complaint, too.
 std::optional<SendError> ask_hook(const Settings& settings, std::span<const Message> messages);
 
+/// Whether the message has `delay` or `deliver_at`, so that it can be recalled.
+bool is_timed(const Message& message);
+
 /// [PR-63] Whether brokers take the message of a prepared send in a batch.
 bool suits_batch(const Send& send);
 /// Makes one prepared send of several that suit a batch. `bytes`: the sum of their sizes.

@@ -192,7 +192,6 @@ std::vector<SharedSend> SendQueue::take(std::size_t most) {
 // ---- Back to the caller ----
 
 void SendQueue::count(const SendResult& result) {
-  counters_.attempts += result.attempts.size();
   if (result.error) {
     ++counters_.failed[result.error->kind];
     return;
@@ -251,11 +250,6 @@ std::uint64_t SendQueue::last_number() const {
 Counters SendQueue::counters() const {
   const std::lock_guard lock(mutex_);
   return counters_;
-}
-
-void SendQueue::set_isolated(std::set<std::string> brokers) {
-  const std::lock_guard lock(mutex_);
-  counters_.isolated = std::move(brokers);
 }
 
 }  // namespace sidestep::producer

@@ -57,7 +57,6 @@ class SendQueue {
   bool is_over_half_full() const;
   std::uint64_t last_number() const;
   Counters counters() const;
-  void set_isolated(std::set<std::string> brokers);
 
  private:
   /// Each flush has the number of the last send that it waits for.

@@ -1,0 +1,70 @@
+#include "producer/monitor/broker_monitor.h"
+
+namespace sidestep::producer {
+
+const char* text(AttemptStatus status) {
+  constexpr std::array kNames{"stored",         "written",         "busy",      "broker_error",
+                              "connect_failed", "connection_lost", "timed_out", "cancelled"};
+  static_assert(kNames.size() == kAttemptStatuses);
+  return kNames.at(static_cast<std::size_t>(status));
+}
+
+const char* text(BrokerHealth health) {
+  constexpr std::array kNames{"healthy", "slow", "busy", "failing", "unresponsive", "unreachable"};
+  return kNames.at(static_cast<std::size_t>(health));
+}
+
+BrokerMonitor::Entry& BrokerMonitor::on_attempt_start(const std::string& broker, bool is_hedge,
+                                                      Millis now) {
+  auto found = entries_.find(broker);
+  if (found == entries_.end()) {
+    const std::lock_guard lock(mutex_);
+    found = entries_.try_emplace(broker).first;
+  }
+  Entry& entry = found->second;
+  entry.tracker_.on_attempt_start(now);
+  entry.in_flight_.store(entry.tracker_.in_flight(), std::memory_order_relaxed);
+  if (is_hedge) ++entry.hedges_;
+  return entry;
+}
+
+void BrokerMonitor::Entry::on_attempt_end(const AttemptRecord& attempt, std::string_view remark,
+                                          Millis now) {
+  tracker_.on_attempt_end(attempt, remark, now);
+  in_flight_.store(tracker_.in_flight(), std::memory_order_relaxed);
+  ++attempts_[static_cast<std::size_t>(status_of(attempt))];
+}
+
+void BrokerMonitor::update(const Brokers& brokers, const std::set<std::string>& isolated,
+                           const Log& log, Millis now) {
+  // The user's log may call counters(), so it runs without the lock.
+  for (auto& [name, entry] : entries_) {
+    entry.isolated_ = isolated.contains(name);
+    const std::optional<LogRecord> change = entry.tracker_.update(entry.isolated_, now);
+    entry.health_ = entry.tracker_.health();
+    if (!change || !log || !brokers.has(name)) continue;
+    const std::optional<Address> master = brokers.master(name);
+    log({change->level, describe_broker(name, master) + " " + change->text, name,
+         master ? text(*master) : ""});
+  }
+  const std::lock_guard lock(mutex_);
+  std::erase_if(entries_, [&brokers](const auto& entry) {
+    return !brokers.has(entry.first) && entry.second.tracker_.in_flight() == 0;
+  });
+}
+
+std::map<std::string, BrokerCounters> BrokerMonitor::counters() const {
+  const std::lock_guard lock(mutex_);
+  std::map<std::string, BrokerCounters> all;
+  for (const auto& [name, entry] : entries_) {
+    BrokerCounters& broker = all[name] = {.hedges = entry.hedges_,
+                                          .in_flight = entry.in_flight_,
+                                          .health = entry.health_,
+                                          .isolated = entry.isolated_};
+    for (std::size_t status = 0; status < kAttemptStatuses; ++status)
+      broker.attempts[static_cast<AttemptStatus>(status)] = entry.attempts_[status];
+  }
+  return all;
+}
+
+}  // namespace sidestep::producer

@@ -1,0 +1,65 @@
+#include "producer/routes/route_log.h"
+
+#include "publish_info.h"
+
+namespace sidestep::producer {
+
+namespace {
+
+/// "4 queues on broker a at 10.0.0.1:10911, …". The route must be valid.
+std::string describe_route(const RouteData& route, const Brokers& brokers) {
+  const QueueList list = std::get<PublishInfo>(to_publish_info(route)).list;
+  std::map<std::string, int> queues;
+  for (std::size_t i = 0; i < list.queues.size(); ++i)
+    ++queues[list.owners.empty() ? list.queues[i].broker_name : list.owners[i]];
+  std::string words;
+  for (const auto& [name, count] : queues)
+    words += (words.empty() ? "" : ", ") + std::to_string(count) +
+             (count == 1 ? " queue on " : " queues on ") +
+             describe_broker(name, brokers.master(name));
+  return words;
+}
+
+}  // namespace
+
+void RouteLog::on_query(const std::string& topic, const std::string& result, bool has_failed,
+                        core::Millis now) {
+  if (!log_) return;
+  log_({LogLevel::debug, "looked up topic " + topic + ": " + result});
+  if (!has_failed) {
+    if (warned_topic_ != topic) return;
+    warned_topic_.reset();
+    log_({LogLevel::info, "the route query for topic " + topic + " succeeds again"});
+  } else if (warned_at_ && now - *warned_at_ < kLogSummaryInterval) {
+    ++suppressed_;
+  } else {
+    const std::string summary =
+        suppressed_ == 0 ? ""
+                         : " (and " + std::to_string(suppressed_) + " more since the last warning)";
+    log_({LogLevel::warning,
+          "the route query for topic " + topic + " failed" + summary + ": " + result});
+    warned_at_ = now;
+    warned_topic_ = topic;
+    suppressed_ = 0;
+  }
+}
+
+void RouteLog::on_route(const std::string& topic, const RouteData& route, const Brokers& brokers) {
+  if (!log_) return;
+  const std::string words = describe_route(route, brokers);
+  const auto [entry, is_first] = routes_.try_emplace(topic, words);
+  if (!is_first && std::exchange(entry->second, words) == words) return;
+  if (words.empty())
+    log_({LogLevel::warning, "topic " + topic + " has no writable queue"});
+  else if (!is_first)
+    log_({LogLevel::info, "the route of topic " + topic + " has changed: " + words});
+}
+
+void RouteLog::on_deleted(const std::string& topic) {
+  routes_.erase(topic);
+  if (warned_topic_ == topic) warned_topic_.reset();
+  if (log_)
+    log_({LogLevel::warning, "topic " + topic + " counts as deleted: no name server knows it"});
+}
+
+}  // namespace sidestep::producer

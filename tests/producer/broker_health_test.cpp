@@ -1,0 +1,146 @@
+// What the log and the metrics show during an outage. [PR-110] [PR-111] [PR-112]
+#include <gtest/gtest.h>
+
+#include "tests/producer/sim_cluster.h"
+
+namespace sidestep::test::broker_health {
+namespace {
+
+using producer::AttemptStatus;
+using producer::BrokerHealth;
+using producer::LogLevel;
+using producer::LogRecord;
+using test_cluster::Reaction;
+
+/// A producer with its default settings, which has sent to the brokers a, b and c.
+struct Observed {
+  explicit Observed(const producer::RuleChoice& rule = producer::StrictRule{}) {
+    sim.start({.rule = rule, .log = [this](const LogRecord& record) { log.push_back(record); }});
+    traffic(1100);
+  }
+  /// 40 sends a second.
+  void traffic(int duration) { sim.stream(duration / 25, 25); }
+
+  void set(char name, BrokerHealth health) {
+    test_cluster::Broker& broker = sim.broker(static_cast<std::size_t>(name - 'a'));
+    if (health == BrokerHealth::unreachable) broker.stop();
+    broker.react([health](const protocol::Command& request) -> Reaction {
+      if (!test_cluster::is_send(request)) return {};
+      switch (health) {
+        case BrokerHealth::slow: return {.delay = 600};
+        case BrokerHealth::busy: return test_cluster::busy();
+        case BrokerHealth::failing: return {.kind = Reaction::Kind::refuse};
+        case BrokerHealth::unresponsive: return {.kind = Reaction::Kind::silence};
+        default: return {};
+      }
+    });
+  }
+  producer::BrokerCounters metrics(char name) const {
+    return sim.producer->counters().brokers.at({name});
+  }
+  std::string last_line(char name) const {
+    std::string line;
+    for (const LogRecord& record : log)
+      if (record.broker == std::string{name}) line = record.text;
+    return line;
+  }
+
+  std::vector<LogRecord> log;
+  SimCluster sim{3, 4};
+};
+
+TEST(BrokerHealth, TheLogAndTheMetricsShowEachOutageWithinThreeSeconds) {
+  using enum BrokerHealth;
+  const std::pair<BrokerHealth, std::string> outages[] = {
+      {busy, "b"},         {slow, "b"},   {unreachable, "b"},    {failing, "b"},
+      {unresponsive, "b"}, {busy, "abc"}, {unresponsive, "abc"}, {unreachable, "abc"}};
+  for (const auto& [problem, names] : outages) {
+    SCOPED_TRACE(names + " " + text(problem));
+    Observed run;
+    for (const char name : names) run.set(name, problem);
+    run.traffic(3000);
+    for (const char name : {'a', 'b', 'c'}) {
+      const bool is_affected = names.find(name) != names.npos;
+      EXPECT_EQ(run.metrics(name).health, is_affected ? problem : healthy);
+      const std::string line = run.last_line(name);
+      const std::string expected =
+          std::string("broker ") + name + " at host-" + name + ":10911 is " + text(problem);
+      EXPECT_TRUE(is_affected ? line.starts_with(expected) : line.empty()) << line;
+    }
+    run.traffic(8000);
+    EXPECT_LE(run.log.size(), 12U);
+  }
+}
+
+TEST(BrokerHealth, HealthyBrokersAndIllegalMessagesLogNothing) {
+  Observed run;
+  run.traffic(31000);
+  for (const auto& broker : run.sim.brokers)
+    broker->react(
+        [](auto&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kMessageIllegal}; });
+  EXPECT_FALSE(run.sim.send().ok());
+  run.sim.environment.run_for(5000);
+  EXPECT_EQ(run.log.size(), 0U);
+}
+
+TEST(BrokerHealth, ALastingProblemIsSummarizedUntilTheBrokerRecovers) {
+  Observed run(producer::ModernRule{});
+  run.set('b', BrokerHealth::busy);
+  run.traffic(65000);
+  ASSERT_EQ(run.log.size(), 3U);
+  EXPECT_EQ(run.log.back().level, LogLevel::warning);
+  EXPECT_EQ(run.log.back().address, "host-b:10911");
+  EXPECT_NE(run.last_line('b').find(
+                "is busy (150 of 150 attempts failed in the last 30 s): response code 2"),
+            std::string::npos)
+      << run.last_line('b');
+  run.set('b', BrokerHealth::healthy);
+  run.traffic(7000);
+  EXPECT_EQ(run.last_line('b'), "broker b at host-b:10911 has recovered");
+  EXPECT_EQ(run.log.back().level, LogLevel::info);
+  EXPECT_EQ(run.metrics('b').health, BrokerHealth::healthy);
+}
+
+TEST(BrokerHealth, AttemptsCountBeforeTheirSendEnds) {
+  Observed run;
+  run.set('a', BrokerHealth::busy);
+  const auto results = run.sim.stream(1, 50, {.topic = "T", .body = "x"}, {.queue = {{"a", 0}}});
+  EXPECT_TRUE(results->empty());
+  EXPECT_EQ(run.metrics('a').attempts.at(AttemptStatus::busy), 1U);
+}
+
+TEST(BrokerHealth, CountsHedgesAndRequestsInFlight) {
+  Observed run;
+  run.set('a', BrokerHealth::unresponsive);
+  run.sim.stream(6, 0);
+  EXPECT_EQ(run.metrics('a').in_flight, 2U);
+  run.sim.environment.run_for(5000);
+  EXPECT_EQ(run.metrics('a').in_flight, 0U);
+  EXPECT_EQ(run.metrics('a').attempts.at(AttemptStatus::timed_out), 2U);
+  EXPECT_EQ(run.metrics('b').hedges + run.metrics('c').hedges, 2U);
+}
+
+TEST(BrokerHealth, ABrokerThatLeavesTheRouteIsLoggedAndForgotten) {
+  Observed run;
+  run.sim.name_server.set_route("T", run.sim.route_on({0}));
+  run.sim.environment.run_for(62000);
+  ASSERT_EQ(run.log.size(), 1U);
+  EXPECT_EQ(run.log[0].text,
+            "the route of topic T has changed: 1 queue on broker a at host-a:10911");
+  EXPECT_EQ(run.sim.producer->counters().brokers.size(), 1U);
+}
+
+TEST(BrokerHealth, FailedRouteQueriesAreSummarized) {
+  Observed run;
+  run.sim.name_server.stop();
+  run.sim.stream(100, 100, {.topic = "U", .body = "x"});
+  ASSERT_EQ(run.log.size(), 1U);
+  EXPECT_NE(run.log[0].text.find("names:9876: connection refused"), std::string::npos);
+  run.sim.name_server.start();
+  run.sim.publish("U", 1);
+  run.sim.stream(2, 200, {.topic = "U", .body = "x"});
+  EXPECT_EQ(run.log.back().text, "the route query for topic U succeeds again");
+}
+
+}  // namespace
+}  // namespace sidestep::test::broker_health
