@@ -36,7 +36,7 @@ struct TwoSends {
 TEST(Cancellation, EndsTheWaitOfAFlushAndTheSendsOfAShutdown) {
   boost::asio::cancellation_signal signal;
   int completions = 0;
-  const auto token = boost::asio::bind_cancellation_slot(signal.slot(), [&] { ++completions; });
+  auto token = boost::asio::bind_cancellation_slot(signal.slot(), [&] { ++completions; });
   SimCluster sim(1);
   sim.start();
   sim.broker(0).freeze(true);
