@@ -64,7 +64,13 @@ def check_service(program, address):
     metrics and the alerts."""
     with tempfile.TemporaryDirectory() as folder:
         file = os.path.join(folder, "service.prom")
-        done = subprocess.run([program, address, "T", file], input=" no key\nlast line", capture_output=True, text=True, timeout=60)
+        done = subprocess.run(
+            [program, address, "T", file],
+            input=" no key\nlast line",
+            capture_output=True,
+            text=True,
+            timeout=60,
+        )
         if (done.returncode, done.stdout) != (1, "not stored:  no key\nstored: last line\n"):
             yield f"the service ended with code {done.returncode}: {done.stdout}{done.stderr}"
         with open(file) as metrics:

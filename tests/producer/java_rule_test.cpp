@@ -52,7 +52,7 @@ TEST(JavaRule, WithLatencyFaultOffOnlyARetryAvoidsABroker) {
   for (const RuleChoice& rule : kClassicAndModern) {
     JavaCluster java({.rule = rule});
     java.broker(1).stop();
-    EXPECT_EQ(java.sends(4), "b c, c, a, b c") << rule.index();
+    EXPECT_EQ(java.sends(4), "b c, a, b c, a") << rule.index();
     EXPECT_EQ(java.isolated_after(1000), "");
   }
 }

@@ -26,6 +26,7 @@ struct EachRule : testing::TestWithParam<producer::RuleChoice>, WatchedCluster {
     return send();
   }
   SendResult send_with(IoStep failing, IoFault::Kind kind) {
+    sim.environment.run_for(100);  // [PR-114] an earlier connect may have been refused
     faults = [=](IoStep step, std::size_t, const Address& peer) {
       return step == failing && peer.host == "host-a" ? IoFault{kind} : IoFault{};
     };

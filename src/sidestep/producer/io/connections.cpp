@@ -59,6 +59,7 @@ std::int32_t Connections::next_opaque() {
 }
 
 void Connections::drain(const Address& to) {
+  refused_until_.erase(to);
   if (const auto found = open_.find(to); found != open_.end()) found->second->drain();
 }
 

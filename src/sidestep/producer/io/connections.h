@@ -42,7 +42,8 @@ class Connections {
   std::shared_ptr<Connection> find(const Address& to) const;
   /// Returns a new positive request id.
   std::int32_t next_opaque();
-  /// Closes the connection to an address as soon as no request is pending.
+  /// Closes the connection to an address as soon as no request is pending. The next get() connects
+  /// anew, even during a back-off, because it may reach another server of that host.
   void drain(const Address& to);
   /// Closes connections that have been idle for too long [PR-11].
   void close_idle();

@@ -14,14 +14,15 @@ const char* text(BrokerHealth health) {
   return kNames.at(static_cast<std::size_t>(health));
 }
 
+BrokerMonitor::Entry& BrokerMonitor::entry_of(const std::string& broker) {
+  if (const auto found = entries_.find(broker); found != entries_.end()) return found->second;
+  const std::lock_guard lock(mutex_);
+  return entries_[broker];
+}
+
 BrokerMonitor::Entry& BrokerMonitor::on_attempt_start(const std::string& broker, bool is_hedge,
                                                       Millis now) {
-  auto found = entries_.find(broker);
-  if (found == entries_.end()) {
-    const std::lock_guard lock(mutex_);
-    found = entries_.try_emplace(broker).first;
-  }
-  Entry& entry = found->second;
+  Entry& entry = entry_of(broker);
   entry.tracker_.on_attempt_start(now);
   entry.in_flight_.store(entry.tracker_.in_flight(), std::memory_order_relaxed);
   if (is_hedge) ++entry.hedges_;
@@ -37,6 +38,8 @@ void BrokerMonitor::Entry::on_attempt_end(const AttemptRecord& attempt, std::str
 
 void BrokerMonitor::update(const Brokers& brokers, const std::set<std::string>& isolated,
                            const Log& log, Millis now) {
+  // With Java's rules, a broker that returns to a route may still be isolated [PR-56].
+  for (const std::string& name : isolated) entry_of(name);
   // The user's log may call counters(), so it runs without the lock.
   for (auto& [name, entry] : entries_) {
     entry.isolated_ = isolated.contains(name);

@@ -35,6 +35,8 @@ class BrokerMonitor {
   std::map<std::string, BrokerCounters> counters() const;
 
  private:
+  Entry& entry_of(const std::string& broker);
+
   /// Guards the structure of the map. Its only writer, the producer's thread, reads it unlocked.
   mutable std::mutex mutex_;
   std::map<std::string, Entry> entries_;

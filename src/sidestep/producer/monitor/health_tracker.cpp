@@ -137,7 +137,7 @@ std::optional<LogRecord> HealthTracker::report(bool isolated, Millis now) {
       is_healthy ? "isolated" : text(health_) + std::string(isolated ? " and isolated" : "");
   return LogRecord{LogLevel::warning,
                    "is " + state + summary + ": " +
-                       (reason_.empty() ? "other brokers respond faster" : reason_)};
+                       (reason_.empty() ? "an earlier attempt was slow or failed" : reason_)};
 }
 
 }  // namespace sidestep::producer
