@@ -639,13 +639,13 @@ class Command(Checking):
         "no-retry-after-busy", "every-process-starts-at-the-first-queue", "never-avoids-a-broker"
     )
 
-    def random_cases(self, *known):
+    def random_cases(self, *known, jobs=4):
         """Four sequences, without the faults that take long."""
         return [
             "--random",
             "4",
             "--jobs",
-            "4",
+            str(jobs),
             "--known-failures",
             self.write(
                 "known", "\n".join(["one-gone", "one-frozen", "one-grey", "one-slow", *known])
@@ -662,6 +662,13 @@ class Command(Checking):
         self.assertEqual(
             [step["state"] for step in case["steps"] if step["do"] == "state"], ["busy", "healthy"]
         )
+
+    @long
+    def test_a_tolerated_failure_does_not_end_the_random_cases(self):
+        options = [*self.random_cases(jobs=1), "--fail-on", "broken"]
+        [verdict] = self.check(0, *options, *self.BUSY_IS_FINAL).values()
+        self.assertEqual(verdict["grade"], "weak")
+        self.assertRegex(self.err, r"is weak\n(.*\n)*random-\S+ is ")
 
     def test_random_cases_leave_out_a_known_failure(self):
         self.expect_good(*self.random_cases("one-busy"), *self.BUSY_IS_FINAL)
