@@ -2,12 +2,12 @@
 // Link sidestep::testing. Guide: docs/test-in-cpp.md. Spec: spec/guarantees.md.
 //
 //   class Adapter : public sidestep::testing::Selector { /* calls your code */ };
-//   const sidestep::testing::Checker checker([](bool on) { return std::make_unique<Adapter>(on);
-//   });
+//   const sidestep::testing::Checker checker(
+//       [](bool on) { return std::make_unique<Adapter>(on); });
 //
-//   checker.replay_corpus();                                           // in a unit test
+//   checker.replay_corpus();                                             // in a unit test
 //   rc::check([](std::vector<std::uint8_t> in) { checker.check(in); });  // with RapidCheck
-//   checker.check({data, size});                                       // in a fuzz target
+//   checker.check({data, size});                                         // in a fuzz target
 #pragma once
 
 #include <chrono>
