@@ -78,4 +78,5 @@ nav:
       - formal/strict/README.md
       - spec/reports.md
       - CONTRIBUTING.md
+      - docs/producer-internals.md
       - SECURITY.md

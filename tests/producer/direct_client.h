@@ -18,18 +18,18 @@ class DirectClient {
     set_name_servers(std::move(name_servers));
   }
 
-  std::weak_ptr<producer::Send> send(producer::Call call, producer::SendCallback done) {
-    const auto send = std::make_shared<producer::Send>(std::move(call));
-    send->done = std::move(done);
-    send->began = environment_->now();
+  std::weak_ptr<producer::PendingSend> send(producer::Call call, producer::SendCallback done) {
+    const auto send = std::make_shared<producer::PendingSend>(std::move(call));
+    send->caller.callback = std::move(done);
+    send->called_at = environment_->now();
     send->timeout = producer::in_ms(send->options.timeout.value_or(timeout_));
     queue_.push(send);
     for (const producer::SharedSend& taken : queue_.take(producer::SendQueue::kAll))
-      instance_.sends().start(*taken);
+      instance_.dispatcher().dispatch(*taken);
     return send;
   }
-  void cancel(const std::weak_ptr<producer::Send>& send) {
-    if (const auto pending = send.lock()) instance_.sends().cancel(*pending);
+  void cancel(const std::weak_ptr<producer::PendingSend>& send) {
+    if (const auto pending = send.lock()) instance_.dispatcher().cancel(*pending);
   }
   void set_name_servers(std::vector<producer::Address> list) {
     instance_.start(std::move(list), nullptr);

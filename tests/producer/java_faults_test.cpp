@@ -76,7 +76,7 @@ class RandomFaultRun {
     return {};
   }
 
-  std::weak_ptr<producer::Send> begin(const std::string& body) {
+  std::weak_ptr<producer::PendingSend> begin(const std::string& body) {
     Send& send = sends_[body];
     send.mode = one_of({core::Mode::sync, core::Mode::async, core::Mode::oneway});
     send.timeout = one_of({0ms, 300ms, 3000ms, 3000ms, 3000ms});

@@ -21,12 +21,19 @@ sidestep_library(producer
   routes/routes.cpp
   rule.cpp
   secure/signer.cpp
+  sends/accumulator.cpp
+  sends/attempt.cpp
+  sends/batch.cpp
+  sends/deadline_queue.cpp
+  sends/dispatcher.cpp
   sends/outages.cpp
   sends/outcome.cpp
+  sends/pending_send.cpp
   sends/prepare.cpp
+  sends/router.cpp
   sends/send_queue.cpp
-  sends/sends.cpp
-  sends/windows.cpp
+  sends/sender.cpp
+  sends/window.cpp
   settings.cpp)
 if(SIDESTEP_TLS)
   target_sources(sidestep_producer PRIVATE secure/hmac.cpp secure/tls.cpp)
@@ -42,3 +49,8 @@ sidestep_public_headers(producer
 
 # Lets GCC inline the small steps of a send into each other, although the code is position-independent.
 target_compile_options(sidestep_producer PRIVATE $<$<CXX_COMPILER_ID:GNU>:-fno-semantic-interposition>)
+set_target_properties(sidestep_producer PROPERTIES UNITY_BUILD_BATCH_SIZE 0)  # one unit, for the same reason
+
+if(SIDESTEP_SANITIZE OR SIDESTEP_FUZZING_ENGINE)
+  target_compile_options(sidestep_producer PRIVATE -UNDEBUG)  # turns the assertions on
+endif()

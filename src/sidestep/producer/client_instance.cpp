@@ -62,8 +62,8 @@ ClientInstance::ClientInstance(Environment& environment, SendQueue& queue, Broke
                     in_ms(settings_.timeout)),
       routes_(environment, *rule_, brokers_, name_servers_, signer_,
               {.poll = in_ms(settings_.poll)}, settings_.default_queue_nums),
-      sends_({environment, settings_, queue, preparer_, *rule_, routes_, brokers_, connections_,
-              probes_, signer_, monitor}) {}
+      dispatcher_({environment, settings_, queue, preparer_, *rule_, routes_, brokers_,
+                   connections_, probes_, signer_, monitor}) {}
 
 void ClientInstance::start(std::vector<Address> name_servers,
                            std::shared_ptr<const TlsContext> tls) {
@@ -72,7 +72,7 @@ void ClientInstance::start(std::vector<Address> name_servers,
   connections_.encrypt(std::move(tls));
   connections_.set_log(settings_.log);
   routes_.set_log(settings_.log);
-  routes_.on_move([this] { sends_.follow_moved_brokers(); });
+  routes_.on_move([this] { dispatcher_.on_broker_moved(); });
   monitor_timer_ = environment_.after(kMonitorInterval, [this] { update_monitor(); });
   periodic_timer_ = environment_.after(kFirstHeartbeatDelay, [this] { run_periodic_tasks(); });
 }
@@ -85,7 +85,7 @@ void ClientInstance::shut_down(std::function<void()> done) {
   probes_.stop();
   routes_.stop();
   name_servers_.stop();
-  sends_.cancel_all();
+  dispatcher_.cancel_all();
   if (!was_running) return done();
   unregister(std::move(done));
 }

@@ -3,7 +3,9 @@
 #pragma once
 
 #include "producer/routes/name_servers.h"
-#include "producer/sends/sends.h"
+#include "producer/sends/dispatcher.h"
+#include "producer/sends/prepare.h"
+#include "producer/sends/send_queue.h"
 #include "producer/settings.h"
 
 namespace sidestep::producer {
@@ -21,7 +23,7 @@ class ClientInstance {
   /// Ends every send, unregisters from the brokers, closes all connections, then calls `done`.
   void shut_down(std::function<void()> done);
   bool was_shut_down() const { return was_shut_down_; }
-  Sends& sends() { return sends_; }
+  Dispatcher& dispatcher() { return dispatcher_; }
   /// The number of requests and probes that have not ended.
   std::size_t open_requests() const { return connections_.pending(); }
 
@@ -49,7 +51,7 @@ class ClientInstance {
   ConnectionProbes probes_;
   NameServers name_servers_;
   Routes routes_;
-  Sends sends_;
+  Dispatcher dispatcher_;
   std::unique_ptr<Timer> monitor_timer_;
   std::unique_ptr<Timer> periodic_timer_;
   Millis next_heartbeat_ = 0;

@@ -62,32 +62,33 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   }
 
   /// Cancels a send on the producer's thread, if producer and send still exist.
-  static void cancel(const std::weak_ptr<Impl>& self, const std::weak_ptr<Send>& weak) {
+  static void cancel(const std::weak_ptr<Impl>& self, const std::weak_ptr<PendingSend>& weak) {
     resume(self, [self, weak] {
       const auto held = self.lock();
-      if (const SharedSend send = weak.lock(); held && send) held->client_->sends().cancel(*send);
+      if (const SharedSend send = weak.lock(); held && send)
+        held->client_->dispatcher().cancel(*send);
     });
   }
 
   /// The part of a send that runs on the caller's thread. `blocks`: the caller waits for the
   /// result.
-  void begin(SharedSend send, bool blocks, SendCallback&& done) {
+  void submit(SharedSend send, bool blocks, SendCallback&& done) {
     if (is_in_child())
       return done({.error = SendError{SendErrorKind::forked, 0, "", kForkedMessage},
                    .messages = send->take_messages()});
-    send->done = std::move(done);
-    send->began = environment_.now();
+    send->caller.callback = std::move(done);
+    send->called_at = environment_.now();
     send->timeout = in_ms(std::clamp(send->options.timeout.value_or(timeout_of(settings_, blocks)),
                                      -kLongest, kLongest));
-    send->blocks = blocks;
-    if (blocks) send->caller = ThreadKey::current();
-    send->is_from_producer = environment_.running_in_this_thread();
-    send->may_wait = settings_.wait_for_room && !send->is_from_producer;
+    if (blocks) send->caller.thread = ThreadKey::current();
+    send->caller.is_producer_thread = environment_.running_in_this_thread();
+    send->caller.blocks_when_full = settings_.wait_for_room && !send->caller.is_producer_thread;
     // The user's context may have stopped.
     if (blocks && was_shut_down_ && external_context() != nullptr)
       return queue_->refuse(*send, shut_down_error());
     if (settings_.validate && !was_shut_down_)
-      send->result.error = ask_hook(settings_, send->messages());  // on the caller's thread [PR-43]
+      send->result.error =
+          run_validator(settings_, send->messages());  // on the caller's thread [PR-43]
     compress(*send, settings_);
     queue_->push(send);
   }
@@ -98,8 +99,8 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     was_shut_down_ = true;
     queue_->close();
     environment_.post([self = shared_from_this(), limit, done = std::move(done)] {
-      self->take_sends(SendQueue::kAll);
-      self->client_->sends().hurry(SendQueue::kAll);
+      self->dispatch_queued(SendQueue::kAll);
+      self->client_->dispatcher().flush_up_to(SendQueue::kAll);
       self->drain(in_ms(std::min(limit, kLongest)), done);
     });
   }
@@ -109,7 +110,9 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   void flush(bool deferred, std::function<void()> done) {
     if (is_in_child()) return done();
     if (settings_.linger > Duration::zero() && pending() > 0)
-      post([last = queue_->last_number()](Impl& self) { self.client_->sends().hurry(last); });
+      post([last = queue_->last_sequence()](Impl& self) {
+        self.client_->dispatcher().flush_up_to(last);
+      });
     if (!deferred) return queue_->on_all_ended(std::move(done));
     queue_->on_all_ended(
         [&environment = environment_, done = std::move(done)] { environment.post(done); });
@@ -189,21 +192,21 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   /// leave a reference cycle.
   void wake() {
     environment_.post([weak = weak_from_this(), queue = queue_] {
-      if (const auto self = weak.lock()) return void(self->take_sends(kSendsPerTurn));
+      if (const auto self = weak.lock()) return void(self->dispatch_queued(kSendsPerTurn));
       for (const SharedSend& send : queue->take(SendQueue::kAll)) {
         send->result.error = shut_down_error();
-        queue->end(*send);
+        queue->complete(*send);
       }
     });
   }
   /// [PR-20] The environment reads the responses of brokers between two turns. Returns the number
   /// of sends that it has taken.
-  std::size_t take_sends(std::size_t most) {
+  std::size_t dispatch_queued(std::size_t most) {
     const std::vector<SharedSend> taken = queue_->take(most);
     for (const SharedSend& send : taken) {
       // This turn may have overtaken start().
-      if (send->service == ServiceState::running && !client_->is_started()) set_up_client();
-      client_->sends().start(*send);
+      if (send->service() == ServiceState::running && !client_->is_started()) set_up_client();
+      client_->dispatcher().dispatch(*send);
     }
     return taken.size();
   }
@@ -245,7 +248,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
         client_->shut_down([] {});
         // A callback may have sent again. Its next call must come before the shutdown returns.
         const Millis limit = environment_.now() + kCallbackGrace.count();
-        while (take_sends(SendQueue::kAll) > 0 && environment_.now() < limit) continue;
+        while (dispatch_queued(SendQueue::kAll) > 0 && environment_.now() < limit) continue;
         limits_.clear();
         shutdown_.reset();
         has_ended_ = true;

@@ -12,10 +12,10 @@ namespace {
 /// which ends the wait.
 struct BlockingSend {
   /// Set while the caller waits for its turn to run the selector [PR-43].
-  std::optional<std::promise<UserWork>> selector;
+  std::optional<std::promise<SelectorTask>> selector;
   std::promise<SendResult> outcome;
 
-  void wake(UserWork work) {
+  void wake(SelectorTask work) {
     if (selector) std::exchange(selector, std::nullopt)->set_value(std::move(work));
   }
 };
@@ -120,7 +120,9 @@ SendResult Producer::send_oneway(Message message, SendOptions options) {
 Counters Producer::counters() const { return impl_->counters(); }
 std::size_t Producer::pending() const { return impl_->pending(); }
 
-SharedSend Producer::make_send(Call&& call) { return std::make_shared<Send>(std::move(call)); }
+SharedSend Producer::make_send(Call&& call) {
+  return std::make_shared<PendingSend>(std::move(call));
+}
 
 std::function<void()> Producer::make_canceller(const SharedSend& send) {
   return [impl = std::weak_ptr(impl_), weak = std::weak_ptr(send)] { Impl::cancel(impl, weak); };
@@ -138,8 +140,8 @@ std::function<void()> Producer::make_shutdown_canceller() {
   };
 }
 
-void Producer::begin(SharedSend send, SendCallback done) {
-  impl_->begin(std::move(send), false, std::move(done));
+void Producer::submit(SharedSend send, SendCallback done) {
+  impl_->submit(std::move(send), false, std::move(done));
 }
 void Producer::begin_flush(const std::shared_ptr<FlushHandler>& flush) {
   impl_->flush(true, [flush] { call_unless_called(flush); });
@@ -154,19 +156,19 @@ SendResult Producer::wait_for(Call call) {
         "send() would block forever on the producer's own thread; use async_send()");
   auto blocking = std::make_shared<BlockingSend>();
   std::future<SendResult> outcome = blocking->outcome.get_future();
-  std::future<UserWork> selector_work;
+  std::future<SelectorTask> selector_work;
   SharedSend send = make_send(std::move(call));
   if (send->options.selector) {
     selector_work = blocking->selector.emplace().get_future();
-    send->run_on_caller = [blocking](UserWork work) { blocking->wake(std::move(work)); };
+    send->caller.run_selector = [blocking](SelectorTask work) { blocking->wake(std::move(work)); };
   }
   const std::weak_ptr impl(impl_);
-  impl_->begin(std::move(send), true, [held = std::move(blocking)](SendResult&& result) {
+  impl_->submit(std::move(send), true, [held = std::move(blocking)](SendResult&& result) {
     held->outcome.set_value(std::move(result));
     held->wake(nullptr);
   });
   try {
-    if (const UserWork select = selector_work.valid() ? selector_work.get() : nullptr)
+    if (const SelectorTask select = selector_work.valid() ? selector_work.get() : nullptr)
       Impl::resume(impl, select());
     return outcome.get();
   } catch (const std::future_error&) {

@@ -29,7 +29,7 @@ class io_context;  // its header takes long to compile
 namespace sidestep::producer {
 
 class Environment;
-struct Send;
+class PendingSend;
 
 /// Tells a completion token from the optional argument before it.
 template <class T>
@@ -193,20 +193,21 @@ class Producer {
   template <class Token>
   auto initiate(Call call, Token&& token) {
     const auto start = [this](auto handler, auto&& pending_call) {
-      std::shared_ptr<Send> send = make_send(std::forward<decltype(pending_call)>(pending_call));
+      std::shared_ptr<PendingSend> send =
+          make_send(std::forward<decltype(pending_call)>(pending_call));
       completion::on_cancellation(handler, [&] { return make_canceller(send); });
-      begin(std::move(send), completion::once<void(SendResult&&)>(std::move(handler)));
+      submit(std::move(send), completion::once<void(SendResult&&)>(std::move(handler)));
     };
     return completion::initiate<void(SendResult), Token>(this, start, token, std::move(call));
   }
-  static std::shared_ptr<Send> make_send(Call&& call);
+  static std::shared_ptr<PendingSend> make_send(Call&& call);
   /// A deferred operation keeps its call, because it may be started again.
-  static std::shared_ptr<Send> make_send(const Call& call) { return make_send(Call(call)); }
+  static std::shared_ptr<PendingSend> make_send(const Call& call) { return make_send(Call(call)); }
   /// Each returns a function that ends the operation early.
-  std::function<void()> make_canceller(const std::shared_ptr<Send>& send);
+  std::function<void()> make_canceller(const std::shared_ptr<PendingSend>& send);
   std::function<void()> make_canceller(const std::shared_ptr<FlushHandler>& flush);
   std::function<void()> make_shutdown_canceller();
-  void begin(std::shared_ptr<Send> send, SendCallback done);
+  void submit(std::shared_ptr<PendingSend> send, SendCallback done);
   void begin_flush(const std::shared_ptr<FlushHandler>& flush);
   void begin_shutdown(Duration limit, std::function<void()> done);
   SendResult wait_for(Call call);

@@ -30,24 +30,24 @@ class RuleFor;
 
 // ---- strict ----
 
-class StrictRound final : public Round {
+class StrictRetryLoop final : public RetryLoop {
  public:
-  StrictRound(Environment& environment, strict::Strategy& strategy, const std::string& topic,
-              const sidestep::SendOptions& options)
+  StrictRetryLoop(Environment& environment, strict::Strategy& strategy, const std::string& topic,
+                  const sidestep::SendOptions& options)
       : environment_(environment), strategy_(strategy), send_(strategy, topic, options) {}
 
-  Step start(Time now) override { return announce(send_.start(now)); }
+  Step start(Time now) override { return notify_environment(send_.start(now)); }
   Step report(std::int32_t attempt, ObservationKind what, std::int32_t code, Time now) override {
-    return announce(send_.report(attempt, what, code, now));
+    return notify_environment(send_.report(attempt, what, code, now));
   }
-  Step timer(Time now) override { return announce(send_.timer(now)); }
-  Step looked_up(Time now, std::optional<RouteQueryFailure> failure) override {
-    return announce(send_.looked_up(now, failure));
+  Step timer(Time now) override { return notify_environment(send_.timer(now)); }
+  Step on_route(Time now, std::optional<RouteQueryFailure> failure) override {
+    return notify_environment(send_.looked_up(now, failure));
   }
-  Step cancel(Time now) override { return announce(send_.cancel(now)); }
+  Step cancel(Time now) override { return notify_environment(send_.cancel(now)); }
 
  private:
-  Step announce(Step step) {
+  Step notify_environment(Step step) {
     environment_.before_step(strategy_, step);
     return step;
   }
@@ -67,10 +67,11 @@ class RuleFor<StrictRule> final : public Rule {
     strategy_.set_queues(topic, std::move(list));
   }
   void remove_topic(const std::string& topic) override { strategy_.remove_topic(topic); }
-  std::unique_ptr<Round> make_round(const std::string& topic, sidestep::SendOptions options,
-                                    const std::optional<ThreadKey>&) override {
+  std::unique_ptr<RetryLoop> make_retry_loop(const std::string& topic,
+                                             sidestep::SendOptions options,
+                                             const std::optional<ThreadKey>&) override {
     options.blocking = false;  // the producer's thread can hedge, even while the caller waits
-    return std::make_unique<StrictRound>(environment_, strategy_, topic, options);
+    return std::make_unique<StrictRetryLoop>(environment_, strategy_, topic, options);
   }
   std::set<std::string> isolated(const Brokers& brokers, Time now) const override {
     std::set<std::string> names = strategy_.isolated(now);
@@ -106,42 +107,42 @@ struct JavaTopics {
 };
 
 template <class Algorithm>
-class JavaRound final : public Round {
+class JavaRetryLoop final : public RetryLoop {
  public:
-  JavaRound(JavaTopics<Algorithm>& topics, const std::string& topic,
-            const sidestep::SendOptions& options, const ThreadKey& thread)
+  JavaRetryLoop(JavaTopics<Algorithm>& topics, const std::string& topic,
+                const sidestep::SendOptions& options, const ThreadKey& thread)
       : topics_(topics),
         topic_(topics.add(topic)),
         send_(topics.strategy, topic_->second.info, options, thread) {
     ++topic_->second.sends;
   }
-  ~JavaRound() override {
+  ~JavaRetryLoop() override {
     --topic_->second.sends;
     topics_.erase_if_unused(topic_);
   }
 
   Step start(Time now) override { return adapt(send_.start(now), now); }
   Step report(std::int32_t attempt, ObservationKind what, std::int32_t code, Time now) override {
-    note(attempt, what, code);
+    record_outcome(attempt, what, code);
     return adapt(send_.report(attempt, what, code, now), now);
   }
   Step timer(Time now) override { return adapt(send_.timer(now), now); }
-  Step looked_up(Time now, std::optional<RouteQueryFailure> failure) override {
+  Step on_route(Time now, std::optional<RouteQueryFailure> failure) override {
     return adapt(send_.looked_up(now, failure), now);
   }
   Step cancel(Time now) override {
-    note(0, ObservationKind::cancelled, 0);
+    record_outcome(0, ObservationKind::cancelled, 0);
     return adapt(send_.cancel(now), now);
   }
 
  private:
   /// [PR-59] Java wraps the cause of a failure, and may hide that a broker has stored the message.
   /// So the result is derived from the outcomes of the attempts.
-  void note(std::int32_t attempt, ObservationKind what, std::int32_t code) {
+  void record_outcome(std::int32_t attempt, ObservationKind what, std::int32_t code) {
     if (what == ObservationKind::response) result_ = {Ending::stored, code, attempt};
     if (result_ && result_->ending == Ending::stored) return;
     if (what == ObservationKind::handed_off || what == ObservationKind::cancelled)
-      result_.reset();  // Java's own ending says it
+      result_.reset();  // the loop's own result is right
     else if (what == ObservationKind::broker_error)
       result_ = {Ending::broker_error, code, attempt};
     else
@@ -174,10 +175,11 @@ class RuleFor<JavaRule<Algorithm>> final : public Rule {
   }
   void remove_topic(const std::string& topic) override { set_queues(topic, {}); }
   /// [PR-57] A blocking send uses its caller's counter, like Java's ThreadLocal.
-  std::unique_ptr<Round> make_round(const std::string& topic, sidestep::SendOptions options,
-                                    const std::optional<ThreadKey>& caller) override {
-    return std::make_unique<JavaRound<Algorithm>>(topics_, topic, options,
-                                                  caller ? *caller : async_sends_);
+  std::unique_ptr<RetryLoop> make_retry_loop(const std::string& topic,
+                                             sidestep::SendOptions options,
+                                             const std::optional<ThreadKey>& caller) override {
+    return std::make_unique<JavaRetryLoop<Algorithm>>(topics_, topic, options,
+                                                      caller ? *caller : async_sends_);
   }
   std::set<std::string> isolated(const Brokers& brokers, Time now) const override {
     std::set<std::string> names = brokers.names();

@@ -22,9 +22,9 @@ const char* cause(RouteQueryFailure why) {
   }
 }
 
-std::string asked_of(const NameServerStatus& asked) {
+std::string describe_name_servers(const NameServerStatus& servers) {
   std::string text;
-  for (const Address& address : asked.list)
+  for (const Address& address : servers.list)
     text += (text.empty() ? "; name servers: " : ", ") + producer::text(address);
   return text;
 }
@@ -46,42 +46,43 @@ SendError error_of_route(const RouteError& error) {
   return {SendErrorKind::bad_route, 0, error.part, "the name server's route data is invalid"};
 }
 
-SendError out_of_time(const NameServerStatus& asked) {
+SendError timed_out_error(const NameServerStatus& servers) {
   return {SendErrorKind::timed_out, 0, "",
-          "the send timed out before its first attempt" + asked_of(asked)};
+          "the send timed out before its first attempt" + describe_name_servers(servers)};
 }
 
 /// [ST-35] Describes the last attempt that had the send's error. Later attempts may have had other
 /// errors.
-SendError error_of_attempt(Send& send, const core::SendEnd& finished) {
-  const bool is_brokers = finished.ending == Ending::broker_error;
-  SendError error{is_brokers ? SendErrorKind::broker_error : kind_of_client_error(finished.code),
-                  is_brokers ? finished.code : 0, "", ""};
-  std::ranges::stable_sort(send.remarks, {}, [](const auto& remark) { return remark.first; });
-  for (const auto& [index, remark] : send.remarks) {
+SendError error_of_attempt(const PendingSend& send, const core::SendEnd& finished,
+                           const FailureDetails& failures) {
+  const bool is_broker_error = finished.ending == Ending::broker_error;
+  SendError error{
+      is_broker_error ? SendErrorKind::broker_error : kind_of_client_error(finished.code),
+      is_broker_error ? finished.code : 0, "", ""};
+  for (const auto& [index, remark] : failures.attempt_errors) {
     const AttemptRecord& attempt = send.result.attempts[index];
-    if ((attempt.observation == ObservationKind::broker_error) != is_brokers) continue;
+    if ((attempt.observation == ObservationKind::broker_error) != is_broker_error) continue;
     if (core::java::error_code(attempt.observation, attempt.code) != finished.code) continue;
     error.text = remark;
     if (attempt.observation == ObservationKind::bad_argument)
       error.kind =
           attempt.connected ? SendErrorKind::invalid_message : SendErrorKind::connect_failed;
   }
-  if (is_brokers && error.text.empty()) error.text = "the broker's response gives no reason";
+  if (is_broker_error && error.text.empty()) error.text = "the broker's response gives no reason";
   return error;
 }
 
-SendError error_of_ending(Send& send, const core::SendEnd& finished,
-                          const NameServerStatus& asked) {
+SendError error_of_ending(const PendingSend& send, const core::SendEnd& finished,
+                          const FailureDetails& failures, const NameServerStatus& servers) {
   switch (finished.ending) {
     case Ending::client_error:
-      if (finished.attempts > 0) return error_of_attempt(send, finished);
-      if (send.route_error) return error_of_route(*send.route_error);
-      if (send.route_query_failure) return error_of(*send.route_query_failure, asked);
-      return nothing_to_write_to();
-    case Ending::broker_error: return error_of_attempt(send, finished);
-    case Ending::call_timeout: return out_of_time(asked);
-    default: return cancelled(send.is_cancelled, send.result.may_be_stored);
+      if (finished.attempts > 0) return error_of_attempt(send, finished, failures);
+      if (failures.route_error) return error_of_route(*failures.route_error);
+      if (failures.route_query_failure) return error_of(*failures.route_query_failure, servers);
+      return no_writable_queue_error();
+    case Ending::broker_error: return error_of_attempt(send, finished, failures);
+    case Ending::call_timeout: return timed_out_error(servers);
+    default: return cancelled_error(send);
   }
 }
 
@@ -105,8 +106,8 @@ bool may_have_stored(const AttemptRecord& attempt) {
   }
 }
 
-std::int32_t possible_copies(const Send& send) {
-  return send.earlier_copies +
+std::int32_t possible_copies(const PendingSend& send) {
+  return send.earlier_copies() +
          static_cast<std::int32_t>(std::ranges::count_if(send.result.attempts, may_have_stored));
 }
 
@@ -155,31 +156,34 @@ const char* text(ObservationKind what) {
   }
 }
 
-SendError cancelled(bool by_caller, bool may_be_stored) {
+SendError cancelled_error(const PendingSend& send) {
   const std::string cause =
-      by_caller ? "the caller cancelled the send" : "the producer was shut down";
+      send.is_cancelled ? "the caller cancelled the send" : "the producer was shut down";
   return {SendErrorKind::cancelled, 0, "",
-          cause + (may_be_stored ? "; the message may be stored" : "; the message was not sent")};
+          cause + (send.result.may_be_stored ? "; the message may be stored"
+                                             : "; the message was not sent")};
 }
 
-SendError error_of(RouteQueryFailure why, const NameServerStatus& asked) {
+SendError error_of(RouteQueryFailure why, const NameServerStatus& servers) {
   const bool is_unknown = why == RouteQueryFailure::unknown_topic;
   return {is_unknown ? SendErrorKind::no_route : SendErrorKind::no_name_server, 0,
           is_unknown ? "topic" : "name_servers",
-          cause(why) + asked_of(asked) +
-              (asked.errors.empty() ? "" : " (" + std::string(asked.errors) + ")")};
+          cause(why) + describe_name_servers(servers) +
+              (servers.errors.empty() ? "" : " (" + std::string(servers.errors) + ")")};
 }
 
-std::optional<SendError> no_queues(const QueuesResult* found, const NameServerStatus& asked) {
-  if (found == nullptr) return out_of_time(asked);
-  if (const auto* failure = std::get_if<RouteQueryFailure>(found)) return error_of(*failure, asked);
+std::optional<SendError> error_if_no_queues(const QueuesResult* found,
+                                            const NameServerStatus& servers) {
+  if (found == nullptr) return timed_out_error(servers);
+  if (const auto* failure = std::get_if<RouteQueryFailure>(found))
+    return error_of(*failure, servers);
   if (const auto* error = std::get_if<RouteError>(found)) return error_of_route(*error);
   if (const auto& queues = std::get<SharedQueues>(*found); !queues || queues->empty())
-    return nothing_to_write_to();
+    return no_writable_queue_error();
   return std::nullopt;
 }
 
-ObservationKind seen(IoError connecting) {
+ObservationKind to_outcome(IoError connecting) {
   switch (connecting) {
     case IoError::timed_out: return ObservationKind::connect_timed_out;
     case IoError::not_resolved: return ObservationKind::name_not_resolved;
@@ -191,7 +195,7 @@ ObservationKind seen(IoError connecting) {
   }
 }
 
-ObservationKind seen(RequestError why, bool fresh) {
+ObservationKind to_outcome(RequestError why, bool fresh) {
   switch (why) {
     case RequestError::send_failed: return ObservationKind::send_failed;
     case RequestError::undecodable: return ObservationKind::undecodable;
@@ -199,15 +203,15 @@ ObservationKind seen(RequestError why, bool fresh) {
   }
 }
 
-SendError invalid(std::string part, const std::string& complaint) {
-  return {SendErrorKind::invalid_message, 0, part, part + ": " + complaint};
+SendError invalid(std::string part, const std::string& problem) {
+  return {SendErrorKind::invalid_message, 0, part, part + ": " + problem};
 }
 
 SendError shut_down_error() {
   return {SendErrorKind::shut_down, 0, "", "the producer was shut down before the send"};
 }
 
-SendError nothing_to_write_to() {
+SendError no_writable_queue_error() {
   return {SendErrorKind::no_route, 0, "", "the topic has no writable message queue"};
 }
 
@@ -225,17 +229,15 @@ std::string explain_proxy(const std::string& remark) {
          remark + ")";
 }
 
-std::optional<SendError> refusal_of(const Send& send) {
-  if (send.service == ServiceState::not_started)
-    return SendError{SendErrorKind::not_started, 0, "", "call start() first"};
-  if (send.service == ServiceState::shut_down) return shut_down_error();
-  const auto& [topic, size, most] = send.facts;
-  const std::optional<MessageError> error = validate_message(topic, size, most);
+std::optional<SendError> validate(const PendingSend& send, const Settings& settings) {
+  const std::optional<MessageError> error =
+      validate_message(send.topic(), send.request.uncompressed_size, settings.max_message_size);
   if (!error) return std::nullopt;
   return invalid(std::string(error->part), error->problem);
 }
 
-void settle(Send& send, const core::SendEnd& finished, const Routes& routes) {
+void fill_result(PendingSend& send, const core::SendEnd& finished, const FailureDetails& failures,
+                 const Routes& routes) {
   SendResult& result = send.result;
   if (finished.ending == Ending::handed_over) {
     result.queue = result.attempts.back().queue;
@@ -244,12 +246,12 @@ void settle(Send& send, const core::SendEnd& finished, const Routes& routes) {
     result.may_be_stored = false;
   } else {
     result.may_be_stored |= std::ranges::any_of(result.attempts, may_have_stored);
-    result.error = error_of_ending(send, finished, routes.name_server_status());
-    const std::string left_out = finished.attempts > 0 ? routes.skipped_entries(send.topic()) : "";
-    if (!left_out.empty())  // otherwise an unused broker could go unnoticed [PR-29]
+    result.error = error_of_ending(send, finished, failures, routes.name_server_status());
+    const std::string skipped = finished.attempts > 0 ? routes.skipped_entries(send.topic()) : "";
+    if (!skipped.empty())  // otherwise an unused broker could go unnoticed [PR-29]
       result.error->text +=
           "; the topic's order configuration has invalid entries, which get no messages: " +
-          left_out;
+          skipped;
   }
 }
 

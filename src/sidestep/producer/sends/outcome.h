@@ -3,40 +3,51 @@
 #pragma once
 
 #include "producer/routes/routes.h"
-#include "producer/sends/send.h"
+#include "producer/sends/pending_send.h"
 
 namespace sidestep::producer {
 
 /// Translates a failed connect for the rule.
-ObservationKind seen(IoError connecting);
+ObservationKind to_outcome(IoError connecting);
 /// Translates a failed request for the rule. `fresh`: the connection was opened for this request.
-ObservationKind seen(RequestError why, bool fresh);
+ObservationKind to_outcome(RequestError why, bool fresh);
 
 /// The user's error if the send was ended early: by its caller or by a shutdown.
-SendError cancelled(bool by_caller, bool may_be_stored);
+SendError cancelled_error(const PendingSend& send);
 /// The user's error if a route query failed.
-SendError error_of(RouteQueryFailure why, const NameServerStatus& asked);
+SendError error_of(RouteQueryFailure why, const NameServerStatus& servers);
 /// The user's error if there is no message queue to choose from; nullopt if there is one. `found`
 /// is nullptr if the route query took too long.
-std::optional<SendError> no_queues(const QueuesResult* found, const NameServerStatus& asked);
+std::optional<SendError> error_if_no_queues(const QueuesResult* found,
+                                            const NameServerStatus& servers);
 
 /// The user's error for an invalid part of a message or its options. The text begins with the part.
-SendError invalid(std::string part, const std::string& complaint);
+SendError invalid(std::string part, const std::string& problem);
 SendError shut_down_error();
-SendError nothing_to_write_to();
+SendError no_writable_queue_error();
 /// [PR-67] Adds the remedy to a server's remark, if the remark is a proxy's refusal of a kind of
 /// message.
 std::string explain_proxy(const std::string& remark);
 
-/// Why a send must not begin: the producer does not run, or the message is invalid.
-std::optional<SendError> refusal_of(const Send& send);
-/// Completes the user's result after the rule has finished the send.
-void settle(Send& send, const core::SendEnd& finished, const Routes& routes);
+/// Checks the topic and the size of a prepared send.
+std::optional<SendError> validate(const PendingSend& send, const Settings& settings);
+
+/// What the text of a send's error is made from.
+struct FailureDetails {
+  std::map<std::size_t, std::string> attempt_errors;  ///< by the index of the attempt
+  /// Why the route for the first attempt was invalid.
+  std::optional<RouteError> route_error;
+  /// Why there was no route for the first attempt.
+  std::optional<RouteQueryFailure> route_query_failure;
+};
+/// Completes the user's result after the retry loop has ended.
+void fill_result(PendingSend& send, const core::SendEnd& finished, const FailureDetails& failures,
+                 const Routes& routes);
 
 /// [PR-31] Whether the attempt has failed, although its broker may have the
 /// message.
 bool may_have_stored(const AttemptRecord& attempt);
 /// How many copies of the message its failed attempts may have stored, also in earlier batches.
-std::int32_t possible_copies(const Send& send);
+std::int32_t possible_copies(const PendingSend& send);
 
 }  // namespace sidestep::producer

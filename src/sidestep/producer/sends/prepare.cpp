@@ -16,9 +16,9 @@ namespace {
 namespace property = protocol::property;
 
 constexpr std::string_view kTimerTopic = "rmq_sys_wheel_timer";
-constexpr std::size_t kMostProperties = 32767;  ///< [PR-46] brokers store the length in two bytes
+constexpr std::size_t kMaxPropertyBytes = 32767;  ///< [PR-46] brokers store the length in two bytes
 /// with more queues, the prepared heads are dropped [PR-52]
-constexpr std::size_t kMostHeads = 8192;
+constexpr std::size_t kMaxCachedHeads = 8192;
 
 /// The properties that members of Message set, each with its member.
 constexpr std::pair<std::string_view, const char*> kMembers[] = {
@@ -37,12 +37,12 @@ struct Refused {
 }
 
 template <class T>
-T value(protocol::Result<T> result, const std::string& where) {
+T value_or_refuse(protocol::Result<T> result, const std::string& where) {
   if (!result) refuse(where + result.error().part, result.error().text);
   return std::move(*result);
 }
 
-void need_utf8(std::string_view text, const std::string& where, const char* member) {
+void require_utf8(std::string_view text, const std::string& where, const char* member) {
   if (!protocol::is_utf8(text)) refuse(where + member, "must be valid UTF-8");
 }
 
@@ -56,7 +56,7 @@ void check_options(const SendOptions& options) {
 }
 
 void check_topic(const std::string& topic, const std::string& where) {
-  need_utf8(topic, where, "topic");
+  require_utf8(topic, where, "topic");
   if (topic == kTimerTopic)  // such a message would stop the broker's timed delivery [PR-45]
     refuse(where + "topic",
            "is reserved for the broker's timer; set `delay` or "
@@ -64,8 +64,8 @@ void check_topic(const std::string& topic, const std::string& where) {
 }
 
 /// [PR-46] Subscriptions list tags as `a || b`, and consumers remove the blanks around each tag.
-void check_words(const Message& message, const std::string& where) {
-  need_utf8(message.tags, where, "tags");
+void check_tags_and_keys(const Message& message, const std::string& where) {
+  require_utf8(message.tags, where, "tags");
   const auto is_blank = [](char c) { return static_cast<unsigned char>(c) <= ' '; };
   const std::string& tags = message.tags;
   if (tags.find("||") != std::string::npos ||
@@ -80,16 +80,16 @@ void check_words(const Message& message, const std::string& where) {
   for (const std::string& key : message.keys) {
     if (key.empty() || key.find(' ') != std::string::npos)
       refuse(where + "keys", "each key must be one word, without spaces");
-    need_utf8(key, where, "keys");
+    require_utf8(key, where, "keys");
   }
 }
 
-protocol::Properties own_properties(const protocol::Properties& properties,
-                                    const std::string& where) {
+protocol::Properties user_properties(const protocol::Properties& properties,
+                                     const std::string& where) {
   for (const auto& [name, text] : properties) {
-    need_utf8(name, where, "properties, a name");
+    require_utf8(name, where, "properties, a name");
     const std::string part = std::string(where).append("properties.").append(name);
-    need_utf8(text, part, "");
+    require_utf8(text, part, "");
     for (const auto& [reserved, member] : kMembers) {
       if (name == reserved)
         refuse(part, std::string("reserved: set Message::") + member + " instead");
@@ -156,30 +156,30 @@ std::string properties_of(const Message& message, std::string_view id, std::stri
   if (message.tags.empty() && message.keys.empty() && message.properties.empty() && key.empty() &&
       !is_delayed(message))
     return {};
-  check_words(message, where);
-  protocol::Properties all = own_properties(message.properties, where);
+  check_tags_and_keys(message, where);
+  protocol::Properties all = user_properties(message.properties, where);
   if (!message.keys.empty())
     all.emplace(property::kKeys, boost::algorithm::join(message.keys, " "));
   if (!message.tags.empty()) all.emplace(property::kTags, message.tags);
   add_delay(all, message, where);
   if (!key.empty()) {
-    need_utf8(key, "", "selector, the key");
+    require_utf8(key, "", "selector, the key");
     if (!all.emplace(property::kShardingKey, key).second)
       refuse(where + "properties." + std::string(property::kShardingKey),
              "is set by by_key(); leave it out");
   }
-  std::string text = value(protocol::write_properties(all), where);
+  std::string text = value_or_refuse(protocol::write_properties(all), where);
   if (const std::size_t size = text.size() + size_of_id_and_wait(id, message);
-      size > kMostProperties)
+      size > kMaxPropertyBytes)
     refuse(where + "properties",
            "take " + std::to_string(size) +
                " bytes with names, keys and tags, but brokers accept at most " +
-               std::to_string(kMostProperties));
+               std::to_string(kMaxPropertyBytes));
   return text;
 }
 
 /// The key of by_key(); empty without one.
-std::string_view sharding_key(const Send& send) {
+std::string_view sharding_key(const PendingSend& send) {
   const auto* keyed = send.options.selector.target<KeySelector>();
   return keyed ? std::string_view(keyed->key) : std::string_view();
 }
@@ -220,40 +220,41 @@ void check_batch(std::span<const Message> messages) {
 
 }  // namespace
 
-void compress(Send& send, const Settings& settings) {
+void compress(PendingSend& send, const Settings& settings) {
   if (send.as_batch) return;
   const std::string& body = send.message.body;
   const auto size = static_cast<std::int64_t>(body.size());
   // validation refuses larger messages later
   if (size <= settings.compress_above || size > settings.max_message_size) return;
   // [PR-63] A compressed message goes alone, and each key has only one request at a time.
-  const bool keeps_an_order =
+  const bool is_ordered =
       settings.linger > Duration::zero() && (send.options.selector || send.options.queue);
-  if (keeps_an_order && send.mode == core::Mode::async && body.size() <= settings.batch_size / 2)
+  if (is_ordered && send.mode == core::Mode::async && body.size() <= settings.batch_size / 2)
     return;
   auto compressed = protocol::compress(body, settings.compression_level);
   // a larger result might exceed the broker's limit
   if (!compressed || compressed->size() >= body.size()) return;
-  send.body = std::move(*compressed);
-  send.fields.sys_flag |= protocol::kZlibBody;
+  send.request.body = std::move(*compressed);
+  send.request.fields.sys_flag |= protocol::kZlibBody;
 }
 
-std::optional<SendError> ask_hook(const Settings& settings, std::span<const Message> messages) {
-  std::optional<std::string> complaint;
-  for (std::size_t i = 0; i < messages.size() && !complaint; ++i) {
+std::optional<SendError> run_validator(const Settings& settings,
+                                       std::span<const Message> messages) {
+  std::optional<std::string> problem;
+  for (std::size_t i = 0; i < messages.size() && !problem; ++i) {
     try {
-      complaint = settings.validate(messages[i]);
+      problem = settings.validate(messages[i]);
     } catch (const std::exception& thrown) {
-      complaint = std::string("Settings::validate threw: ") + thrown.what();
+      problem = std::string("Settings::validate threw: ") + thrown.what();
     } catch (...) {
-      complaint = "Settings::validate threw an exception without a text";
+      problem = "Settings::validate threw an exception without a text";
     }
   }
-  if (!complaint) return std::nullopt;
-  return SendError{SendErrorKind::refused_by_hook, 0, "message", std::move(*complaint)};
+  if (!problem) return std::nullopt;
+  return SendError{SendErrorKind::refused_by_hook, 0, "message", std::move(*problem)};
 }
 
-std::optional<SendError> Preparer::prepare(Send& send, Millis now) {
+std::optional<SendError> Preparer::prepare(PendingSend& send, Millis now) {
   try {
     check_options(send.options);
     send.as_batch ? prepare_batch(send, now) : prepare_one(send, now);
@@ -261,46 +262,49 @@ std::optional<SendError> Preparer::prepare(Send& send, Millis now) {
     send.result.message_id.clear();
     return std::move(refused.error);
   }
-  send.facts.topic = protocol::in_namespace(settings_.name_space,
-                                            send.messages().front().topic);  // as in Java [PR-35]
-  send.facts.max_message_size = settings_.max_message_size;
-  send.fields.born = now;
+  send.request.topic = protocol::in_namespace(settings_.name_space,
+                                              send.messages().front().topic);  // as in Java [PR-35]
+  send.request.fields.born = now;
   return std::nullopt;
 }
 
-void Preparer::prepare_one(Send& send, Millis now) {
+void Preparer::prepare_one(PendingSend& send, Millis now) {
   Message& message = send.message;
   send.result.message_id = message.id.empty() ? next_id(now) : message.id;
-  send.fields.properties = properties_of(message, send.result.message_id, sharding_key(send), {});
-  send.fields.flag = message.flag;
-  send.facts.body_size = std::ssize(message.body);
-  if (send.fields.sys_flag == 0) send.body.swap(message.body);
-  send.size_in_batch = protocol::kBatchOverhead + send.body.size() + send.fields.properties.size() +
-                       size_of_id_and_wait(send.result.message_id, message);
+  send.request.fields.properties =
+      properties_of(message, send.result.message_id, sharding_key(send), {});
+  send.request.fields.flag = message.flag;
+  send.request.uncompressed_size = std::ssize(message.body);
+  if (send.request.fields.sys_flag == 0) send.request.body.swap(message.body);
+  send.request.size_in_batch = protocol::kBatchOverhead + send.request.body.size() +
+                               send.request.fields.properties.size() +
+                               size_of_id_and_wait(send.result.message_id, message);
 }
 
 /// A batch is not compressed, because brokers split it without decompressing.
-void Preparer::prepare_batch(Send& send, Millis now) {
+void Preparer::prepare_batch(PendingSend& send, Millis now) {
   check_batch(send.batch_messages);
-  std::vector<protocol::BatchMessage> parts;
+  std::vector<protocol::BatchMessage> encoded;
   for (Message& message : send.batch_messages) {
     if (message.id.empty()) message.id = next_id(now);
     const std::string& id = message.id;
-    const std::string where = "messages[" + std::to_string(parts.size()) + "].";
-    send.result.message_id += (parts.empty() ? "" : ",") + id;
-    parts.push_back(
+    const std::string where = "messages[" + std::to_string(encoded.size()) + "].";
+    send.result.message_id += (encoded.empty() ? "" : ",") + id;
+    encoded.push_back(
         {message.flag, message.body, properties_of(message, id, sharding_key(send), where)});
-    append_id_and_wait(parts.back().properties, id, message);
+    append_id_and_wait(encoded.back().properties, id, message);
   }
-  send.body = value(protocol::write_batch(parts), "");
-  send.fields.properties = batch_properties(send.batch_messages.front(), sharding_key(send));
-  send.facts.body_size = std::ssize(send.body);
-  send.size_in_batch = send.body.size();
+  send.request.body = value_or_refuse(protocol::write_batch(encoded), "");
+  send.request.fields.properties =
+      batch_properties(send.batch_messages.front(), sharding_key(send));
+  send.request.uncompressed_size = std::ssize(send.request.body);
+  send.request.size_in_batch = send.request.body.size();
 }
 
 /// Within one ms, ids differ only in their last four digits.
 const std::string& Preparer::next_id(Millis now) {
-  if (id_.empty() || now != id_time_) id_ = value(protocol::message_id(origin_, now, 0), "");
+  if (id_.empty() || now != id_time_)
+    id_ = value_or_refuse(protocol::message_id(origin_, now, 0), "");
   id_time_ = now;
   const unsigned counter = counter_++;
   for (std::size_t i = 0; i < 4; ++i)
@@ -308,42 +312,44 @@ const std::string& Preparer::next_id(Millis now) {
   return id_;
 }
 
-/// The properties of the request may repeat the key, and count for the limit of each message.
 bool is_timed(const Message& message) {
   return message.delay != Duration::zero() ||
          message.deliver_at != std::chrono::system_clock::time_point();
 }
 
-bool suits_batch(const Send& send) {
-  if (send.mode != core::Mode::async || send.as_batch || send.fields.sys_flag != 0) return false;
+/// The properties of the request may repeat the key, and count for the limit of each message.
+bool brokers_accept_in_batch(const PendingSend& send) {
+  if (send.mode != core::Mode::async || send.as_batch || send.request.fields.sys_flag != 0)
+    return false;
   if (is_delayed(send.message) || !unbatchable_property(send.message).empty()) return false;
-  return !send.body.empty() && !send.topic().starts_with("%RETRY%") &&
-         send.fields.properties.size() <= kMostProperties / 2;
+  return !send.request.body.empty() && !send.topic().starts_with("%RETRY%") &&
+         send.request.fields.properties.size() <= kMaxPropertyBytes / 2;
 }
 
-SharedSend join(std::vector<SharedSend> parts, std::size_t bytes) {
-  const Send& first = *parts.front();
-  auto batch = std::make_shared<Send>(
-      Call{.as_batch = true, .mode = core::Mode::async, .options = {.queue = first.options.queue}});
-  batch->facts = first.facts;
-  batch->facts.body_size = static_cast<std::int64_t>(bytes);
-  batch->body.reserve(bytes);
-  std::string_view key = sharding_key(first);
+PreparedRequest merge_requests(std::span<const SharedSend> members) {
+  const PendingSend& first = *members.front();
+  std::size_t bytes = 0;
+  for (const SharedSend& member : members) bytes += member->request.size_in_batch;
+  std::string body;
+  body.reserve(bytes);
+  std::string_view common_key = sharding_key(first);
   std::string properties;
-  for (const SharedSend& part : parts) {
-    part->body_at = static_cast<std::uint32_t>(batch->body.size() + protocol::kBatchBodyOffset);
-    properties = part->fields.properties;
-    append_id_and_wait(properties, part->result.message_id, part->message);
-    protocol::append_to_batch(batch->body, part->fields.flag, std::exchange(part->body, {}),
+  for (const SharedSend& member : members) {
+    PreparedRequest& request = member->request;
+    properties = request.fields.properties;
+    append_id_and_wait(properties, member->result.message_id, member->message);
+    protocol::append_to_batch(body, request.fields.flag, std::exchange(request.body, {}),
                               properties);
-    if (!key.empty() && key != sharding_key(*part)) key = {};
+    if (!common_key.empty() && common_key != sharding_key(*member)) common_key = {};
   }
-  batch->fields = {.born = first.fields.born, .properties = batch_properties(first.message, key)};
-  batch->parts = std::move(parts);
-  return batch;
+  return {.topic = first.topic(),
+          .fields = {.born = first.request.fields.born,
+                     .properties = batch_properties(first.message, common_key)},
+          .body = std::move(body),
+          .uncompressed_size = static_cast<std::int64_t>(bytes)};
 }
 
-protocol::Result<std::string> Preparer::head(const Send& send, const std::string& broker,
+protocol::Result<std::string> Preparer::head(const PendingSend& send, const std::string& broker,
                                              std::int32_t queue, std::int32_t opaque) {
   const bool oneway = send.mode == core::Mode::oneway;
   const std::tuple key(queue, send.as_batch, oneway, std::string_view(broker),
@@ -364,15 +370,15 @@ protocol::Result<std::string> Preparer::head(const Send& send, const std::string
     signer_.sign(command, {});  // each request replaces the signature
     auto prepared = protocol::SendHead::prepare(command);
     if (!prepared) return prepared.error();
-    if (heads_.size() >= kMostHeads) heads_.clear();
+    if (heads_.size() >= kMaxCachedHeads) heads_.clear();
     known = heads_.emplace(Heads::key_type(key), std::move(*prepared)).first;
   }
   const protocol::SendHead& head = known->second;
-  fields_ = send.fields;
+  fields_ = send.request.fields;
   if (!send.as_batch) append_id_and_wait(fields_.properties, send.result.message_id, send.message);
   const std::string signature =
-      signer_.signs() ? signer_.signature(head.signed_bytes(fields_, send.body)) : "";
-  return head.encode(fields_, opaque, send.body.size(), signature);
+      signer_.signs() ? signer_.signature(head.signed_bytes(fields_, send.request.body)) : "";
+  return head.encode(fields_, opaque, send.request.body.size(), signature);
 }
 
 }  // namespace sidestep::producer

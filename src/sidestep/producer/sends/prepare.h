@@ -2,26 +2,27 @@
 #pragma once
 
 #include "producer/secure/signer.h"
-#include "producer/sends/send.h"
+#include "producer/sends/by_target.h"
+#include "producer/sends/pending_send.h"
 #include "producer/settings.h"
 
 namespace sidestep::producer {
 
 /// [PR-22] Compresses the body of a large message. Compressing takes long, so call this on the
 /// user's thread, not on the thread that all sends share.
-void compress(Send& send, const Settings& settings);
+void compress(PendingSend& send, const Settings& settings);
 
-/// Calls the user's validation, which must be set, for each message. Returns the complaint, if
-/// there is one; an exception is a complaint, too.
-std::optional<SendError> ask_hook(const Settings& settings, std::span<const Message> messages);
+/// Calls Settings::validate, which must be set, for each message. Returns an error if it rejects
+/// one or throws.
+std::optional<SendError> run_validator(const Settings& settings, std::span<const Message> messages);
 
 /// Whether the message has `delay` or `deliver_at`, so that it can be recalled.
 bool is_timed(const Message& message);
 
 /// [PR-63] Whether brokers take the message of a prepared send in a batch.
-bool suits_batch(const Send& send);
-/// Makes one prepared send of several that suit a batch. `bytes`: the sum of their sizes.
-SharedSend join(std::vector<SharedSend> parts, std::size_t bytes);
+bool brokers_accept_in_batch(const PendingSend& send);
+/// Makes the request of a batch from those of such sends, and empties their bodies.
+PreparedRequest merge_requests(std::span<const SharedSend> members);
 
 class Preparer {
  public:
@@ -33,25 +34,25 @@ class Preparer {
   /// as it is out of its message. `now`: the time of day in ms since 1970. Errors:
   /// `invalid_message`, naming the part
   /// (`properties.KEYS`, `messages[1].topic`).
-  std::optional<SendError> prepare(Send& send, Millis now);
+  std::optional<SendError> prepare(PendingSend& send, Millis now);
   /// The part of an attempt's frame before the body. Errors: as protocol::encode_head().
-  protocol::Result<std::string> head(const Send& send, const std::string& broker,
+  protocol::Result<std::string> head(const PendingSend& send, const std::string& broker,
                                      std::int32_t queue, std::int32_t opaque);
 
  private:
   /// By queue id, batch and oneway.
   using Heads = ByTarget<protocol::SendHead, std::int32_t, bool, bool>::Map;
 
-  void prepare_one(Send& send, Millis now);
-  void prepare_batch(Send& send, Millis now);
+  void prepare_one(PendingSend& send, Millis now);
+  void prepare_batch(PendingSend& send, Millis now);
   const std::string& next_id(Millis now);
 
   const Settings& settings_;
   const Signer& signer_;
   protocol::ClientOrigin origin_;
   std::uint16_t counter_ = 0;
-  std::string id_;      ///< the latest message id …
-  Millis id_time_ = 0;  ///< … and its time
+  std::string id_;      ///< the latest message id
+  Millis id_time_ = 0;  ///< when it was generated
   Heads heads_;
   protocol::SendFields fields_;  ///< of the latest head; a member, so that its memory is reused
 };

@@ -16,13 +16,13 @@ namespace {
 constexpr std::size_t kMaxErrorText = 4000;
 /// [PR-20] The limit for refused sends that wait for the producer's thread, and the least size that
 /// each of them counts with.
-constexpr std::size_t kMaxRefusedBytes = 33554432, kLeastRefusedBytes = 2048;
+constexpr std::size_t kMaxRefusedBytes = 33554432, kMinRefusedBytes = 2048;
 
 /// [PR-61] The producer needs up to so many bytes for a send, besides its messages. The first sends
 /// get them for free, so that a small limit still means the size of the messages.
 constexpr std::size_t kRecordBytes = 4096, kFreeRecords = 16384;
-/// Waking a blocked caller for each free place would cost more than the send.
-constexpr std::size_t kPlacesPerWake = 256;
+/// Waking a blocked caller for each free slot would cost more than the send.
+constexpr std::size_t kSlotsPerWake = 256;
 
 /// Not null during the callback of a refusal: the refused sends whose callbacks this thread calls
 /// afterwards.
@@ -32,32 +32,18 @@ std::size_t record_bytes(std::size_t sends) {
   return (sends - std::min(sends, kFreeRecords)) * kRecordBytes;
 }
 
-/// Sets the bytes that a send counts with, and returns the size of its messages. The send keeps its
-/// messages for the result, so whatever the request holds in another form counts twice.
-std::size_t measure(Send& send) {
-  std::size_t bodies = 0, properties = 0;
-  for (const Message& message : send.messages()) {
-    bodies += message.body.size();
-    properties += message.tags.size();
-    for (const std::string& key : message.keys) properties += key.size();
-    for (const auto& [name, value] : message.properties) properties += name.size() + value.size();
-  }
-  send.bytes = bodies + 2 * properties + (send.as_batch ? bodies : send.body.size());
-  return bodies + properties;
-}
-
 /// Calls the callback. A failed send gives its messages back [PR-68].
-void deliver(Send& send) {
+void deliver(PendingSend& send) {
   if (std::optional<SendError>& error = send.result.error) {
     error->part = in_brief(error->part);
     error->text = in_brief(error->text, kMaxErrorText);
     // The body is copied, because a socket may still be writing it.
-    if (!send.as_batch && send.message.body.empty()) send.message.body = send.body;
+    if (!send.as_batch && send.message.body.empty()) send.message.body = send.request.body;
     if (!send.as_batch && send.message.id.empty()) send.message.id = send.result.message_id;
     send.result.messages = send.take_messages();
   }
-  send.stage = Stage::ended;
-  std::exchange(send.done, nullptr)(std::move(send.result));
+  send.transition_to(Stage::ended);
+  std::exchange(send.caller.callback, nullptr)(std::move(send.result));
   send.result.messages.clear();  // a socket may keep the send alive
 }
 
@@ -88,19 +74,33 @@ void SendQueue::close() {
 
 // ---- From the caller to the producer's thread ----
 
+/// Sets the bytes that a send counts with, and returns the size of its messages. The send keeps its
+/// messages for the result, so whatever the request holds in another form counts twice.
+std::size_t SendQueue::measure(PendingSend& send) {
+  std::size_t bodies = 0, properties = 0;
+  for (const Message& message : send.messages()) {
+    bodies += message.body.size();
+    properties += message.tags.size();
+    for (const std::string& key : message.keys) properties += key.size();
+    for (const auto& [name, value] : message.properties) properties += name.size() + value.size();
+  }
+  send.bytes_ = bodies + 2 * properties + (send.as_batch ? bodies : send.request.body.size());
+  return bodies + properties;
+}
+
 void SendQueue::push(const SharedSend& send) {
   const bool is_too_large = measure(*send) > max_bytes_;
   SendList node;
   node.adopt(send);
   std::unique_lock lock(mutex_);
-  if (send->blocks) return enter(node, *send);
+  if (send->caller.waits_for_result()) return admit(node, *send);
   if (!is_too_large) {
     admit_blocked();
-    if (blocked_.empty() && fits(*send)) return enter(node, *send);
-    if (send->may_wait) wait_for_room(lock, node, *send);
+    if (blocked_.empty() && fits(*send)) return admit(node, *send);
+    if (send->caller.blocks_when_full) block_until_admitted(lock, node, *send);
     if (node.empty()) return;
   }
-  SendError error = refusal(is_too_large);
+  SendError error = refusal_error(is_too_large);
   if (next_refusals == nullptr) {
     lock.unlock();
     return refuse(*send, std::move(error));
@@ -108,57 +108,59 @@ void SendQueue::push(const SharedSend& send) {
   // The callback of a refusal has sent again. Another callback inside this call could nest without
   // an end, so the producer's thread calls it.
   send->result.error = std::move(error);
-  send->is_refused = true;
-  send->bytes = std::max(send->bytes, kLeastRefusedBytes);
-  if (send->is_from_producer || refused_bytes_ < kMaxRefusedBytes) return enter(node, *send);
+  send->is_refused_ = true;
+  send->bytes_ = std::max(send->bytes_, kMinRefusedBytes);
+  if (send->caller.is_producer_thread || refused_bytes_ < kMaxRefusedBytes)
+    return admit(node, *send);
   count(send->result);
   next_refusals->splice(next_refusals->end(), node);
 }
 
-bool SendQueue::fits(const Send& send, std::size_t spare) const {
+bool SendQueue::fits(const PendingSend& send, std::size_t spare) const {
   const std::size_t count = counters_.in_flight;
   return count == 0 ||
-         (count + spare < max_count_ && bytes_ + record_bytes(count) + send.bytes <= max_bytes_);
+         (count + spare < max_count_ && bytes_ + record_bytes(count) + send.bytes_ <= max_bytes_);
 }
 
 /// Only the wake-up can throw, and it comes first. So a caller without memory leaves nothing behind
 /// [PR-53].
-void SendQueue::enter(SendList& from, Send& send) {
+void SendQueue::admit(SendList& from, PendingSend& send) {
   if (next_ == sends_.end()) {
     wake_();
     next_ = from.iterator_to(send);
   }
   sends_.take_from(from, send);
-  send.number = ++last_number_;
-  send.service = service_;
-  (send.is_refused ? refused_bytes_ : bytes_) += send.bytes;
-  if (!send.is_refused) ++counters_.in_flight;
+  send.sequence_ = ++last_sequence_;
+  send.service_ = service_;
+  (send.is_refused_ ? refused_bytes_ : bytes_) += send.bytes_;
+  if (!send.is_refused_) ++counters_.in_flight;
 }
 
-/// [PR-62] A third of the time is kept for the response. If the wait is in vain, the send returns
+/// [PR-62] A third of the time is kept for the response. If the wait times out, the send returns
 /// to `from`.
-void SendQueue::wait_for_room(std::unique_lock<std::mutex>& lock, SendList& from, Send& send) {
+void SendQueue::block_until_admitted(std::unique_lock<std::mutex>& lock, SendList& from,
+                                     PendingSend& send) {
   blocked_.splice(blocked_.end(), from);
   const auto start = std::chrono::steady_clock::now();
   admitted_.wait_for(lock, std::chrono::milliseconds(send.timeout * 2 / 3),
-                     [&] { return send.number > 0 || service_ == ServiceState::shut_down; });
+                     [&] { return send.sequence_ > 0 || service_ == ServiceState::shut_down; });
   if (service_ != ServiceState::shut_down) admit_blocked();
-  if (send.number > 0) return;
+  if (send.sequence_ > 0) return;
   send.result.time.total =
       std::chrono::floor<milliseconds>(std::chrono::steady_clock::now() - start);
   from.take_from(blocked_, send);
   admit_blocked();  // a smaller send may have waited for this one
 }
 
-/// Whoever frees a place gives it to the first blocked caller, so that no caller starves.
+/// Whoever frees a slot gives it to the first blocked caller, so that no caller starves.
 void SendQueue::admit_blocked(std::size_t spare) {
   while (!blocked_.empty() && fits(blocked_.front(), spare)) {
-    enter(blocked_, blocked_.front());
+    admit(blocked_, blocked_.front());
     admitted_.notify_all();
   }
 }
 
-SendError SendQueue::refusal(bool is_too_large) const {
+SendError SendQueue::refusal_error(bool is_too_large) const {
   if (service_ == ServiceState::shut_down) return shut_down_error();
   if (is_too_large)
     return invalid("body", "is larger than Settings::max_bytes_in_flight, " +
@@ -166,7 +168,7 @@ SendError SendQueue::refusal(bool is_too_large) const {
   return {SendErrorKind::too_much_in_flight, 0, "", full_text_};
 }
 
-void SendQueue::refuse(Send& send, SendError error) {
+void SendQueue::refuse(PendingSend& send, SendError error) {
   send.result.error = std::move(error);
   {
     const std::lock_guard lock(mutex_);
@@ -181,10 +183,10 @@ void SendQueue::refuse(Send& send, SendError error) {
   for (; !refusing.next.empty(); refusing.next.drop_first()) deliver(refusing.next.front());
 }
 
-std::vector<SharedSend> SendQueue::take(std::size_t most) {
+std::vector<SharedSend> SendQueue::take(std::size_t max_count) {
   std::vector<SharedSend> taken;
   const std::lock_guard lock(mutex_);
-  for (; next_ != sends_.end() && taken.size() < most; ++next_) taken.push_back(next_->self);
+  for (; next_ != sends_.end() && taken.size() < max_count; ++next_) taken.push_back(next_->self_);
   if (next_ != sends_.end()) wake_();
   return taken;
 }
@@ -202,14 +204,14 @@ void SendQueue::count(const SendResult& result) {
     counters_.took[i] += result.time.total.count() <= Counters::kBounds[i] ? 1 : 0;
 }
 
-/// The callback may use the place of its send. A flush ends only after the callback.
-void SendQueue::end(Send& send) {
+/// The callback may use the slot of its send. A flush ends only after the callback.
+void SendQueue::complete(PendingSend& send) {
   SharedSend ended;  // the user's functions in the send are destroyed without the lock
   std::unique_lock lock(mutex_);
   count(send.result);
-  (send.is_refused ? refused_bytes_ : bytes_) -= send.bytes;
-  if (!send.is_refused) --counters_.in_flight;
-  admit_blocked(std::min(kPlacesPerWake, max_count_ / 64));
+  (send.is_refused_ ? refused_bytes_ : bytes_) -= send.bytes_;
+  if (!send.is_refused_) --counters_.in_flight;
+  admit_blocked(std::min(kSlotsPerWake, max_count_ / 64));
   lock.unlock();
   std::exception_ptr thrown;
   try {
@@ -220,18 +222,18 @@ void SendQueue::end(Send& send) {
   lock.lock();
   ended = sends_.release(send);
   Flushes ready;
-  while (!flushes_.empty() && (sends_.empty() || sends_.front().number > flushes_.front().first))
+  while (!flushes_.empty() && (sends_.empty() || sends_.front().sequence_ > flushes_.front().first))
     ready.splice(ready.end(), flushes_, flushes_.begin());
   lock.unlock();
   for (const auto& [last, done] : ready) done();
   if (thrown) std::rethrow_exception(thrown);
 }
 
-// ---- Numbers ----
+// ---- Flushes and counters ----
 
 void SendQueue::on_all_ended(std::function<void()> done) {
   std::unique_lock lock(mutex_);
-  if (!sends_.empty()) return flushes_.push_back({last_number_, std::move(done)});
+  if (!sends_.empty()) return flushes_.push_back({last_sequence_, std::move(done)});
   lock.unlock();
   done();
 }
@@ -242,9 +244,9 @@ bool SendQueue::is_over_half_full() const {
   return count > max_count_ / 2 || bytes_ + record_bytes(count) > max_bytes_ / 2;
 }
 
-std::uint64_t SendQueue::last_number() const {
+std::uint64_t SendQueue::last_sequence() const {
   const std::lock_guard lock(mutex_);
-  return last_number_;
+  return last_sequence_;
 }
 
 Counters SendQueue::counters() const {

@@ -8,29 +8,33 @@
 #include <mutex>
 
 #include "producer/counters.h"
-#include "producer/sends/send.h"
+#include "producer/sends/pending_send.h"
 #include "producer/settings.h"
 
 namespace sidestep::producer {
 
 /// A list that owns its sends, and allocates nothing.
-struct SendList : boost::intrusive::list<Send, boost::intrusive::base_hook<SendQueueHook>> {
+struct SendList : boost::intrusive::list<PendingSend, boost::intrusive::base_hook<SendQueueHook>> {
   ~SendList() {
     while (!empty()) drop_first();
   }
   void adopt(const SharedSend& send) {
-    send->self = send;
+    send->self_ = send;
     push_back(*send);
   }
-  void take_from(SendList& other, Send& send) { splice(end(), other, other.iterator_to(send)); }
+  void take_from(SendList& other, PendingSend& send) {
+    splice(end(), other, other.iterator_to(send));
+  }
   /// Removes the send, and passes its ownership to the caller.
-  SharedSend release(Send& send) {
+  SharedSend release(PendingSend& send) {
     erase(iterator_to(send));
-    return std::move(send.self);
+    return std::move(send.self_);
   }
   void drop_first() { release(front()); }
 };
 
+/// Invariant: an async send is admitted only within the limits on count and bytes, or into an empty
+/// queue.
 class SendQueue {
  public:
   static constexpr std::size_t kAll = std::numeric_limits<std::size_t>::max();
@@ -45,30 +49,32 @@ class SendQueue {
   /// Adds a send, or refuses it if the queue is full [PR-20]. The caller may wait first [PR-62].
   void push(const SharedSend& send);
   /// Ends a send that is not in the queue, on the calling thread.
-  void refuse(Send& send, SendError error);
+  void refuse(PendingSend& send, SendError error);
   /// Gives the next new sends to the producer's thread. Wakes that thread again if more are left.
-  std::vector<SharedSend> take(std::size_t most);
+  std::vector<SharedSend> take(std::size_t max_count);
   /// Gives the caller the result of a send that was taken. The send may not exist afterwards.
-  void end(Send& send);
+  void complete(PendingSend& send);
 
   /// [PR-41] Calls `done` once every send that has begun by now has ended: at once if there is
   /// none, else on the thread that ends the last.
   void on_all_ended(std::function<void()> done);
   bool is_over_half_full() const;
-  std::uint64_t last_number() const;
+  std::uint64_t last_sequence() const;
   Counters counters() const;
 
  private:
-  /// Each flush has the number of the last send that it waits for.
+  /// Each flush has the sequence number of the last send that it waits for.
   using Flushes = std::list<std::pair<std::uint64_t, std::function<void()>>>;
 
+  static std::size_t measure(PendingSend& send);
+
   // These functions need the lock.
-  /// `spare`: so many further places must be free.
-  bool fits(const Send& send, std::size_t spare = 0) const;
-  void enter(SendList& from, Send& send);
-  void wait_for_room(std::unique_lock<std::mutex>& lock, SendList& from, Send& send);
+  /// `spare`: so many further slots must be free.
+  bool fits(const PendingSend& send, std::size_t spare = 0) const;
+  void admit(SendList& from, PendingSend& send);
+  void block_until_admitted(std::unique_lock<std::mutex>& lock, SendList& from, PendingSend& send);
   void admit_blocked(std::size_t spare = 0);
-  SendError refusal(bool is_too_large) const;
+  SendError refusal_error(bool is_too_large) const;
   void count(const SendResult& result);
 
   const std::size_t max_count_, max_bytes_;
@@ -77,10 +83,10 @@ class SendQueue {
   mutable std::mutex mutex_;
   std::condition_variable admitted_;
   ServiceState service_ = ServiceState::not_started;
-  SendList sends_;                          ///< by number
+  SendList sends_;                          ///< by sequence number
   SendList::iterator next_ = sends_.end();  ///< the first send that was not taken
   SendList blocked_;                        ///< their callers wait until these sends fit
-  std::uint64_t last_number_ = 0;
+  std::uint64_t last_sequence_ = 0;
   std::size_t bytes_ = 0;          ///< of the accepted sends; `counters_` has their number
   std::size_t refused_bytes_ = 0;  ///< of the refused sends that wait for their callbacks
   Flushes flushes_;

@@ -1,0 +1,129 @@
+#include "producer/sends/dispatcher.h"
+
+#include <algorithm>
+#include <cassert>
+
+#include "core/common/codes.h"
+#include "producer/sends/prepare.h"
+#include "producer/sends/send_queue.h"
+
+namespace sidestep::producer {
+
+Dispatcher::Dispatcher(const Dependencies& deps)
+    : deps_(deps),
+      sender_(deps_, deadlines_, *this),
+      deadlines_(deps.environment, [this](PendingSend& send) { on_timer(send); }),
+      accumulator_(deps_, deadlines_, *this),
+      router_(deps_, deadlines_, *this) {}
+
+Dispatcher::~Dispatcher() {
+  for (PendingSend& send : deadlines_) send.abandon_route_wait();
+}
+
+// ---- The path of a send, in order ----
+
+void Dispatcher::dispatch(PendingSend& send) {
+  assert(send.stage() == Stage::queued);
+  if (send.result.error) return finish(send, deps_.environment.now());  // refused inside the call
+  if (send.service() == ServiceState::not_started)
+    return fail(send, {SendErrorKind::not_started, 0, "", "call start() first"});
+  if (send.service() == ServiceState::shut_down) return fail(send, shut_down_error());
+  if (send.is_cancelled) return fail(send, cancelled_error(send));
+  if (auto error = deps_.preparer.prepare(send, deps_.environment.wall_clock()))
+    return fail(send, std::move(*error));
+  router_.route(send);
+}
+
+void Dispatcher::on_routed(PendingSend& send) { accumulator_.add(send); }
+
+void Dispatcher::on_ready(PendingSend& send) {
+  if (auto error = validate(send, deps_.settings)) return fail(send, std::move(*error));
+  sender_.start(send);
+}
+
+/// [PR-71] The send holds a slot, so that it is not replaced by one more send that the brokers
+/// would refuse.
+void Dispatcher::on_back_off(PendingSend& send) { accumulator_.ensure_slot(send); }
+
+/// Every dispatched send and every batch ends here.
+void Dispatcher::finish(PendingSend& send, Millis at) {
+  router_.remove(send);
+  deadlines_.disarm(send);
+  accumulator_.remove(send);
+  send.end_route_wait(deps_.environment);
+  send.result.time.total = send.age_at(at);
+  if (send.is_auto_batch()) return dissolve(static_cast<Batch&>(send), at);
+  deps_.queue.complete(send);
+}
+
+/// [PR-63] The members share the batch's result, unless smaller batches may still succeed.
+void Dispatcher::dissolve(Batch& batch, Millis at) {
+  batch.transition_to(Stage::ended);
+  const bool is_refused = batch.result.error && batch.result.error->code == core::kMessageIllegal;
+  if (!is_refused || retries_left(batch, deps_.settings) < 0)
+    return batch.finish_members(*this, at);
+  std::vector<SharedSend> members = batch.split();
+  std::ranges::reverse(members);  // each goes to the front, so this keeps their order
+  for (const SharedSend& member : members) accumulator_.requeue(*member);
+}
+
+// ---- Errors, timeouts and cancellation ----
+
+void Dispatcher::fail(PendingSend& send, SendError error) {
+  assert(send.stage() != Stage::sending);  // only its retry loop ends such a send
+  send.result.error = std::move(error);
+  finish(send, deps_.environment.now());
+}
+
+void Dispatcher::on_timer(PendingSend& send) {
+  switch (send.stage()) {
+    case Stage::routing:
+    case Stage::suspended:
+    case Stage::selecting: return router_.on_timer(send);
+    case Stage::waiting: return accumulator_.on_timer(send);
+    case Stage::batched: return on_member_timer(send);
+    case Stage::sending: return sender_.on_timer(send);
+    case Stage::queued:
+    case Stage::ended: assert(false && "this stage has no timer");
+  }
+}
+
+/// A member of a batch still has the timer of the stage `waiting`, which fires before its deadline.
+/// It needs another one only if the batch may end after that deadline.
+void Dispatcher::on_member_timer(PendingSend& member) {
+  if (member.timer_due() < member.deadline()) {
+    const SharedSend batch = member.batch();
+    if (!batch || member.deadline() < batch->deadline()) deadlines_.arm(member, member.deadline());
+    return;
+  }
+  Batch::detach(member, deps_.environment.now());
+  fail(member,
+       {SendErrorKind::no_response, 0, "", "no broker confirmed the message's batch in time"});
+}
+
+void Dispatcher::cancel(PendingSend& send) {
+  send.is_cancelled = true;
+  interrupt(send);
+}
+
+/// The members of a batch end with it. All other sends have a timer or a retry loop.
+void Dispatcher::cancel_all() {
+  std::vector<SharedSend> all;
+  for (PendingSend& send : deadlines_) {
+    if (send.stage() != Stage::sending && send.stage() != Stage::batched)
+      all.push_back(send.shared_from_this());
+  }
+  std::ranges::copy(sender_.sends(), std::back_inserter(all));
+  for (const SharedSend& send : all) interrupt(*send);
+  deadlines_.stop();
+}
+
+/// Ends a send as `cancelled`. A send that is still queued ends in dispatch().
+void Dispatcher::interrupt(PendingSend& send) {
+  if (send.stage() == Stage::queued || send.stage() == Stage::ended) return;
+  if (send.stage() == Stage::sending) return sender_.cancel(send);
+  if (send.stage() == Stage::batched) Batch::detach(send, deps_.environment.now());
+  fail(send, cancelled_error(send));
+}
+
+}  // namespace sidestep::producer

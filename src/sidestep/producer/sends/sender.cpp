@@ -1,0 +1,223 @@
+#include "producer/sends/sender.h"
+
+#include <algorithm>
+#include <cassert>
+#include <utility>
+
+#include "core/strict/retry.h"
+#include "producer/sends/outages.h"
+#include "producer/sends/prepare.h"
+
+namespace sidestep::producer {
+
+namespace {
+
+sidestep::SendOptions loop_options(const PendingSend& send, const Settings& settings, Millis now) {
+  const Millis attempt_timeout =
+      attempt_timeout_of(settings, send.mode, send.timeout, is_timed(send.message));
+  return {.timeout = milliseconds(std::max<Millis>(send.deadline() - now, 0)),
+          .retries = retries_left(send, settings),
+          .attempt_timeout = milliseconds(std::max<Millis>(attempt_timeout, 0)),
+          .queue = send.options.queue,
+          .oneway = send.mode == core::Mode::oneway,
+          .retry_not_ok = settings.retry_not_ok,
+          .queries_routes = true,
+          .retry_until_timeout = waits_for_brokers(settings, send.mode)};
+}
+
+}  // namespace
+
+std::int32_t retries_left(const PendingSend& send, const Settings& settings) {
+  if (send.mode != core::Mode::async) return settings.retries;
+  return settings.async_retries - possible_copies(send);
+}
+
+Sender::~Sender() {
+  for (const ActiveSend& active : records_) {
+    if (!active.send) continue;
+    for (Attempt& attempt : active.send->open_attempts) attempt.abandon();
+    active.send->open_attempts.clear();
+    active.send->abandon_route_wait();
+  }
+}
+
+// ---- The path of a healthy send ----
+
+void Sender::start(PendingSend& send) {
+  send.transition_to(Stage::sending);
+  if (free_records_.empty()) free_records_.push_back(&records_.emplace_back());
+  ActiveSend& active = *free_records_.back();
+  free_records_.pop_back();
+  assert(!active.send && !active.loop);
+  active.send = send.shared_from_this();
+  send.active_ = &active;
+  const Time now = event_time();
+  active.loop = deps_.rule.make_retry_loop(
+      send.topic(), loop_options(send, deps_.settings, event_at_), send.caller.thread);
+  perform(send, active.loop->start(now));
+}
+
+/// Every step of a retry loop passes through here.
+void Sender::perform(PendingSend& send, const Step& step) {
+  assert(send.stage() == Stage::sending && send.active_->send.get() == &send);
+  if (send.waits_for_route() && event_at_ >= send.active_->route_query_deadline)
+    send.end_route_wait(deps_.environment);
+  if (step.end) return end_loop(send, step);
+  const Millis due = in_ms(step.deadline.time_since_epoch());
+  if (step.query != Query::none) return query_route(send, step.query, due);
+  if (step.refresh_route) deps_.routes.refresh(send.topic());
+  if (!step.queue) return wait(send, due);
+  Attempt& attempt = send.open_attempts.emplace_back(deps_, *this, send, step, event_at_);
+  deadlines_.arm(send, due);
+  attempt.start();
+}
+
+void Sender::on_attempt_event(Attempt& attempt, ObservationKind what, std::int32_t code) {
+  PendingSend& send = attempt.send();
+  const auto number = static_cast<std::int32_t>(attempt.index() + 1);
+  const Step step = send.active_->loop->report(number, what, code, event_time());
+  if (what != ObservationKind::handed_off || send.mode == core::Mode::oneway)
+    close_attempt(attempt, what, code);
+  else if (deps_.rule.hedges())
+    attempt.restart_timeout(event_at_);
+  perform(send, step);
+}
+
+void Sender::close_attempt(Attempt& attempt, ObservationKind what, std::int32_t code) {
+  PendingSend& send = attempt.send();
+  if (auto error = attempt.close(what, code, event_at_))
+    send.active_->failures.attempt_errors.emplace(attempt.index(), std::move(*error));
+  send.open_attempts.erase(std::ranges::find(send.open_attempts, attempt.index(), &Attempt::index));
+}
+
+void Sender::end_loop(PendingSend& send, const Step& last) {
+  ActiveSend& active = *send.active_;
+  active.loop.reset();
+  const bool cancels_attempts =
+      last.end->ending == Ending::stored || last.end->ending == Ending::cancelled;
+  while (!send.open_attempts.empty()) {
+    Attempt& attempt = send.open_attempts.back();
+    const bool is_cancelled = cancels_attempts && !attempt.is_overdue(event_at_);
+    close_attempt(attempt, is_cancelled ? ObservationKind::cancelled : ObservationKind::silent);
+  }
+  if (last.refresh_route) deps_.routes.refresh(send.topic());
+  fill_result(send, *last.end, active.failures, deps_.routes);
+  const SharedSend keep_alive = std::move(active.send);
+  active = {};
+  free_records_.push_back(std::exchange(send.active_, nullptr));
+  listener_.finish(send, event_at_);
+}
+
+// ---- Timers ----
+
+/// [PR-71] Sends that were refused together must not retry together, so a back-off gets up to 50 %
+/// of jitter. The late timer counts against no broker, because no attempt is open.
+void Sender::wait(PendingSend& send, Millis due) {
+  if (send.open_attempts.empty() && !send.waits_for_route() &&
+      waits_for_brokers(deps_.settings, send.mode)) {
+    listener_.on_back_off(send);
+    const Millis max_jitter = std::max<Millis>((due - event_at_) / 2, 1);
+    due += static_cast<std::uint32_t>(deps_.environment.random_number()) % max_jitter;
+  }
+  deadlines_.arm(send, due);
+}
+
+void Sender::on_timer(PendingSend& send) {
+  if (pause_during_outage(send)) return;
+  RetryLoop& loop = *send.active_->loop;
+  const Time now = event_time();  // one reading, so that the loop finds the same attempts overdue
+  if (std::exchange(send.active_->is_paused, false))
+    return perform(send, loop.on_route(now, std::nullopt));
+  for (Attempt& attempt : send.open_attempts) {
+    if (attempt.is_stuck_at_old_address(event_at_))
+      return attempt.fail(ObservationKind::closed_reused, "the broker has a new address");
+    if (!attempt.is_overdue(event_at_)) continue;
+    attempt.probe_connections();
+    if (!deps_.rule.hedges()) return on_attempt_event(attempt, ObservationKind::silent, 0);
+  }
+  perform(send, loop.timer(now));
+}
+
+/// [PR-72] Delays the loop's next event while the topic has no writable queue. Returns whether it
+/// does.
+bool Sender::pause_during_outage(PendingSend& send) {
+  const Millis due = deps_.environment.now() + core::kLongestBackOff / 2;
+  if (!send.open_attempts.empty() || !should_wait_for_writable_queue(deps_, send, due))
+    return false;
+  send.active_->is_paused = true;
+  send.end_route_wait(deps_.environment);
+  deps_.routes.refresh(send.topic());
+  deadlines_.arm(send, due);
+  return true;
+}
+
+// ---- Routes ----
+
+void Sender::query_route(PendingSend& send, Query query, Millis due) {
+  send.begin_route_wait(deps_.environment);
+  send.active_->route_query_deadline = due;
+  deadlines_.arm(send, due);
+  const auto on_own = [this](PendingSend& same, RouteResult& found) {
+    on_route(same, found, false);
+  };
+  const auto on_template = [this](PendingSend& same, RouteResult& found) {
+    on_route(same, found, true);
+  };
+  Routes& routes = deps_.routes;
+  if (send.result.attempts.empty()) {
+    if (query == Query::template_topic)
+      return routes.query_template(core::kTemplateTopic, send.bind_to_route_wait(on_template));
+    return routes.query_route(send.topic(), send.bind_to_route_wait(on_own));
+  }
+  // [ST-31] [PR-17] After a failed attempt, a query that is already in progress may be too old.
+  const auto on_fresh = [&routes, on_own, on_template](PendingSend& same, RouteResult& found) {
+    const auto template_topic = routes.template_of(same.topic());
+    if (!template_topic || !is_unknown_topic(found)) return on_own(same, found);
+    routes.query_template(*template_topic, same.bind_to_route_wait(on_template));
+  };
+  routes.query_again(send.topic(), send.bind_to_route_wait(on_fresh));
+}
+
+/// Routes has already given the topic's own route to the rule, but not that of a template topic.
+void Sender::on_route(PendingSend& send, RouteResult& found, bool is_template) {
+  std::optional<RouteError> error;
+  std::optional<RouteQueryFailure> failure;
+  if (const auto* route = std::get_if<RouteData>(&found))
+    error = is_template ? deps_.routes.stand_in(send.topic(), *route)
+                        : deps_.routes.error_in_route(send.topic());
+  else
+    failure = std::get<RouteQueryFailure>(found);
+  // [ST-17] A failed query is the send's error only if it has made no attempt.
+  if (send.result.attempts.empty()) {
+    send.active_->failures.route_error = error;
+    send.active_->failures.route_query_failure = failure;
+  }
+  send.end_route_wait(deps_.environment);
+  if (pause_during_outage(send)) return;
+  if (error) failure = RouteQueryFailure::bad_response;
+  perform(send, send.active_->loop->on_route(event_time(), failure));
+}
+
+void Sender::on_broker_moved() {
+  for (const SharedSend& send : sends()) {
+    for (Attempt& attempt : send->open_attempts) {
+      attempt.check_address();
+      const Millis now = deps_.environment.now();
+      if (attempt.is_stuck_at_old_address(now)) deadlines_.arm(*send, now);
+    }
+  }
+}
+
+// ---- Cancellation ----
+
+void Sender::cancel(PendingSend& send) { perform(send, send.active_->loop->cancel(event_time())); }
+
+std::vector<SharedSend> Sender::sends() const {
+  std::vector<SharedSend> all;
+  for (const ActiveSend& active : records_) {
+    if (active.send) all.push_back(active.send);
+  }
+  return all;
+}
+
+}  // namespace sidestep::producer
