@@ -28,7 +28,7 @@ inline std::pair<ObservationKind, std::int32_t> random_result(support::Random& r
       random.of({response, response, broker_error, broker_error, connect_refused, any, any});
   if (what == response) return {what, random.of({0, 0, 0, 0, 10, 11, 12})};
   if (what != broker_error) return {what, 0};
-  return {what, random.of({1, 1, 2, 3, 13, 14, 16, 17, 29, 204, 205, 215, 1500, -1})};
+  return {what, random.of({1, 1, 2, 3, 13, 14, 16, 17, 29, 204, 205, 215, 501, 1500, -1})};
 }
 
 struct BadCall {

@@ -81,7 +81,7 @@ Qed.
 (* Takes the send apart. `Tracks` stays, and its parts are added. *)
 Ltac open_send Tracks :=
   lazymatch type of Tracks with tracks _ _ _ _ ?this _ =>
-    destruct this as [[asked phase started cap timer_at resume_at attempts_left made open failed_last failure backed_off_after next_back_off
+    destruct this as [[asked phase started cap timer_at awake_at resume_at attempts_left made open failed_last failure backed_off_after next_back_off
                        stale refresh_now refresh_at_end was_overdue final error error_code unsafe] attempts_ table clock];
     pose proof Tracks as (Clock & Time & Room & Fits & Table & Request & Made & Count & Attempts); cbn in
       Clock, Room, Table, Request, Made, Attempts;

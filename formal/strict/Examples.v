@@ -59,6 +59,18 @@ Proof. now vm_compute. Qed.
 Example final_error_ends_the_send : forbids hopeless_send_ends waits [begins 1 0; sees 1 5 ObservationKind.broker_error 13].
 Proof. now vm_compute. Qed.
 
+(* A send without retries that waits for busy brokers gets this code. *)
+Definition waiting_send_gets code :=
+  let r := SendRequest.set_retries (SendRequest.set_cached SendRequest.default Cached.queues) 0 in
+  [Event 1 0 0 (value (send_begin (SendRequest.set_retry_until_timeout r true)));
+   sees 1 5 ObservationKind.broker_error code].
+Example system_error_may_be_a_copy :
+  forbids copies_are_bounded (attempt_at b) (waiting_send_gets 1).
+Proof. now vm_compute. Qed.
+Example throttling_is_no_reason_to_fail :
+  forbids fails_for_a_reason (ends_with Ending.broker_error) (waiting_send_gets 2).
+Proof. now vm_compute. Qed.
+
 (* Property 10 covers default settings and fast earlier sends. Then a and b stop responding, and the timers come in time. *)
 Notation c := 2.
 Definition three_brokers :=

@@ -93,11 +93,15 @@ Definition means feedback (a : attempt) now result :=
 
 (* record_result() keeps the fault item in agreement with the notes, if it gets the result and the wait that the observer saw. *)
 Lemma record_result_ok count i b feedback a now result wait :
-  item_ok count i b -> is_time now -> means feedback a now result -> wait = (if stalled a then 0 else passed_since (since a) now) ->
+  item_ok count i b ->
+  is_time now ->
+  means feedback a now result ->
+  (if stalled a then 0 else passed_since (since a) now) <= wait <= passed_since (since a) now ->
   gives (record_result i result wait now) (fun i => item_ok count i (note_feedback feedback a now b)).
 Proof.
   intros ? Now Means Wait. cbn in Wait.
-  assert (stalled a = true /\ wait = 0 \/ stalled a = false /\ wait = Z.max (now - since a) 0) as Held by (clear - Wait; arithmetic).
+  assert (stalled a = true /\ 0 <= wait <= Z.max (now - since a) 0 \/
+          stalled a = false /\ wait = Z.max (now - since a) 0) as Held by (clear - Wait; arithmetic).
   clear Wait.
   open_item. pose proof (silent_for_range silent_since now).
   destruct feedback as [[]| | |]; cbn in Means; try tauto; unpack; try destruct Means as [?|[?|?]]; subst; cbn [note_feedback].

@@ -2,7 +2,7 @@
    `always` means at every moment of every history (History.v): any number of topics, sends and events, up to 65,536 queues a list.
    A broker has its share if, in a list of n queues, fewer than n first attempts in a row pass over any one of its queues. *)
 From Sidestep Require Import Machine Source Producer Properties History.
-From Sidestep Require Turns Sends Histories WholeSend.  (* not imported, so the proofs cannot change the meaning of a word *)
+From Sidestep Require Turns Sends Histories Copies WholeSend.  (* not imported, so the proofs cannot change the meaning of a word *)
 
 Ltac by_induction := apply Histories.is_kept; intros m Kept; try (apply andb_true_iff; split; apply Kept); apply Kept.
 Ltac as_no_waste := apply Histories.is_kept; intros m Kept;
@@ -35,10 +35,18 @@ Proof. by_induction. Qed.
 Theorem outlier_keeps_share : always Properties.outlier_keeps_share.
 Proof. by_induction. Qed.
 
-(* Property 7. At most 1 + retries attempts may reach a broker, not counting resends after the code 1500.
+(* Property 7. At most 1 + retries attempts may reach a broker, not counting resends after
+   the code 1500 and, with `retry_until_timeout`, attempts that get the code 2, 14 or 215.
    A hedged request waits for the hedging delay. No attempt follows the status OK or an error that is not transient. *)
 Theorem attempts_are_bounded : always Properties.attempts_are_bounded.
 Proof. by_induction. Qed.
+
+(* Property 7. At most 1 + retries attempts can store a message, with and without the option
+   `retry_until_timeout`. This assumes that an attempt stores nothing if it gets no connection, has
+   no address or no time, or gets the code 2, 14, 215 or 1500. All other attempts count, including
+   open ones, those with the code 1, and those with any store status. *)
+Theorem copies_are_bounded : always Properties.copies_are_bounded.
+Proof. exact Copies.limit_is_kept. Qed.
 
 (* Property 8. A send ends at most once, and never asks to wait beyond its timeout.
    It ends as stored if and only if it has received a confirmation. *)

@@ -5,5 +5,5 @@ if(NOT TARGET sidestep_sim)  # the simulated network belongs to the tests, which
   target_include_directories(sidestep_sim PUBLIC ${PROJECT_SOURCE_DIR})
   target_link_libraries(sidestep_sim PUBLIC sidestep_test_cluster)
 endif()
-sidestep_fuzz(session 3 sidestep_sim session_fuzz.cpp)
+sidestep_fuzz(session 4 sidestep_sim session_fuzz.cpp)
 sidestep_fuzz(sockets 2 sidestep_test_cluster sockets_fuzz.cpp INPUTS no-timeouts ENVIRONMENT SIDESTEP_NO_TIMEOUTS=1)

@@ -17,6 +17,7 @@ inline constexpr std::int32_t kInvalidParameter = 29;
 inline constexpr std::int32_t kNoBuyerId = 204;
 inline constexpr std::int32_t kNotInCurrentUnit = 205;
 inline constexpr std::int32_t kFlowControl = 215;
+inline constexpr std::int32_t kNotLeaderForQueue = 501;
 inline constexpr std::int32_t kGoAway = 1500;
 
 // Error codes of the client. Java: ClientErrorCode.

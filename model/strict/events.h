@@ -50,6 +50,7 @@ struct Begin {
   std::optional<MessageQueue> queue{};
   bool blocking = true;
   bool queries_routes = false;  ///< if not, a topic without a route first gets an empty one
+  bool retry_until_timeout = false;
 };
 struct Report {
   std::int32_t slot = 0;

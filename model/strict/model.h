@@ -59,7 +59,7 @@ struct AttemptState {
   bool tried_before = false;     ///< the send had tried this broker before [ST-25]
   bool open = true;
   bool counts = true;          ///< it may reach a broker [ST-19]
-  bool stalled = false;        ///< its latency is 0 [ST-26]
+  bool stalled = false;        ///< the client stalled while it was open [ST-26]
   bool is_repetition = false;  ///< [ST-33]
 };
 
@@ -80,8 +80,10 @@ struct Send {
   LastError error{};
   bool refresh = false;         ///< the next action asks for an early refresh of the route
   std::int64_t timer_at = 0;    ///< when the send needs a timer [ST-26]
+  std::int64_t awake_at = 0;    ///< its latest timer event that was not late [ST-26]
   std::size_t failed_last = 0;  ///< the number of the attempt that failed last; 0: none
   ObservationKind failure = ObservationKind::response;  ///< how this attempt failed
+  bool throttled = false;                               ///< this attempt was throttled [ST-37]
   bool error_is_final = false;                          ///< [ST-28]
   std::vector<std::string> refused{};  ///< the brokers that have refused the message [ST-29]
   bool refresh_at_end = false;  ///< the finish asks for an early refresh of the route [ST-30]
@@ -148,8 +150,7 @@ struct Choice {
   std::int32_t next_place = 0;  ///< the place after the queue in the turn
 };
 /// Chooses a queue, but does not use it yet. Returns nullopt if there is no candidate.
-std::optional<Choice> select(Producer& producer, Topic& topic,
-                             const std::vector<std::string>& tried,
+std::optional<Choice> select(Producer& producer, Topic& topic, const Send& send,
                              const std::vector<std::string>& no_candidates);
 void use_choice(Producer& producer, Topic& topic, const Choice& choice);
 

@@ -50,7 +50,8 @@ bool is_final(ObservationKind what, std::int32_t code, bool named) {
   if (named && (code == kNoBuyerId || code == kNotInCurrentUnit)) return true;
   return !is_code(what, code,
                   {kSystemError, kSystemBusy, kServiceNotAvailable, kNoPermission, kTopicNotExist,
-                   kInvalidParameter, kNoBuyerId, kNotInCurrentUnit, kFlowControl, kGoAway});
+                   kInvalidParameter, kNoBuyerId, kNotInCurrentUnit, kFlowControl,
+                   kNotLeaderForQueue, kGoAway});
 }
 
 std::optional<Ending> ending_if_aborted(ObservationKind what) {
@@ -72,7 +73,13 @@ bool suggests_stale_route(ObservationKind what, std::int32_t code) {
   return what == ObservationKind::no_address ||
          is_code(what, code,
                  {kSystemError, kSystemBusy, kServiceNotAvailable, kNoPermission, kTopicNotExist,
-                  kInvalidParameter});
+                  kInvalidParameter, kNotLeaderForQueue});
+}
+
+/// [ST-37]
+bool is_throttled(const Begin& begin, ObservationKind what, std::int32_t code) {
+  return begin.retry_until_timeout &&
+         is_code(what, code, {kSystemBusy, kServiceNotAvailable, kFlowControl});
 }
 
 bool is_connect_failure(ObservationKind what) {

@@ -27,6 +27,8 @@ bool refuses_message(ObservationKind what, std::int32_t code);
 /// Whether the route may be out of date, because of the broker's response or because the broker has
 /// no address.
 bool suggests_stale_route(ObservationKind what, std::int32_t code);
+/// Whether the broker has no room now, and the send waits for it.
+bool is_throttled(const Begin& begin, ObservationKind what, std::int32_t code);
 bool is_connect_failure(ObservationKind what);
 /// Whether the attempt certainly reached no broker, so that it uses up no retry.
 bool reached_no_broker(ObservationKind what);

@@ -51,15 +51,21 @@ enum class Standing { good, doubtful, isolated };
 /// The smallest rank is the best.
 using Rank = std::tuple<std::size_t, Standing, std::int64_t>;
 
+/// [ST-37]
+bool is_rested(const Send& send, const std::string& broker) {
+  return send.begin.retry_until_timeout && contains(send.brokers, broker) &&
+         last_attempt_at(send.brokers, broker) < send.attempts_before_back_off;
+}
+
 /// [ST-14]
-Rank rank_of(const Producer& producer, const std::string& broker,
-             const std::vector<std::string>& tried, std::optional<std::int64_t> threshold) {
-  const std::size_t attempt = last_attempt_at(tried, broker);
+Rank rank_of(const Producer& producer, const std::string& broker, const Send& send,
+             std::optional<std::int64_t> threshold) {
+  const std::size_t attempt = is_rested(send, broker) ? 1 : last_attempt_at(send.brokers, broker);
   if (is_isolated(producer, broker, threshold))
     return {attempt, Standing::isolated, current_cost(producer, broker)};
   const bool works = item_of(producer, broker).last == Result::stored &&
                      (!threshold || expected_cost(producer, broker) <= *threshold);
-  if (tried.empty() || works) return {attempt, Standing::good, 0};
+  if (send.made() == 0 || is_rested(send, broker) || works) return {attempt, Standing::good, 0};
   return {attempt, Standing::doubtful, expected_cost(producer, broker)};
 }
 
@@ -83,8 +89,7 @@ std::size_t last_attempt_at(const std::vector<std::string>& tried, const std::st
   return static_cast<std::size_t>(tried.rend() - std::find(tried.rbegin(), tried.rend(), broker));
 }
 
-std::optional<Choice> select(Producer& producer, Topic& topic,
-                             const std::vector<std::string>& tried,
+std::optional<Choice> select(Producer& producer, Topic& topic, const Send& send,
                              const std::vector<std::string>& no_candidates) {
   const std::vector<Place> turn = turn_of(topic);
   const auto length = std::ssize(turn);
@@ -100,11 +105,12 @@ std::optional<Choice> select(Producer& producer, Topic& topic,
     const MessageQueue& queue = turn[static_cast<std::size_t>(place)].queue;
     const std::string broker = owner_of(topic, queue);
     if (contains(no_candidates, broker)) continue;
-    const Rank rank = rank_of(producer, broker, tried, threshold);
+    const Rank rank = rank_of(producer, broker, send, threshold);
     if (!best || rank < *best) {
       best = rank;
       // [ST-15]
-      const std::int64_t next_place = mod(tried.empty() ? place + 1 : *topic.cursor, length);
+      const bool moves = send.made() == 0 || is_rested(send, broker);
+      const std::int64_t next_place = mod(moves ? place + 1 : *topic.cursor, length);
       choice = Choice{queue, broker, static_cast<std::int32_t>(next_place)};
     }
   }

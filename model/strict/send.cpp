@@ -75,11 +75,13 @@ void close_attempt(Producer& producer, Send& send, std::size_t number, Result re
     if (result == Result::neutral) return;
     record_start(producer, broker, attempt.waits_since);
   }
-  const std::int64_t latency = attempt.stalled ? 0 : wait_of(producer, attempt);
-  record_result(producer, broker, result, latency);
+  // [ST-26]
+  const std::int64_t wait = wait_of(producer, attempt);
+  const auto witnessed = std::clamp<std::int64_t>(send.awake_at - attempt.waits_since, 0, wait);
+  record_result(producer, broker, result, attempt.stalled ? witnessed : wait);
   // [ST-36]
   if (result == Result::stored || result == Result::unsafe)
-    producer.usual_wait = std::min(latency, kLongestUsualWait);
+    producer.usual_wait = attempt.stalled ? 0 : std::min(wait, kLongestUsualWait);
 }
 
 // ---- Actions ----
@@ -179,10 +181,16 @@ Action query_fresh_route(Producer& producer, Send& send) {
        set_timer(producer, send, start_delay(producer, send, SendPhase::fresh_route, INT64_MAX))});
 }
 
-/// [ST-32]
+std::size_t attempts_since_back_off(const Send& send) {
+  return send.attempts.size() - send.attempts_before_back_off;
+}
+
+/// [ST-32] [ST-37]
 Action back_off(Producer& producer, Send& send) {
-  if (send.begin.retries == 0) return fail(producer, send);
-  send.last_back_off = std::clamp<std::int64_t>(2 * send.last_back_off, 100, 1000);
+  if (send.begin.retries == 0 && !send.begin.retry_until_timeout) return fail(producer, send);
+  if (send.begin.retry_until_timeout && send.route_is_stale) send.refresh = true;
+  const std::int64_t longest = send.throttled && attempts_since_back_off(send) == 1 ? 333 : 1000;
+  send.last_back_off = std::clamp<std::int64_t>(2 * send.last_back_off, 100, longest);
   send.attempts_before_back_off = send.attempts.size();
   return wait_for(producer, send,
                   start_delay(producer, send, SendPhase::back_off, send.last_back_off));
@@ -237,6 +245,16 @@ bool is_much_faster(const Producer& producer, const Send& send, const std::strin
   return was_fast || !is_known;
 }
 
+/// [ST-38] `open`: the newest open attempt.
+bool waits_for_backlog(const Producer& producer, const Send& send, const std::string& broker,
+                       const AttemptState& open) {
+  const std::int64_t wait = wait_of(producer, open), tolerance = producer.settings.tolerance;
+  const FaultItem awaited = item_of(producer, broker_of(send, open));
+  if (awaited.last != Result::stored && awaited.last != Result::unsafe) return false;
+  if (wait > 2 * awaited.latest + tolerance || 2 * wait >= left(producer, send)) return false;
+  return expected_cost(producer, broker) > tolerance || was_busy(producer, broker);
+}
+
 /// The route query [ST-31] or the back-off [ST-32] that comes instead of an attempt at a broker, if
 /// any. `last_attempt`: the number of the send's last attempt at this broker; 0: none.
 std::optional<Action> delay_before_attempt(Producer& producer, Send& send,
@@ -248,6 +266,13 @@ std::optional<Action> delay_before_attempt(Producer& producer, Send& send,
   if (send.route_is_stale && failed_last) return query_fresh_route(producer, send);
   if (send.route_is_stale && attempts_left(send) == 1 && doubts_route)
     return query_fresh_route(producer, send);
+  if (send.throttled && last_attempt > 0) {  // [ST-37]
+    const std::int64_t reserve = std::min(attempt_timeout_of(send.begin), send.begin.timeout / 3);
+    if (newest_open(producer, send) == nullptr && left(producer, send) < reserve)
+      return fail(producer, send);
+    if (last_attempt > send.attempts_before_back_off || attempts_since_back_off(send) >= 3)
+      return back_off(producer, send);
+  }
   if (last_attempt <= send.attempts_before_back_off) return std::nullopt;
   if (failed_last && send.failure != ObservationKind::closed_reused)
     return back_off(producer, send);
@@ -262,14 +287,18 @@ Action select_and_attempt(Producer& producer, Send& send) {
   for (std::size_t i = 0; i < send.brokers.size(); ++i) {
     if (send.attempts[i].open) no_candidates.push_back(send.brokers[i]);
   }
-  const std::optional<Choice> choice = select(producer, topic, send.brokers, no_candidates);
+  const std::optional<Choice> choice = select(producer, topic, send, no_candidates);
   const AttemptState* open = newest_open(producer, send);
   if (!choice) {
     if (send.route_is_stale) return query_fresh_route(producer, send);
     if (open != nullptr) return select_again_later(producer, send);
+    if (send.begin.retry_until_timeout && attempts_since_back_off(send) > 0)
+      return back_off(producer, send);  // [ST-37]
     return fail(producer, send);
   }
   if (open != nullptr && !is_much_faster(producer, send, choice->broker, *open))
+    return select_again_later(producer, send);
+  if (open != nullptr && waits_for_backlog(producer, send, choice->broker, *open))
     return select_again_later(producer, send);
   if (const auto delay =
           delay_before_attempt(producer, send, last_attempt_at(send.brokers, choice->broker)))
@@ -327,7 +356,9 @@ Action repeat(Producer& producer, Send& send, std::size_t number) {
 void remember_failure(Send& send, std::size_t number, ObservationKind what, std::int32_t code) {
   send.failed_last = number;
   send.failure = what;
-  if (reached_no_broker(what)) send.attempts[number - 1].counts = false;              // [ST-19]
+  send.throttled = is_throttled(send.begin, what, code);
+  if (reached_no_broker(what) || send.throttled)
+    send.attempts[number - 1].counts = false;                                         // [ST-19]
   if (refuses_message(what, code)) send.refused.push_back(send.brokers[number - 1]);  // [ST-29]
   if (is_connect_failure(what)) send.refresh = true;                                  // [ST-30]
   if (suggests_stale_route(what, code)) {
@@ -429,6 +460,7 @@ Action resume(Producer& producer, Send& send, const Report& seen) {
 Action resume(Producer& producer, Send& send, const Timer&) {
   follow_named_queue(producer, send);
   notice_hold_up(producer, send);
+  if (producer.now - send.timer_at <= kLatestEvent) send.awake_at = producer.now;  // [ST-26]
   if (send.made() > 0) return continue_send(producer, send);
   return left(producer, send) < kLeastTime
              ? fail(producer, send)

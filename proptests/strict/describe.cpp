@@ -25,7 +25,8 @@ struct Describer {
                 e.cap > 0 ? text(", attempt_timeout ", e.cap, " ms") : "",
                 e.queue ? text(", queue ", *e.queue) : "", e.oneway ? ", oneway" : "",
                 e.retry_not_ok ? ", retry_not_ok" : "", e.blocking ? "" : ", not blocking",
-                e.queries_routes ? ", queries_routes" : "");
+                e.queries_routes ? ", queries_routes" : "",
+                e.retry_until_timeout ? ", retry_until_timeout" : "");
   }
   std::string operator()(const Report& e) const {
     return text("send ", e.slot, ", ",

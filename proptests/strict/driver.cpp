@@ -39,7 +39,8 @@ struct Driver::Caller {
                                               .queue = event.queue,
                                               .oneway = event.oneway,
                                               .retry_not_ok = event.retry_not_ok,
-                                              .queries_routes = event.queries_routes});
+                                              .queries_routes = event.queries_routes,
+                                              .retry_until_timeout = event.retry_until_timeout});
     note_isolated(*send);
     take(event.slot, send->start(now));
   }

@@ -136,6 +136,7 @@ std::optional<SendMoment> Observer::note_event(const Event& event, const Outcome
     for (AttemptNotes& attempt : send.attempts) attempt.stalled = true;
   }
   if (moment.is_begin) note_begin(send, std::get<Begin>(event));
+  if (now_ < std::exchange(send.latest_event, now_)) send.clock_went_back = true;
   if (const auto* seen = std::get_if<Report>(&event)) note_observation(moment, *seen);
   now_ = moment.now;
   // [ST-53] The route query fails at once.

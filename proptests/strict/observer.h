@@ -110,6 +110,7 @@ struct SendNotes {
   TopicNotes* topic = nullptr;
   Millis began = 0;
   Millis timer_due = 0;
+  Millis latest_event = 0;
   Millis looks_up_until = core::kNever;  ///< kNever: no route query is without a response
   std::vector<AttemptNotes> attempts{};
   std::vector<AttemptEnd> ends{};           ///< in the order in which they came
@@ -119,6 +120,7 @@ struct SendNotes {
   /// those of them for which the conditions of property 10 have held at each moment
   std::vector<const BrokerNotes*> promising{};
   bool is_open = false;
+  bool clock_went_back = false;
   bool had_two_open = false;   ///< two of its attempts were open at the same time
   bool had_queues = false;     ///< at its start, or after a route query
   bool had_tried_all = false;  ///< it has waited when the list had no untried broker

@@ -168,14 +168,30 @@ Millis attempt_timeout_of(const SendNotes& s) {
       10, s.request.cap > 0 ? s.request.cap : s.request.timeout / allowed_attempts(s));
 }
 
-/// The attempts that may have reached a broker.
+bool was_not_sent(AttemptEnd end) {
+  return no_connection(end.what) || end.what == ObservationKind::no_address ||
+         end.what == ObservationKind::no_time;
+}
+
+bool is_throttling(AttemptEnd end) {
+  return end.what == ObservationKind::broker_error &&
+         (end.code == 2 || end.code == 14 || end.code == 215);
+}
+
+/// The outcomes that are assumed to store nothing.
+bool leaves_no_copy(AttemptEnd end) {
+  const bool is_go_away = end.what == ObservationKind::broker_error && end.code == 1500;
+  return was_not_sent(end) || is_throttling(end) || is_go_away;
+}
+
+std::int64_t throttled_attempts(const SendNotes& s) {
+  return s.request.retry_until_timeout ? std::ranges::count_if(s.ends, is_throttling) : 0;
+}
+
+/// The attempts that may have reached a broker, and were not throttled.
 std::int64_t reached_attempts(const SendNotes& s) {
-  const auto never_left = [](AttemptEnd end) {
-    return no_connection(end.what) || end.what == ObservationKind::no_address ||
-           end.what == ObservationKind::no_time;
-  };
   return std::ranges::count(s.attempts, false, &AttemptNotes::is_resend) -
-         std::ranges::count_if(s.ends, never_left);
+         std::ranges::count_if(s.ends, was_not_sent) - throttled_attempts(s);
 }
 
 /// The latest store status that a broker gave.
@@ -189,7 +205,7 @@ std::optional<std::int32_t> store_status(const SendNotes& s) {
 /// The codes 204 and 205 are retried only at another broker.
 bool had_final_error(const SendNotes& s) {
   return std::ranges::any_of(s.ends, [&](AttemptEnd end) {
-    constexpr std::array kRetried{1, 2, 14, 16, 17, 29, 215, 1500};
+    constexpr std::array kRetried{1, 2, 14, 16, 17, 29, 215, 501, 1500};
     if (end.what != ObservationKind::broker_error)
       return end.what == ObservationKind::bad_argument || end.what == ObservationKind::flow_control;
     if (end.code == 204 || end.code == 205) return s.request.queue.has_value();
@@ -280,11 +296,23 @@ bool expects_response(const SendMoment& m, Millis margin) {
   });
 }
 
+/// An open attempt has waited at most about twice as long as its broker's latest confirmation took,
+/// as it would behind a backlog. A status other than OK adds 500 ms.
+bool waits_behind_backlog(const SendMoment& m) {
+  return std::ranges::any_of(m.send.attempts, [&](const AttemptNotes& a) {
+    const BrokerResult& last = a.target->last;
+    const Millis latency = last.most + (last.kind == BrokerResult::unsafe ? 500 : 0);
+    return a.is_open && last.is_confirmation() &&
+           passed_since(a.since, m.now) <= 2 * latency + m.tolerance;
+  });
+}
+
 /// Beyond its own time, an open attempt is a reason for a time of `wait_limit`, in short steps. So
-/// it is while its wait is usual for this producer.
+/// it is while its wait is usual for this producer, and for half of the time left behind a backlog.
 bool has_reason_to_wait(const SendMoment& m, Millis wait_limit) {
   const Millis limit = m.limit.value_or(0);
-  const Millis longest = std::max(wait_limit, 2 * m.usual_wait + m.tolerance);
+  const Millis backlog_limit = waits_behind_backlog(m) ? m.send.time_left(m.now) / 2 : 0;
+  const Millis longest = std::max({wait_limit, 2 * m.usual_wait + m.tolerance, backlog_limit});
   const bool is_short_step = limit <= std::max<Millis>(10, measure_of(m) / 10);
   const auto is_reason = [&](const AttemptNotes& a) {
     const Millis wait = passed_since(a.since, m.now);
@@ -318,7 +346,10 @@ bool has_reason_to_fail(const SendMoment& m) {
   if (m.is_first() && m.brings_no_queues) return true;
   if (!s.request.queue && s.topic->brokers.empty()) return true;
   const bool has_nowhere_else = s.request.queue || !s.has_untried_broker();
-  const bool wants_no_back_off = !m.is_first() && s.request.retries == 0;
+  const Millis reserve = std::min(attempt_timeout_of(s), s.request.timeout / 3);
+  const bool wants_no_back_off =
+      !m.is_first() &&
+      (s.request.retry_until_timeout ? s.time_left(m.now) < reserve : s.request.retries == 0);
   return has_nowhere_else && (wants_no_back_off || std::ranges::any_of(s.ends, is_refusal));
 }
 
@@ -660,6 +691,29 @@ Finding no_needless_hedge(const SendMoment& m) {
   if (b.last.kind == BrokerResult::untried || m.now - b.tried_at >= 2 * wait)
     return broken_by(hedge + "the producer has no recent data on that broker");
   return {Finding::holds};
+}
+
+// [ST-19] [ST-33] [ST-37]
+Finding copies_are_bounded(const SendMoment& m) {
+  if (m.chosen == nullptr || m.is_first()) return {};
+  const SendNotes& s = m.send;
+  const std::int64_t copies =
+      std::ssize(s.attempts) - std::ranges::count_if(s.ends, leaves_no_copy);
+  if (copies < allowed_attempts(s)) return {Finding::holds};
+  return broken_by(text("the attempt may store copy number ", copies + 1));
+}
+
+// [ST-37]
+Finding request_rate_is_bounded(const SendMoment& m) {
+  const SendNotes& s = m.send;
+  const bool is_throttled = !s.ends.empty() && throttled_attempts(s) == std::ssize(s.ends);
+  if (!m.fits || !is_throttled || s.clock_went_back) return {};
+  const std::int64_t returns = std::ranges::count(s.attempts, true, &AttemptNotes::returns);
+  const std::int64_t burst = s.time_left(m.now) >= 2000 ? 12 : 36;
+  const Millis elapsed = passed_since(s.began, m.now);
+  if (returns <= burst + elapsed / 200) return {Finding::holds};
+  return broken_by(
+      text("the send has returned to busy brokers ", returns, " times in ", in_ms(elapsed)));
 }
 
 // [ST-32]

@@ -51,8 +51,8 @@ Finding equal_shares(const SendMoment& m);
 /// 6. A broker keeps its turn after one slow response, after one rejection, and after errors that
 /// are about a message or a topic.
 Finding outlier_keeps_share(const SendMoment& m);
-/// 7. At most 1 + retries attempts may reach a broker. None follows a confirmation or a final
-/// error, and each has its own time before another one starts.
+/// 7. At most 1 + retries attempts may reach a broker without being throttled. None follows a
+/// confirmation or a final error, and each has its own time before another one starts.
 Finding attempts_are_bounded(const SendMoment& m);
 /// 8. A send ends once and in time. It reports "stored" if and only if a confirmation has arrived.
 Finding one_accurate_result(const SendMoment& m);
@@ -75,8 +75,14 @@ Finding any_stored_message_counts(const SendMoment& m);
 Finding no_needless_hedge(const SendMoment& m);
 /// 8. A send ends at once when no attempt is open and none may start.
 Finding hopeless_send_ends(const SendMoment& m);
+/// 7. At most 1 + retries attempts can store the message.
+Finding copies_are_bounded(const SendMoment& m);
 
-// These two are tested and fuzzed, but not proved.
+// These three are tested and fuzzed, but not proved.
+
+/// 7. While all its results are throttled, a send returns to brokers at most 5 times a second,
+/// after a burst of 12. In its last 2 s, where back-offs shrink, it may do so 24 more times.
+Finding request_rate_is_bounded(const SendMoment& m);
 
 /// 7. A send backs off before it tries again at the broker that has just failed, but for half of
 /// its time at most.
@@ -95,7 +101,7 @@ struct Property {
 };
 
 /// The properties of one run.
-inline constexpr std::array<Property, 18> kProperties{
+inline constexpr std::array<Property, 20> kProperties{
     {{1, "isolated_broker_is_never_chosen", properties::isolated_broker_is_never_chosen},
      {2, "avoidance", properties::avoidance},
      {3, "return_", properties::return_},
@@ -112,6 +118,8 @@ inline constexpr std::array<Property, 18> kProperties{
      {2, "failed_broker_is_skipped", properties::failed_broker_is_skipped},
      {4, "any_stored_message_counts", properties::any_stored_message_counts},
      {7, "no_needless_hedge", properties::no_needless_hedge},
+     {7, "copies_are_bounded", properties::copies_are_bounded},
+     {7, "request_rate_is_bounded", properties::request_rate_is_bounded},
      {7, "retry_pauses", properties::retry_pauses},
      {8, "hopeless_send_ends", properties::hopeless_send_ends}}};
 

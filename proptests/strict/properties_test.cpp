@@ -62,6 +62,8 @@ TEST(Property, equal_shares) { expect_no_counterexample(); }
 TEST(Property, no_double_share) { expect_no_counterexample(); }
 TEST(Property, outlier_keeps_share) { expect_no_counterexample(); }
 TEST(Property, attempts_are_bounded) { expect_no_counterexample(); }
+TEST(Property, copies_are_bounded) { expect_no_counterexample(); }
+TEST(Property, request_rate_is_bounded) { expect_no_counterexample(); }
 TEST(Property, no_needless_hedge) { expect_no_counterexample(); }
 TEST(Property, retry_pauses) { expect_no_counterexample(); }
 TEST(Property, one_accurate_result) { expect_no_counterexample(); }

@@ -47,6 +47,7 @@ Begin random_begin(Random& random, std::int32_t slot) {
     begin.queue = {random.percent(30) ? "static" : random.of(kBrokerNames), random.of({0, 1})};
   begin.blocking = random.percent(40);
   begin.queries_routes = random.percent(60);
+  begin.retry_until_timeout = random.percent(40);
   return begin;
 }
 
@@ -69,6 +70,9 @@ Event random_event_of_send(Random& random, Millis now, const model::strict::Send
   }
   const std::int64_t made = std::ssize(send.attempts);
   const std::int64_t attempt = random.percent(70) ? made : random.between(0, made + 1);
+  if (send.begin.retry_until_timeout && random.percent(60))
+    return Report{slot, static_cast<std::int32_t>(attempt), ObservationKind::broker_error,
+                  random.of({2, 2, 14, 215})};
   const auto [what, code] = random_result(random);
   if (random.percent(send.begin.oneway ? 50 : 5))
     return Report{slot, static_cast<std::int32_t>(attempt), ObservationKind::handed_off};

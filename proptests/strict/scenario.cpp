@@ -44,7 +44,8 @@ constexpr Reply kReplies[] = {{ObservationKind::connect_refused},
                               {ObservationKind::interrupted},
                               {ObservationKind::cancelled},
                               {ObservationKind::response, 0},
-                              {ObservationKind::handed_off}};
+                              {ObservationKind::handed_off},
+                              error_reply(501)};
 // Many times lie at a limit of a property.
 constexpr Millis kDelays[] = {0,   1,   5,   20,   25,   26,   50,   100,    101,
                               300, 500, 600, 1000, 1500, 2500, 5000, 100000, 1200000};
@@ -106,6 +107,8 @@ class Environment {
     give(route_of_topic(topics_[0]));  // the second topic needs a route query
     // Half of the scenarios have times that need more than 32 bits.
     if (scenario.delay / std::size(kFirstDelays) % 2 == 1) set_clock(kUnixTime);
+    // A quarter of them begin with async sends.
+    if (scenario.queues % 4 == 3) set_mode(Mode::async);
   }
 
   void take(ScenarioStep step) {
@@ -201,14 +204,28 @@ class Environment {
     if (during_send) wait_for(slot);
   }
 
+  /// [PR-70] [PR-71] Async sends get the producer's defaults.
+  void set_mode(Mode mode) {
+    mode_ = mode;
+    if (mode != Mode::async) return;
+    request_.timeout = 30000;
+    request_.cap = 1000;
+    request_.retry_until_timeout = true;
+  }
+
   void configure(ScenarioStep step) {
     const std::size_t value = step.what;
     switch (step.who % 7) {
-      case 0: mode_ = entry(kModes, value); break;
+      case 0: set_mode(entry(kModes, value)); break;
       case 1: request_.timeout = entry(kTimeouts, value); break;
       case 2: request_.retries = entry(kRetries, value); break;
       case 3: request_.cap = entry(kAttemptTimeouts, value); break;
-      case 4: request_.retry_not_ok = !request_.retry_not_ok; break;
+      case 4:
+        if (value % 2 == 0)
+          request_.retry_not_ok = !request_.retry_not_ok;
+        else
+          request_.retry_until_timeout = !request_.retry_until_timeout;
+        break;
       case 5: uses_second_topic_ = !uses_second_topic_; break;
       default:
         request_.queue = value % 3 == 1

@@ -81,7 +81,8 @@ class VerdictPrinter {
     const MessageQueue named = begin.queue.value_or(MessageQueue{"a", 0});
     print("request", begin.oneway ? Mode::oneway : Mode::sync, begin.timeout, begin.retries,
           begin.retry_not_ok, begin.cap, begin.queue.has_value(), number_of(named.broker_name),
-          named.queue_id, lists_[begin.topic].empty() ? Cached::empty : Cached::queues);
+          named.queue_id, lists_[begin.topic].empty() ? Cached::empty : Cached::queues,
+          begin.retry_until_timeout);
     print_event(begin.slot, send_begin({}));
   }
 

@@ -42,6 +42,10 @@ CAUSES = {
         "The remaining broker is overloaded and gets more attempts than from Java. Sends in flight"
         " during the client's pause also fail."
     ),
+    2335: (
+        "Brokers need half of the timeout, so a hedge from the grey broker comes too late. Each of"
+        " the 300 producers has to discover that broker itself."
+    ),
     2908: (
         "Isolating half of the brokers at 90 % load overloads the others until nearly all responses"
         " are late."
@@ -59,7 +63,14 @@ with open(CAPPED, encoding="utf-8") as file:
     CAPPED_CLIENTS = [client["name"] for client in json.load(file)]
 BASELINES = (*JAVA_CLIENTS, BEST_JAVA)
 RANKED = ("strict", BEST_JAVA, *COMPARED[1:])
-NOTHING_FAILS = ("healthy-16-queues", "all-slow", "storm", "storm-one", "zone-busy-4of9")
+NOTHING_FAILS = (
+    "healthy-16-queues",
+    "all-slow",
+    "storm",
+    "storm-one",
+    "zone-busy-4of9",
+    "catch-up",
+)
 # In these scenarios a rule can do harm by itself. The most that may fail, in % of the messages:
 MAY_FAIL = {
     "storm-60-producers": 1,

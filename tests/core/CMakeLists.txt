@@ -12,6 +12,7 @@ add_executable(core_tests
   strict/hedging_test.cpp
   strict/selection_test.cpp
   strict/send_test.cpp
+  strict/throttling_test.cpp
   strict_test.cpp
   validation_test.cpp)
 target_compile_definitions(core_tests PRIVATE SPEC_PAGES="${PROJECT_SOURCE_DIR}/spec")

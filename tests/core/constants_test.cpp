@@ -79,6 +79,8 @@ const std::map<std::string, Numbers> kInCode{
     {"ST-33", {kGoAway, kLeastTime}},
     {"ST-35", {kClientConnectFailed, kClientTimeout, kClientBrokerNotExist}},
     {"ST-36", {kMaxCost}},
+    {"ST-37",
+     codes([](std::int32_t code) { return is_throttling(ObservationKind::broker_error, code); })},
 };
 
 /// The numbers of a text, without versions (5.1.4), requirements (ST-18) and reports (#1921).

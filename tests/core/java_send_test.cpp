@@ -149,6 +149,16 @@ TEST_F(ClassicSend, GivesEachAttemptTheWholeTimeout) {
   EXPECT_REFUSED(send({}, {.attempt_timeout = 1s}), "attempt_timeout");
 }
 
+// [ST-37]
+TEST_F(ClassicSend, RefusesToWaitForBusyBrokers) {
+  EXPECT_REFUSED(send({}, {.retry_until_timeout = true}), "retry_until_timeout");
+}
+
+// [ST-37]
+TEST_F(ModernSend, RefusesToWaitForBusyBrokers) {
+  EXPECT_REFUSED(send({}, {.retry_until_timeout = true}), "retry_until_timeout");
+}
+
 // [SL-21] [SL-22]
 TEST_F(ModernSend, GivesAnAttemptTheRemainingTime) {
   send({{send_failed, 0, 1s}, {silent, 0, 2s}, {no_time, 0, 0s}});

@@ -143,7 +143,8 @@ TEST(RandomScenario, CoversSizesSendsAndFaults) {
     all += write_scenario(random_scenario(1, number));
   for (const char* part : {R"("brokers":2,)", R"("brokers":16,)", R"("producers":300,)",
                            R"("threads":8,)", R"("mode":"oneway")", R"("topics":[{},{"brokers")",
-                           R"("period")", "no fault", " far", "error 13", R"("retries":0)"})
+                           R"("period")", "no fault", " far", "error 13", R"("retries":0)",
+                           R"("timeout":30000,"hedging_delay":1000,"retry_until_timeout":true)"})
     EXPECT_NE(all.find(part), std::string::npos) << part;
   for (const std::string kind : {"slow", "grey", "mute", "down", "pause", "busy", "error", "weak",
                                  "refused_messages", "client_pause", "surge"})

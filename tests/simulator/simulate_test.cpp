@@ -212,6 +212,28 @@ TEST(Simulation, TheToleranceDecidesWhetherADistantBrokerGetsItsShare) {
   EXPECT_NEAR(share(), 0.333, 0.01);
 }
 
+// [ST-37]
+TEST(Simulation, OnlyTheLoopOfStrictWaitsForBusyBrokers) {
+  Scenario scenario = scenario_with({{.kind = FaultKind::busy, .from = 5000, .to = 7000}});
+  scenario.timeout = 30000;
+  EXPECT_GT(summary_of(scenario, "strict").failed, 0);
+  scenario.retry_until_timeout = true;
+  EXPECT_EQ(summary_of(scenario, "strict").failed, 0);
+  EXPECT_EQ(summary_of(scenario, "round-robin").failed, 0);
+  EXPECT_GT(summary_of(scenario, "modern").failed, 0);
+}
+
+// [ST-26] [ST-38]
+TEST(Simulation, HedgingDoesNotFeedABacklog) {
+  Scenario scenario = load_scenario(SCENARIOS "/catch-up.json");
+  EXPECT_EQ(summary_of(scenario, "strict").failed, 0);
+  Fault stalls{.kind = FaultKind::client_pause, .from = 16000};
+  stalls.period = 10000;
+  stalls.lasts = 250;
+  scenario.faults.push_back(stalls);
+  EXPECT_EQ(summary_of(scenario, "strict").failed, 0);
+}
+
 TEST(Simulation, AfterATimeoutJavaRetriesTheOtherSendsOfTheConnection) {
   Scenario scenario = grey_broker();
   scenario.rate = 500;

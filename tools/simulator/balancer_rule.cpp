@@ -62,6 +62,7 @@ Step BalancerRule::start(Time now, std::int32_t slot, std::int32_t topic,
   request.mode = options.oneway ? core::Mode::oneway : core::Mode::sync;
   request.timeout = detail::millis(options.timeout, "timeout");
   request.retries = options.retries;
+  request.retry_until_timeout = options.retry_until_timeout;
   request.cap = detail::millis(options.attempt_timeout, "attempt_timeout");
   request.cached = std::ranges::any_of(send.route->brokers, &Queues::count) ? core::Cached::queues
                                                                             : core::Cached::empty;

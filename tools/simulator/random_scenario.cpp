@@ -15,6 +15,8 @@ namespace {
 constexpr std::int64_t kWarmUp = 5000, kRandomEnd = 43000;  ///< ms
 /// A scenario with more messages a second is drawn again, because its runs take long.
 constexpr std::int64_t kMostMessages = 1800;
+/// The same with the async defaults, where an overload keeps each send alive ten times as long.
+constexpr std::int64_t kMostAsyncMessages = 300;
 constexpr std::int64_t kUsualLoadOfThreads = 70;  ///< %
 
 /// The brokers, and the load that the producers put on them.
@@ -141,6 +143,17 @@ void slow_down_cluster(support::Random& random, Scenario& scenario) {
   scenario.faults.push_back({.kind = FaultKind::slow, .delay = delay});
 }
 
+/// [PR-70] [PR-71] Gives some scenarios the settings of the producer's async sends.
+void draw_async_defaults(support::Random& random, Scenario& scenario) {
+  const bool is_small =
+      scenario.brokers * scenario.rate * scenario.load <= 100 * kMostAsyncMessages;
+  if (scenario.threads > 0 || !is_small || !random.percent(25)) return;
+  scenario.timeout = 30'000;
+  scenario.retries = 2;
+  scenario.hedging_delay = 1000;
+  scenario.retry_until_timeout = true;
+}
+
 /// "2 of 8 slow, 1 of 8 down (flapping), surge".
 std::string describe(const Scenario& scenario) {
   std::vector<std::string> parts;
@@ -169,6 +182,7 @@ Scenario random_scenario(std::uint64_t seed, std::uint64_t number) {
     scenario.faults.push_back(draw_fault(random, scenario));
   if (random.percent(15)) scenario.faults.push_back(draw_zone(random, scenario));
   if (random.percent(20)) slow_down_cluster(random, scenario);
+  draw_async_defaults(random, scenario);
   scenario.about = describe(scenario);
   return scenario;
 }

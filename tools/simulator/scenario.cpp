@@ -163,6 +163,7 @@ void check_ranges(const Scenario& scenario) {
   check_range("load", scenario.load, 1, kMaxLoad);
   check_range("threads", scenario.threads, 0, 1000);
   check_range("timeout", scenario.timeout, 1, kMaxDuration);
+  check_range("hedging_delay", scenario.hedging_delay, 0, 3'600'000);
   check_range("retries", scenario.retries, 0, 100);
   check_range("late", scenario.late, 1, kMaxDuration);
   check_range("end", scenario.end, 1000, kMaxDuration);

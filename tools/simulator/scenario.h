@@ -75,7 +75,10 @@ struct Scenario {
   core::Mode mode = core::Mode::sync;
   std::int64_t timeout = 3000;  ///< ms for a send
   std::int32_t retries = 2;
-  std::int64_t late = 100;  ///< ms after which a message counts as late
+  // Java's rules ignore the next two members.
+  std::int64_t hedging_delay = 0;    ///< ms, unless the client has an `attempt_timeout`; 0: [ST-20]
+  bool retry_until_timeout = false;  ///< [ST-37]
+  std::int64_t late = 100;           ///< ms after which a message counts as late
   /// ms; absent: the results count from the first change that a fault makes
   std::optional<std::int64_t> count_from{};
   std::int64_t end = 60000;

@@ -75,6 +75,8 @@ struct Members<simulator::Scenario> {
     v.optional("mode", &simulator::Scenario::mode);
     v.optional("timeout", &simulator::Scenario::timeout);
     v.optional("retries", &simulator::Scenario::retries);
+    v.optional("hedging_delay", &simulator::Scenario::hedging_delay);
+    v.optional("retry_until_timeout", &simulator::Scenario::retry_until_timeout);
     v.optional("late", &simulator::Scenario::late);
     v.optional("count_from", &simulator::Scenario::count_from);
     v.optional("end", &simulator::Scenario::end);

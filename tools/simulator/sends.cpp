@@ -35,7 +35,10 @@ SimulatedSends::SimulatedSends(SimulationContext& context, SimulatedRoutes& rout
               .retries = scenario.retries,
               .blocking = java_,
               .attempt_timeout = std::chrono::milliseconds(context.client.attempt_timeout),
-              .queries_routes = true};
+              .queries_routes = true,
+              .retry_until_timeout = !java_ && scenario.retry_until_timeout};
+  if (!java_ && context.client.attempt_timeout == 0)
+    options_.attempt_timeout = std::chrono::milliseconds(scenario.hedging_delay);
   if (!java_ || scenario.threads > 0) return;
   sends_.resize(kThreads);
   for (std::int32_t slot = 0; slot < kThreads; ++slot) idle_.push_back(slot);

@@ -36,6 +36,7 @@ let properties = [
   ("failed_broker_is_skipped", at_latest failed_broker_is_skipped);
   ("any_stored_message_counts", at_latest any_stored_message_counts);
   ("no_needless_hedge", at_latest no_needless_hedge);
+  ("copies_are_bounded", at_latest copies_are_bounded);
   ("hopeless_send_ends", at_latest hopeless_send_ends);
   ("stored_if_one_broker_is_fast",
    fun moments -> stored_if_one_broker_is_fast (List.rev (List.filter (fun m -> m.fits) moments))) ]
@@ -56,7 +57,7 @@ let take_list topic owners =
 let latest_request () =
   let n = Array.of_list (List.map number (Hashtbl.find latest "request")) in
   let is i = n.(i) <> Z0 in
-  request_of n.(0) n.(1) n.(2) (is 3) n.(4) (is 5) n.(6) n.(7) n.(8)
+  request_of n.(0) n.(1) n.(2) (is 3) n.(4) (is 5) n.(6) n.(7) n.(8) (is 9)
 
 let latest_reply () =
   let n = Array.of_list (List.map number (Hashtbl.find latest "action")) in

@@ -112,6 +112,21 @@ TEST_F(StrictHedging, WaitsForADueResponseUntilTheWaitIsLong) {
   EXPECT_EQ(delay_after(1450, response, 2s), 1500);
 }
 
+// [ST-38]
+TEST_F(StrictHedging, DoesNotFeedABacklog) {
+  const auto delay = [&](Millis latency_of_a, Millis latency_of_b, bool b_was_busy = false) {
+    reset(brokers(2));
+    took("a", latency_of_a);
+    if (b_was_busy) returns_code("b", 2);
+    took("b", latency_of_b);
+    return hedging_delay({.timeout = 6s, .attempt_timeout = 300ms});
+  };
+  EXPECT_EQ(delay(700, 26), 2 * 700 + 25 + 1);
+  EXPECT_EQ(delay(5000, 26), 2000) << "a third of the timeout at most";
+  EXPECT_EQ(delay(5000, 25), 300) << "an idle broker has no backlog";
+  EXPECT_EQ(delay(5000, 25, true), 2000);
+}
+
 // [ST-23]
 TEST_F(StrictHedging, ASilentBrokerIsNotFasterUntilItResponds) {
   one_open({}, 2);
@@ -235,6 +250,16 @@ TEST_F(StrictHedging, AStalledClientBlamesNoBroker) {
       EXPECT_EQ(strategy->fault_item("a").latest, late == 100 ? 1100 : 0);
     }
   }
+}
+
+// [ST-26]
+TEST_F(StrictHedging, TheWaitBeforeAStallCounts) {
+  one_open({}, 1);
+  timer(11000);
+  timer(11200);  // 100 ms late
+  timer(11401);  // 101 ms late
+  report(response);
+  EXPECT_EQ(strategy->fault_item("a").latest, 1200);
 }
 
 // [ST-27]

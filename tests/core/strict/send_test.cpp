@@ -217,7 +217,7 @@ TEST_F(StrictSend, TheCodeDecidesWhenTheRouteIsRefreshed) {
 
 // [ST-31] [ST-32]
 TEST_F(StrictSend, WaitsForAFreshRouteBeforeItReturnsToABroker) {
-  for (const int code : {2, 14, 29}) {
+  for (const int code : {2, 14, 29, 501}) {
     reset({{"a", 8}});
     set_cursor(7);
     EXPECT_EQ(begin(), "try a7 1000");

@@ -22,7 +22,8 @@ inline constexpr std::int32_t kInvalidParameter = 29;
 inline constexpr std::int32_t kNoBuyerId = 204;
 inline constexpr std::int32_t kNotInCurrentUnit = 205;
 inline constexpr std::int32_t kFlowControl = 215;
-inline constexpr std::int32_t kGoAway = 1500;  ///< the broker asks for a new connection
+inline constexpr std::int32_t kNotLeaderForQueue = 501;  ///< a static topic's queue has moved
+inline constexpr std::int32_t kGoAway = 1500;            ///< the broker asks for a new connection
 
 // Error codes of the client. Java: ClientErrorCode.
 inline constexpr std::int32_t kClientConnectFailed = 10001;
