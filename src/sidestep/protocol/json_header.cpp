@@ -23,7 +23,8 @@ constexpr std::size_t kUsualSize = 512;  ///< in bytes; most headers are smaller
 enum class ValueType : std::uint8_t { string, number, boolean, null };
 enum class Member : std::uint8_t { code, version, opaque, flag, language, remark, ext, other };
 
-Member member_of(std::string_view name) {
+/// Without the attribute, GCC calls a function for each comparison.
+[[gnu::flatten]] Member member_of(std::string_view name) {
   using namespace std::string_view_literals;
   if (name == "code"sv) return Member::code;
   if (name == "version"sv) return Member::version;

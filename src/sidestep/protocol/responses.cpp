@@ -48,7 +48,8 @@ bool is_empty(const RouteData& route) {
 
 }  // namespace
 
-std::optional<std::string>* ResponseFields::find(std::string_view name) {
+/// Without the attribute, GCC calls a function for each comparison.
+[[gnu::flatten]] std::optional<std::string>* ResponseFields::find(std::string_view name) {
   using namespace std::string_view_literals;
   if (name == "msgId"sv) return &message_id;
   if (name == "queueId"sv) return &queue_id;

@@ -14,7 +14,7 @@ struct ByTarget {
   using View = std::tuple<Prefix..., std::string_view, std::string_view>;
   struct Less {  // std::less<> would compare tuples of different types, which Clang 14 cannot
     using is_transparent = void;
-    bool operator()(const View& a, const View& b) const { return a < b; }
+    [[gnu::flatten]] bool operator()(const View& a, const View& b) const { return a < b; }
   };
   using Key = std::tuple<Prefix..., std::string, std::string>;
   using Map = std::map<Key, Value, Less>;
