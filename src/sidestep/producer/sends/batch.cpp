@@ -53,7 +53,9 @@ void Batch::detach(PendingSend& member, Millis now) {
 }
 
 /// Brokers respond with the first offset, and with one id for each message.
-void Batch::finish_members(StageListener& listener, Millis at) {
+std::vector<PendingSend*> Batch::distribute_result() {
+  std::vector<PendingSend*> remaining;
+  remaining.reserve(members_.size());
   std::string_view ids = result.offset_message_id;
   auto next_offset = static_cast<std::uint64_t>(result.queue_offset);  // unsigned: it may overflow
   for (const SharedSend& member : std::exchange(members_, {})) {
@@ -71,8 +73,10 @@ void Batch::finish_members(StageListener& listener, Millis at) {
     own.queue_offset = offset;
     own.region = result.region;
     copy_attempts_to(*member);
-    listener.finish(*member, at);
+    member->batch_.reset();
+    remaining.push_back(member.get());
   }
+  return remaining;
 }
 
 std::vector<SharedSend> Batch::split() {

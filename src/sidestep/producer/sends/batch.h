@@ -22,8 +22,9 @@ class Batch final : public PendingSend {
   /// Takes out a member that ends early. The batch goes on, so a broker may still store the
   /// message.
   static void detach(PendingSend& member, Millis now);
-  /// After the batch has ended: gives each remaining member its result, and finishes it.
-  void finish_members(StageListener& listener, Millis at);
+  /// After the batch has ended: gives each remaining member its result, and returns them. Only the
+  /// send queue keeps them alive from then on.
+  std::vector<PendingSend*> distribute_result();
   /// After a broker has refused the batch: returns the remaining members, which will join batches
   /// of at most half the size. In the end, an illegal message fails alone.
   std::vector<SharedSend> split();

@@ -47,24 +47,33 @@ void Dispatcher::on_back_off(PendingSend& send) { accumulator_.ensure_slot(send)
 
 /// Every dispatched send and every batch ends here.
 void Dispatcher::finish(PendingSend& send, Millis at) {
+  release(send, at);
+  if (send.is_auto_batch()) return dissolve(static_cast<Batch&>(send), at);
+  deps_.queue.complete(send);
+}
+
+/// Frees whatever an ending send still holds, and records its duration.
+void Dispatcher::release(PendingSend& send, Millis at) {
   router_.remove(send);
   deadlines_.disarm(send);
   accumulator_.remove(send);
   send.end_route_wait(deps_.environment);
   send.result.time.total = send.age_at(at);
-  if (send.is_auto_batch()) return dissolve(static_cast<Batch&>(send), at);
-  deps_.queue.complete(send);
 }
 
 /// [PR-63] The members share the batch's result, unless smaller batches may still succeed.
 void Dispatcher::dissolve(Batch& batch, Millis at) {
   batch.transition_to(Stage::ended);
   const bool is_refused = batch.result.error && batch.result.error->code == core::kMessageIllegal;
-  if (!is_refused || retries_left(batch, deps_.settings) < 0)
-    return batch.finish_members(*this, at);
-  std::vector<SharedSend> members = batch.split();
-  std::ranges::reverse(members);  // each goes to the front, so this keeps their order
-  for (const SharedSend& member : members) accumulator_.requeue(*member);
+  if (is_refused && retries_left(batch, deps_.settings) >= 0) {
+    std::vector<SharedSend> members = batch.split();
+    std::ranges::reverse(members);  // each goes to the front, so this keeps their order
+    for (const SharedSend& member : members) accumulator_.requeue(*member);
+    return;
+  }
+  const std::vector<PendingSend*> members = batch.distribute_result();
+  for (PendingSend* member : members) release(*member, at);
+  deps_.queue.complete(members);
 }
 
 // ---- Errors, timeouts and cancellation ----

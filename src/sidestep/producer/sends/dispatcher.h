@@ -12,8 +12,8 @@
 
 namespace sidestep::producer {
 
-/// Invariant: each send that enters through dispatch() leaves through finish(), exactly once. Any
-/// function that gets a send may end it and destroy it.
+/// Invariant: each send that enters through dispatch() leaves through finish(), alone or with its
+/// batch, exactly once. Any function that gets a send may end it and destroy it.
 class Dispatcher final : StageListener {
  public:
   explicit Dispatcher(const Dependencies& deps);
@@ -38,6 +38,7 @@ class Dispatcher final : StageListener {
   void finish(PendingSend& send, Millis at) override;
   void fail(PendingSend& send, SendError error) override;
 
+  void release(PendingSend& send, Millis at);
   void dissolve(Batch& batch, Millis at);
   void on_timer(PendingSend& send);
   void on_member_timer(PendingSend& member);

@@ -12,6 +12,10 @@
 
 namespace sidestep::producer {
 
+/// In bytes. Up to this size, the memory of a batched message is freed by a caller's thread: see
+/// SendQueue::retired_.
+inline constexpr std::size_t kSmallMessage = 1024;
+
 /// Runs the user's selector, and returns the continuation for the producer's thread.
 using SelectorTask = std::function<std::function<void()>()>;
 

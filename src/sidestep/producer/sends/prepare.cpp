@@ -338,8 +338,9 @@ PreparedRequest merge_requests(std::span<const SharedSend> members) {
     PreparedRequest& request = member->request;
     properties = request.fields.properties;
     append_id_and_wait(properties, member->result.message_id, member->message);
-    protocol::append_to_batch(body, request.fields.flag, std::exchange(request.body, {}),
-                              properties);
+    protocol::append_to_batch(body, request.fields.flag, request.body, properties);
+    request.body.clear();
+    if (request.body.capacity() > kSmallMessage) request.body.shrink_to_fit();
     if (!common_key.empty() && common_key != sharding_key(*member)) common_key = {};
   }
   return {.topic = first.topic(),

@@ -47,6 +47,13 @@ void deliver(PendingSend& send) {
   send.result.messages.clear();  // a socket may keep the send alive
 }
 
+/// Destroys the user's selector, which must not outlive the send, and the result, whose memory this
+/// thread has allocated.
+void prepare_to_retire(PendingSend& send) {
+  send.options.selector = nullptr;
+  const SendResult discarded = std::move(send.result);
+}
+
 }  // namespace
 
 bool completion::is_refusing() { return next_refusals != nullptr; }
@@ -92,7 +99,9 @@ void SendQueue::push(const SharedSend& send) {
   const bool is_too_large = measure(*send) > max_bytes_;
   SendList node;
   node.adopt(send);
+  SharedSend retired;  // destroyed without the lock
   std::unique_lock lock(mutex_);
+  if (!retired_.empty()) retired = retired_.release(retired_.front());
   if (send->caller.waits_for_result()) return admit(node, *send);
   if (!is_too_large) {
     admit_blocked();
@@ -205,22 +214,32 @@ void SendQueue::count(const SendResult& result) {
 }
 
 /// The callback may use the slot of its send. A flush ends only after the callback.
-void SendQueue::complete(PendingSend& send) {
-  SharedSend ended;  // the user's functions in the send are destroyed without the lock
+void SendQueue::complete(std::span<PendingSend* const> sends) {
+  const bool is_batch = sends.size() > 1;
+  SendList ended;  // the user's functions in the sends are destroyed without the lock
   std::unique_lock lock(mutex_);
-  count(send.result);
-  (send.is_refused_ ? refused_bytes_ : bytes_) -= send.bytes_;
-  if (!send.is_refused_) --counters_.in_flight;
+  for (const PendingSend* send : sends) {
+    count(send->result);
+    (send->is_refused_ ? refused_bytes_ : bytes_) -= send->bytes_;
+    if (!send->is_refused_) --counters_.in_flight;
+  }
   admit_blocked(std::min(kSlotsPerWake, max_count_ / 64));
   lock.unlock();
+
   std::exception_ptr thrown;
-  try {
-    deliver(send);
-  } catch (...) {  // the send must still be removed, or a shutdown would wait forever
-    thrown = std::current_exception();
+  for (PendingSend* send : sends) {
+    try {
+      deliver(*send);
+    } catch (...) {  // the send must still be removed, or a shutdown would wait forever
+      if (!thrown) thrown = std::current_exception();
+    }
+    if (is_batch) prepare_to_retire(*send);
   }
+
   lock.lock();
-  ended = sends_.release(send);
+  for (PendingSend* send : sends)
+    (is_batch && send->bytes_ <= kSmallMessage ? retired_ : ended).take_from(sends_, *send);
+  if (sends_.empty()) ended.splice(ended.end(), retired_);
   Flushes ready;
   while (!flushes_.empty() && (sends_.empty() || sends_.front().sequence_ > flushes_.front().first))
     ready.splice(ready.end(), flushes_, flushes_.begin());

@@ -2,6 +2,7 @@
 // its call until its callback has returned. Any thread may use the queue.
 #pragma once
 
+#include <array>
 #include <boost/intrusive/list.hpp>
 #include <condition_variable>
 #include <limits>
@@ -53,7 +54,10 @@ class SendQueue {
   /// Gives the next new sends to the producer's thread. Wakes that thread again if more are left.
   std::vector<SharedSend> take(std::size_t max_count);
   /// Gives the caller the result of a send that was taken. The send may not exist afterwards.
-  void complete(PendingSend& send);
+  void complete(PendingSend& send) { complete(std::array{&send}); }
+  /// The same for the members of a batch, without locking for each. If callbacks throw, all sends
+  /// still end, and the first exception is rethrown.
+  void complete(std::span<PendingSend* const> sends);
 
   /// [PR-41] Calls `done` once every send that has begun by now has ended: at once if there is
   /// none, else on the thread that ends the last.
@@ -86,6 +90,10 @@ class SendQueue {
   SendList sends_;                          ///< by sequence number
   SendList::iterator next_ = sends_.end();  ///< the first send that was not taken
   SendList blocked_;                        ///< their callers wait until these sends fit
+  /// Small members of completed batches. Callers allocated them, so freeing them on the producer's
+  /// thread would contend for the allocator's lock. Instead each push() frees one, which keeps the
+  /// number of records within its earlier peak. Empty whenever `sends_` is.
+  SendList retired_;
   std::uint64_t last_sequence_ = 0;
   std::size_t bytes_ = 0;          ///< of the accepted sends; `counters_` has their number
   std::size_t refused_bytes_ = 0;  ///< of the refused sends that wait for their callbacks
