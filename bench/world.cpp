@@ -13,11 +13,11 @@ BenchWorld::BenchWorld(const WorldShape& shape) {
     items_.push_back(core::record_result(core::record_attempt({}, {kNow - 10, 0}),
                                          isolated ? fault : core::AttemptResult::stored, 10, kNow));
   }
-  turn_.build(queues);
-  marks_.resize(shape.brokers);
-  view = {turn_.view(), items_.data(), marks_.data(),
+  rotation_.build(queues);
+  broker_attempts_.resize(shape.brokers);
+  view = {rotation_.view(), items_.data(), broker_attempts_.data(),
           shape.last,   {kNow, 0},     core::kDefaultTolerance};
-  if (shape.last) marks_.back().tried = 1;
+  if (shape.last) broker_attempts_.back().tried = 1;
 }
 
 }  // namespace sidestep::bench

@@ -16,21 +16,21 @@
 
 using namespace sidestep;
 using namespace std::chrono_literals;
-using enum core::ObservationKind;
+using enum core::AttemptOutcome;
 const auto now = std::chrono::steady_clock::now;
 
 /// One connection for each address, opened by its first request.
 class Transport {
  public:
   /// Returns the response, or why there was none by the deadline.
-  std::variant<protocol::Command, ObservationKind> call(const std::string& address,
-                                                        protocol::Command request, Time deadline) {
+  std::variant<protocol::Command, AttemptOutcome> call(const std::string& address,
+                                                       protocol::Command request, Time deadline) {
     request.opaque = 1;  // a connection has one request at a time, and closes after a timeout
     const auto frame = protocol::encode(request);
     if (!frame) return bad_argument;
     const auto [entry, is_new] = connections_.try_emplace(address);
     boost::asio::ip::tcp::iostream& stream = entry->second;
-    const auto fail = [&](ObservationKind what) {
+    const auto fail = [&](AttemptOutcome what) {
       connections_.erase(address);
       return what;
     };
@@ -50,7 +50,7 @@ class Transport {
       if (*command && (*command)->response) return **command;
     }
     // Asio rounds its timeout down to whole ms.
-    if (now() + 1ms >= deadline) return fail(silent);
+    if (now() + 1ms >= deadline) return fail(timed_out);
     return fail(is_new ? closed_fresh : closed_reused);
   }
 
@@ -90,7 +90,8 @@ struct Producer {
       if (step.refresh_route) route_expires = {};
     }
     if (step.stored()) return queue;
-    if (step.end->ending == Ending::call_timeout) throw std::runtime_error("the send timed out");
+    if (step.end->outcome == SendOutcome::call_timeout)
+      throw std::runtime_error("the send timed out");
     throw std::runtime_error("the send failed with code " + std::to_string(step.end->code));
   }
 
@@ -113,7 +114,7 @@ struct Producer {
   }
 
   /// Makes one attempt. Returns its outcome, with the store status or the error code.
-  std::pair<ObservationKind, int> send_kernel_impl(const Step& step, const std::string& body) {
+  std::pair<AttemptOutcome, int> send_kernel_impl(const Step& step, const std::string& body) {
     if (!masters.contains(step.broker)) return {no_address, 0};
     const protocol::SendRequest request{
         .group = "example",
@@ -124,10 +125,10 @@ struct Producer {
         .broker_name = step.broker,
         .body = body};
     const auto reply = transport.call(masters[step.broker], to_command(request), step.deadline);
-    if (const auto* failure = std::get_if<ObservationKind>(&reply)) return {*failure, 0};
+    if (const auto* failure = std::get_if<AttemptOutcome>(&reply)) return {*failure, 0};
     const auto& response = std::get<protocol::Command>(reply);
     const auto stored = protocol::read_send_response(response);
-    if (stored) return {core::ObservationKind::response, response.code};
+    if (stored) return {core::AttemptOutcome::response, response.code};
     if (stored.error().kind == protocol::ErrorKind::refused) return {broker_error, response.code};
     return {undecodable, 0};
   }

@@ -26,9 +26,9 @@ void report(const SendResult& result) {
 
 /// Returns the number of messages that failed.
 int send_in_bulk(Settings settings, const std::string& topic) {
-  settings.wait_for_room = true;  // async_send() waits while the queue is full
-  settings.linger = 5ms;          // messages within 5 ms share a request
-  std::atomic<int> failed = 0;    // before the producer, so that it outlives all callbacks
+  settings.block_when_full = true;  // async_send() waits while the queue is full
+  settings.linger = 5ms;            // messages within 5 ms share a request
+  std::atomic<int> failed = 0;      // before the producer, so that it outlives all callbacks
   Producer producer(settings);
   producer.start();
   for (int i = 0; i < 10000; ++i)

@@ -30,7 +30,7 @@ inline std::string prometheus(const sidestep::producer::Counters& counters) {
   };
 
   declare("pending_sends", "gauge", "Sends that have not ended.");
-  sample("", counters.in_flight);
+  sample("", counters.pending);
 
   // Each series starts at 0, because increase() would miss the first failure otherwise.
   declare("failed_sends_total", "counter", "Sends that ended with an error.");
@@ -42,9 +42,9 @@ inline std::string prometheus(const sidestep::producer::Counters& counters) {
   }
 
   declare("send_duration_seconds", "histogram", "Duration of the successful sends.");
-  for (std::size_t i = 0; i < counters.took.size(); ++i)
+  for (std::size_t i = 0; i < counters.latency_buckets.size(); ++i)
     out << metric << "_bucket{le=\"" << static_cast<double>(counters.kBounds[i]) / 1000 << "\"} "
-        << counters.took[i] << '\n';
+        << counters.latency_buckets[i] << '\n';
   sample(label("le", "+Inf"), counters.sent, "_bucket");
   sample("", std::chrono::duration<double>(counters.total_time).count(), "_sum");
   sample("", counters.sent, "_count");

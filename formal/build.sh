@@ -2,7 +2,7 @@
 # Translates the C++ source of a RULE (classic, modern or strict) to Coq, in FOLDER. Then:
 #   build.sh RULE prove FOLDER                     checks the proofs, and fails if a theorem rests on an axiom
 #   build.sh RULE compare FOLDER CALLS SEQUENCES   repeats the calls of the program CALLS (RULE/compare/calls.cpp) with the translation
-#   build.sh strict wording FOLDER WRONG_RULES     compares the verdicts of the properties in Coq with those that the program prints
+#   build.sh strict wording FOLDER MUTANTS     compares the verdicts of the properties in Coq with those that the program prints
 set -euo pipefail
 formal=$(dirname "$(readlink -f "$0")")
 root=$formal/..
@@ -54,7 +54,7 @@ tested() {
 }
 
 [[ "${1:-} ${2:-} $#" =~ ^(strict|classic|modern)\ (prove\ 3|compare\ 5)$|^strict\ wording\ 4$ ]] \
-  || die "usage: build.sh RULE prove FOLDER, or build.sh RULE compare FOLDER CALLS SEQUENCES, or build.sh strict wording FOLDER WRONG_RULES"
+  || die "usage: build.sh RULE prove FOLDER, or build.sh RULE compare FOLDER CALLS SEQUENCES, or build.sh strict wording FOLDER MUTANTS"
 command -v coqc >/dev/null || die "coqc is not installed; the Debian package is coq"
 # shellcheck source=/dev/null
 . "$root/scripts/tools.sh"

@@ -16,10 +16,10 @@ Event with_injected_bug(Event event) {
   if (auto* begin = std::get_if<Begin>(&event); begin && injected == one_retry_too_many)
     ++begin->retries;
   if (auto* seen = std::get_if<Report>(&event)) {
-    if (injected == ignores_refusals && seen->what == ObservationKind::connect_refused)
-      seen->what = ObservationKind::no_time;
+    if (injected == ignores_refusals && seen->what == AttemptOutcome::connect_refused)
+      seen->what = AttemptOutcome::deadline_exceeded;
     if (injected == blames_for_missing_topic && seen->code == 17) seen->code = 14;
-    if (injected == any_status_is_ok && seen->what == ObservationKind::response) seen->code = 0;
+    if (injected == any_status_is_ok && seen->what == AttemptOutcome::response) seen->code = 0;
   }
   return event;
 }

@@ -27,7 +27,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     // A latency counts from the hand-over.
     const auto* const seen = std::get_if<Report>(&event);
     if (injected == ignores_latency && seen && !model.sends.at(seen->slot).begin.oneway)
-      classes.driver.step(Report{seen->slot, seen->attempt, ObservationKind::handed_off});
+      classes.driver.step(Report{seen->slot, seen->attempt, AttemptOutcome::written});
     return event;
   };
   while (!bytes.ended()) {

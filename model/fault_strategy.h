@@ -78,8 +78,8 @@ struct Strategy {
   bool send_latency_fault_enable;
   /// The first value of a counter, or the random number of a reset.
   std::function<std::int32_t()> random;
-  /// Stands for Java's shuffle: the broker with the lower lot comes first.
-  std::function<std::uint32_t(const std::string& broker)> lot;
+  /// Stands for Java's shuffle: the broker with the lower tie-breaker comes first.
+  std::function<std::uint32_t(const std::string& broker)> tie_breaker;
 
   Millis now = 0;
   Thread thread = 0;
@@ -123,7 +123,7 @@ struct Strategy {
     for (const auto& [broker, item] : items)
       if (item.reachable) brokers.push_back(broker);
     if (brokers.empty()) return std::nullopt;  // [FT-20]
-    std::ranges::stable_sort(brokers, {}, lot);
+    std::ranges::stable_sort(brokers, {}, tie_breaker);
     if (behaviour >= v5_1_4) return brokers[0];  // [FT-25]
 
     std::ranges::stable_sort(brokers, {}, [&](const std::string& broker) {  // [FT-21]

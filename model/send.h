@@ -4,20 +4,21 @@
 
 #include <set>
 
-#include "core/common/terms.h"
+#include "core/common/outcomes.h"
 #include "model/fault_strategy.h"
 
 namespace sidestep::model {
 
-using core::Ending;
-using core::ObservationKind;
+using core::AttemptOutcome;
+using core::SendOutcome;
 
 struct SendOptions {
   Millis timeout = 3000;
-  std::int32_t retries = 2;      ///< retryTimesWhenSendFailed
-  bool retry_not_ok = false;     ///< retryAnotherBrokerWhenNotStoreOK
-  std::optional<Millis> cap{};   ///< sendMsgMaxTimeoutPerRequest, which only `modern` has
-  bool oneway = false;           ///< the attempt succeeds with `handed_off`
+  std::int32_t retries = 2;   ///< retryTimesWhenSendFailed
+  bool retry_not_ok = false;  ///< retryAnotherBrokerWhenNotStoreOK
+  std::optional<Millis>
+      attempt_timeout{};         ///< sendMsgMaxTimeoutPerRequest, which only `modern` has
+  bool oneway = false;           ///< the attempt succeeds with `written`
   std::optional<Queue> queue{};  ///< the user has named the queue
 };
 
@@ -31,7 +32,7 @@ class Send {
     Millis timeout = 0;
   };
   struct End {
-    Ending ending;
+    SendOutcome outcome;
     std::int32_t code = 0;
   };
 
@@ -43,14 +44,14 @@ class Send {
     if (options.queue)
       attempt = {1, *options.queue, start_, options.timeout};  // [SL-12]
     else if (topic.queues.empty())
-      end = {Ending::client_error, 10005};  // [SL-18]
+      end = {SendOutcome::client_error, 10005};  // [SL-18]
     else
       next_attempt(strategy, topic);
   }
 
   /// The attempt is over. `code` is a store status or the broker's error code.
   /// [SL-19] `topic` is the one that the send started with, even if the route has changed.
-  void report(Strategy& strategy, Topic& topic, ObservationKind what, std::int32_t code) {
+  void report(Strategy& strategy, Topic& topic, AttemptOutcome what, std::int32_t code) {
     const End result = result_of(what, code);
     if (options_.queue || what == undecodable || what == cancelled) {
       end = result;  // [SL-29] [SL-53]
@@ -58,8 +59,8 @@ class Send {
     }
 
     // [SL-50]
-    const bool is_error = what != response && what != handed_off && what != interrupted;
-    const bool is_own_error = result.ending == Ending::client_error;
+    const bool is_error = what != response && what != written && what != interrupted;
+    const bool is_own_error = result.outcome == SendOutcome::client_error;
     strategy.update(attempt.queue.broker, strategy.now - attempt.start,
                     is_error && !(is_modern_ && is_own_error), what != broker_error);
 
@@ -73,13 +74,13 @@ class Send {
     else if (has_retry_left())
       next_attempt(strategy, topic);
     else  // [SL-32]
-      give_up({Ending::client_error, is_own_error           ? 10003
-                                     : what == flow_control ? -1
-                                                            : result.code});
+      give_up({SendOutcome::client_error, is_own_error           ? 10003
+                                          : what == flow_control ? -1
+                                                                 : result.code});
   }
 
  private:
-  using enum ObservationKind;
+  using enum AttemptOutcome;
 
   void next_attempt(Strategy& strategy, Topic& topic) {
     const bool is_retry = attempt.number > 0;
@@ -89,11 +90,11 @@ class Send {
     const Queue queue = strategy.select(topic, attempt.queue.broker, is_retry);  // [SL-28]
     counter_ = counter;
     tried_.insert(queue.broker);
-    const Millis used = is_modern_ ? strategy.now - start_ : 0;           // [SL-21]
-    if (used > options_.timeout) return give_up({Ending::call_timeout});  // [SL-22]
+    const Millis used = is_modern_ ? strategy.now - start_ : 0;                // [SL-21]
+    if (used > options_.timeout) return give_up({SendOutcome::call_timeout});  // [SL-22]
     attempt = {attempt.number + 1, queue, strategy.now, options_.timeout - used};
-    if (options_.cap && has_retry_left())
-      attempt.timeout = std::min(attempt.timeout, *options_.cap);  // [SL-23]
+    if (options_.attempt_timeout && has_retry_left())
+      attempt.timeout = std::min(attempt.timeout, *options_.attempt_timeout);  // [SL-23]
   }
 
   /// [IX-10] Isolation is off, so a selection without a last broker takes the next queue.
@@ -121,23 +122,23 @@ class Send {
   }
 
   /// [SL-12] What a single attempt returns or throws.
-  static End result_of(ObservationKind what, std::int32_t code) {
+  static End result_of(AttemptOutcome what, std::int32_t code) {
     switch (what) {
-      case response: return {Ending::stored, code};
-      case handed_off: return {Ending::handed_over};
-      case broker_error: return {Ending::broker_error, code};
-      case interrupted: return {Ending::interrupted};
-      case cancelled: return {Ending::cancelled};
-      case undecodable: return {Ending::unchecked};
-      case flow_control: return {Ending::call_timeout};
+      case response: return {SendOutcome::stored, code};
+      case written: return {SendOutcome::written};
+      case broker_error: return {SendOutcome::broker_error, code};
+      case interrupted: return {SendOutcome::interrupted};
+      case cancelled: return {SendOutcome::cancelled};
+      case undecodable: return {SendOutcome::unchecked};
+      case flow_control: return {SendOutcome::call_timeout};
       case no_address:
-      case bad_argument: return {Ending::client_error, -1};
+      case bad_argument: return {SendOutcome::client_error, -1};
       case connect_refused:
       case connect_timed_out:
-      case name_not_resolved: return {Ending::remoting_error, 10001};
-      case silent:
-      case no_time: return {Ending::remoting_error, 10002};
-      default: return {Ending::remoting_error, -1};
+      case name_not_resolved: return {SendOutcome::remoting_error, 10001};
+      case timed_out:
+      case deadline_exceeded: return {SendOutcome::remoting_error, 10002};
+      default: return {SendOutcome::remoting_error, -1};
     }
   }
 

@@ -25,5 +25,5 @@ sidestep_proptest(classic 10000 sidestep_classic_proptests)
 
 if(NOT SIDESTEP_SANITIZE)
   add_subdirectory(vectors)
-  add_subdirectory(wrong_rules)
+  add_subdirectory(mutants)
 endif()

@@ -21,9 +21,9 @@ void expect_equal(const auto& actual, const auto& expected, const auto&... what)
 }
 
 /// How an attempt has ended, and the code.
-inline std::pair<ObservationKind, std::int32_t> random_result(support::Random& random) {
-  using enum ObservationKind;
-  const auto any = static_cast<ObservationKind>(random.between(0, static_cast<int>(handed_off)));
+inline std::pair<AttemptOutcome, std::int32_t> random_result(support::Random& random) {
+  using enum AttemptOutcome;
+  const auto any = static_cast<AttemptOutcome>(random.between(0, static_cast<int>(written)));
   const auto what =
       random.of({response, response, broker_error, broker_error, connect_refused, any, any});
   if (what == response) return {what, random.of({0, 0, 0, 0, 10, 11, 12})};
@@ -68,7 +68,7 @@ inline Route bad_route(support::Random& random) {
 /// attempts; it may be null if that is 0.
 std::vector<BadCall> bad_calls_of_sends(auto new_send, auto* send, std::int32_t attempts, Time now,
                                         Duration bad) {
-  using enum ObservationKind;
+  using enum AttemptOutcome;
   std::vector<BadCall> calls{
       {"Send", "timeout", [=] { new_send({.timeout = bad}); }},
       {"Send", "retries", [=] { new_send({.retries = -1}); }},
@@ -83,10 +83,10 @@ std::vector<BadCall> bad_calls_of_sends(auto new_send, auto* send, std::int32_t 
        {"report", "now", [=] { send->report(attempts, connect_refused, 0, Time(bad)); }},
        {"report of attempt 0", "attempt", [=] { send->report(0, response, 0, now); }},
        {"report", "attempt", [=] { send->report(attempts + 1, response, 0, now); }},
-       {"report", "what", [=] { send->report(attempts, ObservationKind{255}, 0, now); }},
+       {"report", "what", [=] { send->report(attempts, AttemptOutcome{255}, 0, now); }},
        {"report of a response", "code", [=] { send->report(attempts, response, 1, now); }},
        {"report of an error", "code", [=] { send->report(attempts, broker_error, 0, now); }},
-       {"report of silence", "code", [=] { send->report(attempts, silent, 1, now); }}});
+       {"report of silence", "code", [=] { send->report(attempts, timed_out, 1, now); }}});
   return calls;
 }
 

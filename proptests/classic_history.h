@@ -30,7 +30,7 @@ enum class ClassicBug : std::uint8_t {
 /// Owns the memory of classic.h, so that a copy is independent.
 struct Classic {
   std::vector<core::classic::FaultItem> items;
-  std::vector<std::uint32_t> lots;
+  std::vector<std::uint32_t> tie_breakers;
   std::vector<core::Queue> list;
   std::vector<std::int32_t> write_queue_nums;
   std::vector<core::Millis> latency_max, not_available_duration;
@@ -43,7 +43,7 @@ struct Classic {
   std::int32_t size() const { return static_cast<std::int32_t>(list.size()); }
 
   core::classic::MQFaultStrategy view() {
-    return {{items.data(), lots.data(), brokers(), {pick_counter}},
+    return {{items.data(), tie_breakers.data(), brokers(), {pick_counter}},
             {list.data(), size(), write_queue_nums.data(), {counter}},
             is_on,
             latency_max.data(),
@@ -127,7 +127,7 @@ inline Classic classic_start(FourBytes bytes) {
     const std::int32_t queues = broker == 0 ? 1 + mixed % 4 : mixed % 6 - 1;
     state.write_queue_nums.push_back(queues);
     for (std::int32_t id = 0; id < queues; ++id) state.list.push_back({broker, id});
-    state.lots.push_back(broker);
+    state.tie_breakers.push_back(broker);
   }
   state.items.resize(brokers);
   state.is_on = bytes[3] % 4 != 0;
@@ -169,11 +169,13 @@ void run_classic(std::span<const FourBytes> bytes, Probe probe) {
       case 2:
       case 3: state.select(call.broker); break;
       case 4:
-      case 5: state.now = core::max(0, state.now + kWaits[x % 8]); break;
+      case 5: state.now = core::max_ms(0, state.now + kWaits[x % 8]); break;
       case 6: state.pick(); break;
       case 7: state.view().latency_fault_tolerance.remove(call.broker); break;
       case 8: state.is_on = x % 3 != 0; break;
-      case 9: std::swap(state.lots[call.broker], state.lots[x % state.brokers()]); break;
+      case 9:
+        std::swap(state.tie_breakers[call.broker], state.tie_breakers[x % state.brokers()]);
+        break;
       case 10: (target % 2 == 0 ? state.counter : state.pick_counter) = counter_of(x, y); break;
       default: state.update(call.broker, call.latency, call.isolation); break;
     }

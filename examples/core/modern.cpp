@@ -2,13 +2,13 @@
 
 #include <iostream>
 
-using sidestep::ObservationKind;
+using sidestep::AttemptOutcome;
 const auto now = std::chrono::steady_clock::now;
 
 // Your transport goes here, and returns by the deadline. This one finds broker-a down.
-ObservationKind send_to(const sidestep::MessageQueue& queue, sidestep::Time /*deadline*/) {
-  if (queue.broker_name == "broker-a") return ObservationKind::connect_refused;
-  return ObservationKind::response;
+AttemptOutcome send_to(const sidestep::MessageQueue& queue, sidestep::Time /*deadline*/) {
+  if (queue.broker_name == "broker-a") return AttemptOutcome::connect_refused;
+  return AttemptOutcome::response;
 }
 
 int main() {
@@ -22,7 +22,7 @@ int main() {
     sidestep::Step step = send.start(now());
     while (!step.end) {
       std::cout << " " << *step.queue;
-      const ObservationKind what = send_to(*step.queue, step.deadline);
+      const AttemptOutcome what = send_to(*step.queue, step.deadline);
       step = send.report(step.attempt, what, /*code=*/0, now());
     }
     std::cout << (step.stored() ? " stored\n" : " failed\n");

@@ -3,19 +3,19 @@
 #include <iostream>
 #include <thread>
 
-using sidestep::ObservationKind;
+using sidestep::AttemptOutcome;
 const auto now = std::chrono::steady_clock::now;
 
 struct Result {
-  ObservationKind what;
+  AttemptOutcome what;
   int code = 0;
 };
 
-// Your transport goes here. It returns by the deadline, with `silent` if no response has come.
+// Your transport goes here. It returns by the deadline, with `timed_out` if no response has come.
 // This one finds broker-a down.
 Result send_to(const sidestep::MessageQueue& queue, sidestep::Time /*deadline*/) {
-  if (queue.broker_name == "broker-a") return {ObservationKind::connect_refused};
-  return {ObservationKind::response};
+  if (queue.broker_name == "broker-a") return {AttemptOutcome::connect_refused};
+  return {AttemptOutcome::response};
 }
 
 int main() {

@@ -7,13 +7,13 @@ Definition stepped c := if c =? int_max then 0 else Z.abs (c + 1).
 Lemma stepped_range c : is_i32 c -> 0 <= stepped c <= int_max /\ (0 <= c < int_max -> stepped c = c + 1).
 Proof. unfold stepped. done. Qed.
 (* java_abs() gives the absolute value, but leaves the smallest int as it is, like Java. *)
-Lemma abs_spec a : is_i32 a -> gives (java_abs a) (fun x => x = if a =? -2147483648 then a else Z.abs a).
+Lemma abs_spec a : is_i32 a -> ensures (java_abs a) (fun x => x = if a =? -2147483648 then a else Z.abs a).
 Proof. cbn. intros. run; arithmetic. Qed.
 Arguments java_abs : simpl never.
 
 (* get_and_increment() steps the counter, and returns its new value. *)
 Lemma increment_spec c : is_i32 (ThreadLocalIndex.value c) -> let x := stepped (ThreadLocalIndex.value c) in
-  gives (ThreadLocalIndex_get_and_increment c) (eq (x, ThreadLocalIndex.make x)).
+  ensures (ThreadLocalIndex_get_and_increment c) (eq (x, ThreadLocalIndex.make x)).
 Proof.
   intros C. destruct (add_spec _ 1 C) as [? Add]; [lia|]. cbn in C.
   destruct (abs_spec (value (java_add (ThreadLocalIndex.value c) 1))) as [? Abs]; [cbn; arithmetic|].
@@ -22,7 +22,7 @@ Qed.
 
 Notation position t x := (TopicPublishInfo_position_of t x).
 (* position_of() gives a position of the list: the remainder, if the index is not negative. *)
-Lemma position_spec t x : 0 < T.size t -> is_i32 x -> gives (position t x) (fun p => 0 <= p < T.size t /\ (0 <= x -> p = x mod T.size t)).
+Lemma position_spec t x : 0 < T.size t -> is_i32 x -> ensures (position t x) (fun p => 0 <= p < T.size t /\ (0 <= x -> p = x mod T.size t)).
 Proof.
   intros N X. destruct (abs_spec x X) as [? Abs]. pose proof (Z.rem_bound_abs (value (java_abs x)) (T.size t)).
   assert (0 <= x -> Z.rem (value (java_abs x)) (T.size t) = x mod T.size t /\ 0 <= x mod T.size t).
@@ -32,7 +32,7 @@ Qed.
 Arguments TopicPublishInfo_position_of : simpl never.
 (* Probe number i is at a position of the list: the remainder of x + i, unless this sum overflows. *)
 Lemma probe_spec t x i : 0 < T.size t <= int_max -> 0 <= x <= int_max -> 0 <= i < T.size t -> safe (java_add x i) /\
-  gives (position t (value (java_add x i))) (fun p => 0 <= p < T.size t /\ (x + i <= int_max -> p = (x + i) mod T.size t)).
+  ensures (position t (value (java_add x i))) (fun p => 0 <= p < T.size t /\ (x + i <= int_max -> p = (x + i) mod T.size t)).
 Proof.
   intros. destruct (add_spec x i) as [? ->]; [done..|]. split; [easy|]. call position_spec; [lia|done|].
   intros p [? Mod]. split; [lia|]. intros. destruct (_ <=? _) eqn:?; [apply Mod|]; lia.
@@ -42,7 +42,7 @@ Lemma counter_ok n t x : topic_ok n t -> 0 <= x <= int_max -> topic_ok n (with_c
 Proof. intros (? & ? & ? & ?) ?. split; [easy|]. do 2 (split; [done|]). easy. Qed.
 (* The plain selection steps the counter, and takes the queue at its position. *)
 Lemma plain_spec n t : topic_ok n t -> let x := stepped (counter t) in
-  gives (TopicPublishInfo_select_one_message_queue_0 t) (fun r => r = (x mod T.size t, with_counter t x) /\ 0 <= x mod T.size t < T.size t).
+  ensures (TopicPublishInfo_select_one_message_queue_0 t) (fun r => r = (x mod T.size t, with_counter t x) /\ 0 <= x mod T.size t < T.size t).
 Proof.
   intros (N & _ & C & _) x. destruct (stepped_range _ C) as [X _]. fold x in X. run. call increment_spec; [easy|]. intros ? <-. fold x.
   destruct (position_spec (with_counter t x) x) as (? & ? & Mod); [done..|]. execute. cbn in *. now rewrite <- Mod.
@@ -76,44 +76,44 @@ Proof.
 Qed.
 
 Notation before f now a b := (LatencyFaultTolerance_sorts_before f a b now).
-(* sorts_before() follows `is_better`, and breaks a tie by the lots and then by the brokers' numbers. *)
+(* sorts_before() follows `is_better`, and breaks a tie by the tie-breakers and then by the brokers' numbers. *)
 Lemma before_value f now a b : value (before f now a b) = is_better f now a b || negb (is_better f now b a) &&
-  ((get (L.lots f) a <? get (L.lots f) b) || (get (L.lots f) a =? get (L.lots f) b) && (a <? b)).
+  ((get (L.tie_breakers f) a <? get (L.tie_breakers f) b) || (get (L.tie_breakers f) a =? get (L.tie_breakers f) b) && (a <? b)).
 Proof.
   unfold is_better, LatencyFaultTolerance_sorts_before. generalize (LatencyFaultTolerance_is_available f a now).
   generalize (LatencyFaultTolerance_is_available f b now). intros [[] ?] [[] ?]; cbn; try easy; repeat (by_cases; cbn); lia.
 Qed.
 (* rank_of() counts the brokers with a fault item that sort before this broker. *)
 Lemma rank_spec f b now : table_ok f -> 0 <= b < L.brokers f ->
-  gives (LatencyFaultTolerance_rank_of f b now) (eq (count (L.brokers f) (fun a => has_item f a && value (before f now a b)))).
+  ensures (LatencyFaultTolerance_rank_of f b now) (eq (count (L.brokers f) (fun a => has_item f a && value (before f now a b)))).
 Proof.
-  intros (? & ? & ? & _) B. run. set (test a := has_item f a && _). apply (gives_for _ (fun i k => count i test = k)); [easy..| |now split].
+  intros (? & ? & ? & _) B. run. set (test a := has_item f a && _). apply (ensures_for _ (fun i k => count i test = k)); [easy..| |now split].
   intros i k I <-. rewrite count_last by lia. destruct (count_less i test test) as (? & ? & _); [easy..|]. fold (test i).
-  assert (Safe : gives (before f now i b) (fun _ => True)) by now run. apply gives_need; [split; [done|intros; apply Safe]|].
+  assert (Safe : ensures (before f now i b) (fun _ => True)) by now run. apply ensures_need; [split; [done|intros; apply Safe]|].
   destruct (test i); execute; lia.
 Qed.
 Arguments LatencyFaultTolerance_sorts_before : simpl never. Arguments LatencyFaultTolerance_rank_of : simpl never.
 
 (* pick_one_at_least() gives a broker of the better half, the only broker, or none for an empty table. It changes no fault item. *)
 Lemma pick_spec f now : table_ok f -> let items := count (L.brokers f) (fun b => has_item f b) in
-  gives (LatencyFaultTolerance_pick_one_at_least f now) (fun '(b, f') => 
+  ensures (LatencyFaultTolerance_pick_one_at_least f now) (fun '(b, f') => 
     (table_ok f' /\ L.brokers f' = L.brokers f /\ L.fault_item_table f' = L.fault_item_table f) /\
     if items =? 0 then b = none else 0 <= b < L.brokers f /\ has_item f b = true /\
     count (L.brokers f) (fun a => has_item f a && is_better f now a b) < Z.max 1 (items / 2)).
 Proof.
   intros Ok items. pose proof Ok as (N & ? & ? & C). set (has b := has_item f b) in *. run.
-  apply (gives_for _ (fun i k => count i has = k)); [easy..| |].
+  apply (ensures_for _ (fun i k => count i has = k)); [easy..| |].
   { intros i k I <-. rewrite count_last by lia. destruct (count_less i has has) as (? & ? & _); [easy..|]. execute; unfold has; arithmetic. }
   intros ? <-. fold items. destruct (count_less (L.brokers f) (fun _ => false) has) as (Items & _ & Some); [easy..|]. fold items in Items, Some.
   statement. statement. statement. rewrite Z.quot_div_nonneg by lia.
-  apply gives_then with (P := fun '(f', r) => 0 <= r < Z.max 1 (items / 2) /\ exists c, is_i32 c /\
+  apply ensures_then with (P := fun '(f', r) => 0 <= r < Z.max 1 (items / 2) /\ exists c, is_i32 c /\
     f' = L.set_which_item_worst f (ThreadLocalIndex.make c)).
   { statement; [|statement; split; [lia|]; eexists; split; [apply C|now destruct f as [? ? ? []]]].
     execute. call increment_spec; [easy|]. intros ? <-. destruct (stepped_range _ C) as [X _]. execute.
     pose proof (Z.rem_bound_pos _ (items / 2) (proj1 X)). split; [lia|]. eexists. split; [|reflexivity]. done. }
   intros [f' r] (R & c & ? & ->). set (f' := L.set_which_item_worst _ _). assert (Ok' : table_ok f') by (unfold table_ok; done).
   assert (Half : items / 2 <= items) by (apply Z.div_le_upper_bound; lia). set (rank b := count (L.brokers f) (fun a => has a && value (before f now a b))).
-  apply (gives_search (fun i _ => forall b, 0 <= b < i -> has b = true -> rank b <> r)); [easy|lia| |].
+  apply (ensures_search (fun i _ => forall b, 0 <= b < i -> has b = true -> rank b <> r)); [easy|lia| |].
   - intros b [] next B Seen Next. destruct (rank_spec f' b now Ok' B) as [? Rank]. change (rank b = value (LatencyFaultTolerance_rank_of f' b now)) in Rank.
     rewrite <- Rank. cbn in B. execute; fold (has b) in *.
     + split; [easy|]. specialize (Some b). replace (items =? 0) with false by lia. splits; try (fold (has b); lia).
@@ -136,14 +136,14 @@ Ltac probe t x i := let Safe := fresh in destruct (probe_spec t x i) as (? & Saf
 
 (* Far from the overflow, a retry with sendLatencyFaultEnable off avoids the last broker if the list has another one.
    The invariant of the loop: all queues that were probed belong to the last broker. *)
-Lemma other_spec n t last : topic_ok n t -> gives (TopicPublishInfo_select_one_message_queue_1 t last) (fun '(pos, t') =>
+Lemma other_spec n t last : topic_ok n t -> ensures (TopicPublishInfo_select_one_message_queue_1 t last) (fun '(pos, t') =>
   (topic_ok n t' /\ keeps_route t t') /\ 0 <= pos < T.size t' /\
   (far_from_overflow t -> last <> none -> some_queue t (fun b => b <> last) -> broker_at t' pos <> last)).
 Proof.
   intros Ok. pose proof Ok as (N & ? & C & _). destruct (stepped_range _ C) as [X Far]. run.
   { call (plain_spec n); [easy|]. intros ? [-> ?]. split; [split; [now apply counter_ok|easy]|done]. }
   call increment_spec; [easy|]. intros ? <-. set (x := stepped _) in *. execute. pose proof (counter_ok n t x Ok X) as Ok'.
-  apply (gives_search (fun i _ => forall j, 0 <= j < i -> x + j <= int_max -> broker_at t ((x + j) mod T.size t) = last)); [done|lia| |].
+  apply (ensures_search (fun i _ => forall j, 0 <= j < i -> x + j <= int_max -> broker_at t ((x + j) mod T.size t) = last)); [done|lia| |].
   - intros i [] next I Seen Next. probe (with_counter t x) x i. cbn in * |-. execute; [split; [easy|done]|].
     apply Next. intros j J ?. destruct (Z.eq_dec j i) as [->|]; [rewrite <- H3|apply Seen]; lia.
   - intros [] Seen. call (plain_spec n); [easy|]. intros ? [-> ?]. destruct (stepped_range x) as [? _]; [done|]. split; [split; [now apply counter_ok|easy]|split; [easy|]].
@@ -153,7 +153,7 @@ Qed.
 (* A selection keeps the state valid. Far from the overflow, it avoids the brokers that the statements 1 and 2 name.
    The invariant of the loop: in a first attempt, all queues that were probed are isolated. The three cases at the end are those
    after the pick: no broker, a broker of the topic, and a broker of another topic. *)
-Lemma select_spec s last now : ok s -> gives (select s last now) (fun '(pos, s') =>
+Lemma select_spec s last now : ok s -> ensures (select s last now) (fun '(pos, s') =>
   ((ok s' /\ 0 <= pos < size s' /\ keeps_items s s') /\ keeps_route (S.tp_info s) (S.tp_info s')) /\
   (far_from_overflow (S.tp_info s) -> if is_on s
    then last = none -> some_queue (S.tp_info s) (fun b => available (table s) b now = true) -> available (table s) (broker_at (S.tp_info s') pos) now = true
@@ -164,12 +164,12 @@ Proof.
     intros [pos t'] ([] & ? & ?); execute; split; [split; [split; [|split; [|left]]|]|]; easy].
   call increment_spec; [easy|]. intros ? <-. set (x := stepped _) in *. set (t := S.tp_info s) in *. execute.
   pose proof (fun y => counter_ok _ t y Ok) as Ok'.
-  apply (gives_search (fun i _ => last = none -> forall j, 0 <= j < i -> x + j <= int_max ->
+  apply (ensures_search (fun i _ => last = none -> forall j, 0 <= j < i -> x + j <= int_max ->
     available (table s) (broker_at t ((x + j) mod T.size t)) now = false)); [done|lia| |].
   - intros i [] next I Seen Next. probe (with_counter t x) x i. pose proof (Known _ H3). pose proof Table as (_ & ? & _). cbn in * |-. execute.
     + split; [split; [split; [split; [|split; [apply Ok'|]]|split; [|left]]|]; easy|done].
     + apply Next. intros ? j J ?. destruct (Z.eq_dec j i) as [->|]; [rewrite <- H4; cbn|apply Seen]; lia.
-  - intros [] Seen. apply gives_then with (P := fun '(pos, s') => (ok s' /\ 0 <= pos < size s' /\ keeps_items s s') /\ keeps_route t (S.tp_info s')); cycle 1.
+  - intros [] Seen. apply ensures_then with (P := fun '(pos, s') => (ok s' /\ 0 <= pos < size s' /\ keeps_items s s') /\ keeps_route t (S.tp_info s')); cycle 1.
     { intros [pos s'] ?. split; [easy|]. intros [] First (p & P & Free). destruct (round_is_whole x _ p P) as (j & ? & <-).
       rewrite Seen in Free; cbn; lia. }
     clear Seen Far. destruct (stepped_range x) as [Y _]; [done|]. destruct (stepped_range (stepped x)) as [? _]; [done|].
@@ -210,12 +210,12 @@ Lemma attempts_follow_the_counter time s k : let c := counter (S.tp_info s) in o
 Proof.
   intros c ((_ & ? & _) & Ok & _) C K Free. set (state i := S.set_tp_info s (with_counter (S.tp_info s) (c + i))).
   assert (Step : forall i, 0 <= i <= k -> value (select (state i) none (time i)) = ((c + i + 1) mod size s, state (i + 1))).
-  { intros i I. symmetry. enough (G : gives (select (state i) none (time i)) (eq ((c + i + 1) mod size s, state (i + 1)))) by apply G.
+  { intros i I. symmetry. enough (G : ensures (select (state i) none (time i)) (eq ((c + i + 1) mod size s, state (i + 1)))) by apply G.
     assert (Next : stepped (c + i) = c + i + 1) by (unfold stepped; arithmetic). unfold state. rewrite Z.add_assoc. run.
     - run. call (plain_spec (L.brokers (table s))); [apply counter_ok; [easy|lia]|]. intros ? [-> _]. execute. cbn. now rewrite Next.
     - call increment_spec; [done|]. intros ? <-. cbn [ThreadLocalIndex.value T.send_which_queue S.tp_info S.set_tp_info T.set_send_which_queue].
       rewrite Next. execute. destruct Ok as (N & ? & _ & _ & Known).
-      apply (gives_search (fun j _ => j = 0)); [done|easy| |cbn; lia]. intros ? [] next _ -> _.
+      apply (ensures_search (fun j _ => j = 0)); [done|easy| |cbn; lia]. intros ? [] next _ -> _.
       destruct (probe_spec (with_counter (S.tp_info s) (c + i + 1)) (c + i + 1) 0) as (? & ? & P & Pos); [done..|]. cbn in * |-.
       specialize (Free ltac:(lia) i I _ P). specialize (Known _ P). cbn in Free. execute; [|lia]. now rewrite Pos, Z.add_0_r by lia. }
   unfold first_attempt. replace (loop _ _ _ _) with (state k); [now rewrite Step by lia|].

@@ -1,5 +1,5 @@
 (* What is claimed about src/sidestep/core/classic.h, for lists and tables of any size.
-   `gives call P`: the call has no undefined behaviour, and its result has the property P.
+   `ensures call P`: the call has no undefined behaviour, and its result has the property P.
    formal/common/Names.v defines the short names. *)
 From Sidestep Require Export Names.
 
@@ -13,7 +13,7 @@ Notation size s := (T.size (S.tp_info s)).
 Definition table_ok f :=
   0 <= L.brokers f <= none /\
   size_of (L.fault_item_table f) = L.brokers f /\
-  size_of (L.lots f) = L.brokers f /\
+  size_of (L.tie_breakers f) = L.brokers f /\
   is_i32 (ThreadLocalIndex.value (L.which_item_worst f)).
 
 (* The list is not empty, the sizes agree, and the brokers are in range. *)
@@ -42,7 +42,7 @@ Definition first_attempts_avoid_isolated_brokers :=
   is_on s = true ->
   far_from_overflow (S.tp_info s) ->
   some_queue (S.tp_info s) (fun b => available (table s) b now = true) ->
-  gives (select s none now) (fun '(pos, s') =>
+  ensures (select s none now) (fun '(pos, s') =>
     available (table s) (broker_at (S.tp_info s') pos) now = true).
 
 (* ---- 2. Selections with sendLatencyFaultEnable off ---- *)
@@ -69,7 +69,7 @@ Definition retries_avoid_the_last_broker :=
   far_from_overflow (S.tp_info s) ->
   last <> none ->
   some_queue (S.tp_info s) (fun b => b <> last) ->
-  gives (select s last now) (fun '(pos, s') => broker_at (S.tp_info s') pos <> last).
+  ensures (select s last now) (fun '(pos, s') => broker_at (S.tp_info s') pos <> last).
 
 (* ---- 3. Isolation ---- *)
 
@@ -80,7 +80,7 @@ Definition updates_isolate_as_the_tables_say :=
   ok s ->
   0 <= b < L.brokers (table s) ->
   is_time now ->
-  gives (MQFaultStrategy_update_fault_item s b latency isolation now) (fun s' =>
+  ensures (MQFaultStrategy_update_fault_item s b latency isolation now) (fun s' =>
     ok s' /\
     if is_on s then
       (forall other, other <> b -> item (table s') other = item (table s) other) /\
@@ -99,7 +99,7 @@ Definition keeps_items s s' :=
 Definition selections_only_remove_items :=
   forall s last now,
   ok s ->
-  gives (select s last now) (fun '(_, s') => keeps_items s s').
+  ensures (select s last now) (fun '(_, s') => keeps_items s s').
 
 (* ---- 4. The fallback ---- *)
 
@@ -119,7 +119,7 @@ Definition picks_from_the_better_half :=
   forall f now,
   table_ok f ->
   let items := count (L.brokers f) (fun b => has_item f b) in
-  gives (LatencyFaultTolerance_pick_one_at_least f now) (fun '(b, f') =>
+  ensures (LatencyFaultTolerance_pick_one_at_least f now) (fun '(b, f') =>
     table_ok f' /\
     if items =? 0 then b = none
     else
@@ -134,12 +134,12 @@ Definition picks_from_the_better_half :=
 Definition no_undefined_behaviour :=
   (forall s last now,
     ok s ->
-    gives (select s last now) (fun '(pos, s') => ok s' /\ 0 <= pos < size s')) /\
+    ensures (select s last now) (fun '(pos, s') => ok s' /\ 0 <= pos < size s')) /\
   (forall f b now,
     table_ok f ->
     0 <= b < L.brokers f ->
     safe (LatencyFaultTolerance_is_available f b now) /\
-    gives (LatencyFaultTolerance_remove f b) table_ok).
+    ensures (LatencyFaultTolerance_remove f b) table_ok).
 
 (* ---- 6. The chosen queue exists ---- *)
 
@@ -158,7 +158,7 @@ Definition keeps_route t t' :=
 Definition chosen_queue_exists :=
   forall s last now,
   ok s ->
-  gives (select s last now) (fun '(pos, s') =>
+  ensures (select s last now) (fun '(pos, s') =>
     0 <= pos < size s' /\ keeps_route (S.tp_info s) (S.tp_info s')).
 
 (* ---- 7. Round robin with sendLatencyFaultEnable on ---- *)

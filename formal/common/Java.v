@@ -2,14 +2,14 @@
 From Sidestep Require Export Names.
 
 Ltac run := enter; execute.
-Ltac call lemma := eapply gives_then; [apply lemma|].
+Ltac call lemma := eapply ensures_then; [apply lemma|].
 Ltac done := cbn in *; unpack; splits; try solve [assumption | reflexivity | arithmetic | auto].
 
 Notation with_counter t x := (T.set_send_which_queue t (ThreadLocalIndex.make x)).
 
 (* Java's addition wraps around. *)
 Lemma add_spec a b : is_i32 a -> 0 <= b <= int_max ->
-  gives (java_add a b) (fun x => x = if a + b <=? int_max then a + b else a + b - 4294967296).
+  ensures (java_add a b) (fun x => x = if a + b <=? int_max then a + b else a + b - 4294967296).
 Proof. cbn. intros. run; arithmetic. Qed.
 #[global] Arguments java_add : simpl never.
 
@@ -23,10 +23,10 @@ Proof. intros. unfold count. rewrite loop_last by lia. arithmetic. Qed.
 
 (* The search from the last level down finds the duration for the latency. *)
 Lemma duration_spec s latency : levels_ok s ->
-  gives (MQFaultStrategy_compute_not_available_duration s latency) (fun d => is_time d /\ table_lookup s latency d).
+  ensures (MQFaultStrategy_compute_not_available_duration s latency) (fun d => is_time d /\ table_lookup s latency d).
 Proof.
-  intros (? & ? & ? & Times). enter. apply gives_call. run.
-  apply (gives_search (fun k _ => forall j, S.levels s - k <= j < S.levels s -> latency < get (S.latency_max s) j)); [easy|lia| |].
+  intros (? & ? & ? & Times). enter. apply ensures_call. run.
+  apply (ensures_search (fun k _ => forall j, S.levels s - k <= j < S.levels s -> latency < get (S.latency_max s) j)); [easy|lia| |].
   - intros k [] next K Seen Next. execute.
     + split; [apply Times; lia|]. exists (S.levels s - 1 - k). splits; [lia|lia|apply Seen; lia|arithmetic].
     + apply Next. intros j J. destruct (Z.eq_dec j (S.levels s - 1 - k)) as [->|]; [|apply Seen]; lia.

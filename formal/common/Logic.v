@@ -68,37 +68,37 @@ Proof. unfold all. rewrite negb_true_iff, any_false. now setoid_rewrite negb_fal
 Section Rules.
 Context {A B : Type} (Q : A -> Prop).
 (* Returning a value is safe, and gives this value. *)
-Lemma gives_ret a : Q a -> gives (ret a) Q. Proof. firstorder. Qed.
+Lemma ensures_ret a : Q a -> ensures (ret a) Q. Proof. firstorder. Qed.
 (* A condition of safety must be proved before the code after it. *)
-Lemma gives_need (P : Prop) rest : P -> gives rest Q -> gives (need P rest) Q. Proof. firstorder. Qed.
-(* A call gives what the called function gives. *)
-Lemma gives_call code : gives code Q -> gives (need (safe code) (ret (value code))) Q. Proof. firstorder. Qed.
+Lemma ensures_need (P : Prop) rest : P -> ensures rest Q -> ensures (need P rest) Q. Proof. firstorder. Qed.
+(* A call ensures what the called function ensures. *)
+Lemma ensures_call code : ensures code Q -> ensures (need (safe code) (ret (value code))) Q. Proof. firstorder. Qed.
 (* The code after a definition may assume the value of the variable. *)
-Lemma gives_let (b : B) rest : (forall x, x = b -> gives (rest x) Q) -> gives (bind (ret b) rest) Q.
+Lemma ensures_let (b : B) rest : (forall x, x = b -> ensures (rest x) Q) -> ensures (bind (ret b) rest) Q.
 Proof. intros H. specialize (H b eq_refl). firstorder. Qed.
 (* Two statements in a row give what the second gives for the value of the first. *)
-Lemma gives_bind (first : checked B) rest : gives first (fun b => gives (rest b) Q) -> gives (bind first rest) Q. Proof. firstorder. Qed.
+Lemma ensures_bind (first : checked B) rest : ensures first (fun b => ensures (rest b) Q) -> ensures (bind first rest) Q. Proof. firstorder. Qed.
 (* Each branch may assume its condition. *)
-Lemma gives_if (c : bool) one other : (c = true -> gives one Q) -> (c = false -> gives other Q) -> gives (if c then one else other) Q.
+Lemma ensures_if (c : bool) one other : (c = true -> ensures one Q) -> (c = false -> ensures other Q) -> ensures (if c then one else other) Q.
 Proof. destruct c; auto. Qed.
 (* What follows from a property of the value holds for the value, too. *)
-Lemma gives_then code (P : A -> Prop) : gives code P -> (forall a, P a -> Q a) -> gives code Q. Proof. firstorder. Qed.
+Lemma ensures_then code (P : A -> Prop) : ensures code P -> (forall a, P a -> Q a) -> ensures code Q. Proof. firstorder. Qed.
 (* Code that gives Q also gives Q or P. *)
-Lemma gives_left code (P : A -> Prop) : gives code Q -> gives code (fun a => Q a \/ P a). Proof. firstorder. Qed.
+Lemma ensures_left code (P : A -> Prop) : ensures code Q -> ensures code (fun a => Q a \/ P a). Proof. firstorder. Qed.
 (* A `for` loop is proved by an invariant that each round keeps. *)
-Lemma gives_for (I : Z -> A -> Prop) n body s :
-  0 <= n -> I 0 s -> (forall i s, 0 <= i < n -> I i s -> gives (body i s) (I (i + 1))) -> (forall s, I n s -> Q s) ->
-    gives (for_loop 0 n body s) Q.
+Lemma ensures_for (I : Z -> A -> Prop) n body s :
+  0 <= n -> I 0 s -> (forall i s, 0 <= i < n -> I i s -> ensures (body i s) (I (i + 1))) -> (forall s, I n s -> Q s) ->
+    ensures (for_loop 0 n body s) Q.
 Proof.
-  intros N First Next. apply gives_then, (loop_rule (fun i code => gives code (I i))); [lia|now split|].
+  intros N First Next. apply ensures_then, (loop_rule (fun i code => ensures code (I i))); [lia|now split|].
   intros i code R [Safe Holds]. specialize (Next i _ R Holds). firstorder.
 Qed.
 End Rules.
 
 (* A loop with `return` is proved by an invariant: each round returns a right value, or keeps the invariant. *)
-Lemma gives_search {S R} (I : Z -> S -> Prop) (Q : R -> Prop) n body s after : 0 <= n -> I 0 s ->
-  (forall i s next, 0 <= i < n -> I i s -> (forall s, I (i + 1) s -> gives (next s) Q) -> gives (body i s next) Q) ->
-  (forall s, I n s -> gives (after s) Q) -> gives (search_loop 0 n body s after) Q.
+Lemma ensures_search {S R} (I : Z -> S -> Prop) (Q : R -> Prop) n body s after : 0 <= n -> I 0 s ->
+  (forall i s next, 0 <= i < n -> I i s -> (forall s, I (i + 1) s -> ensures (next s) Q) -> ensures (body i s next) Q) ->
+  (forall s, I n s -> ensures (after s) Q) -> ensures (search_loop 0 n body s after) Q.
 Proof.
   intros N First Next Last. unfold search_loop. assert (Left : 0 <= 0 /\ 0 + Z.of_nat (Z.to_nat (n - 0)) = n) by lia.
   revert Left First. generalize (Z.to_nat (n - 0)). generalize 0 at 2 3 4 5. intros i k. revert i s.
@@ -129,18 +129,18 @@ Ltac safety := simplify; splits; try solve [assumption | auto 1 with safe nocore
 
 (* Opens a call that has no lemma of its own. *)
 Ltac head_of term := lazymatch term with ?f _ => head_of f | _ => term end.
-Ltac enter := lazymatch goal with |- gives ?code ?Q => let f := head_of code in let body := eval unfold f in code in
-  change (gives body Q) end.
+Ltac enter := lazymatch goal with |- ensures ?code ?Q => let f := head_of code in let body := eval unfold f in code in
+  change (ensures body Q) end.
 
 (* Executes one statement. It drops a branch whose condition is absurd, and leaves the conditions of safety that it cannot prove. *)
 Ltac branch := let E := fresh "Branch" in intros E; simplify_in E; try solve [exfalso; clear - E; lia].
 Ltac statement :=
   lazymatch goal with
-  | |- gives (need _ _) _ => simple apply gives_need; [safety|]
-  | |- gives (bind (ret _) _) _ => simple apply gives_let; let x := fresh in let E := fresh in intros x E; simplify_in E; subst x
-  | |- gives (bind _ _) _ => simple apply gives_bind
-  | |- gives (if _ then _ else _) _ => simple apply gives_if; branch
-  | |- gives (ret _) _ => simple apply gives_ret; cbv beta iota
-  | |- gives (let _ := _ in _) _ => cbv zeta
+  | |- ensures (need _ _) _ => simple apply ensures_need; [safety|]
+  | |- ensures (bind (ret _) _) _ => simple apply ensures_let; let x := fresh in let E := fresh in intros x E; simplify_in E; subst x
+  | |- ensures (bind _ _) _ => simple apply ensures_bind
+  | |- ensures (if _ then _ else _) _ => simple apply ensures_if; branch
+  | |- ensures (ret _) _ => simple apply ensures_ret; cbv beta iota
+  | |- ensures (let _ := _ in _) _ => cbv zeta
   end.
 Ltac execute := repeat statement.

@@ -11,7 +11,7 @@ Record checked (A : Type) := { value : A; safe : Prop }.
 Arguments value {A}. Arguments safe {A}.
 
 (* The code has no undefined behaviour, and its value meets the postcondition Q. *)
-Definition gives {A} (code : checked A) (Q : A -> Prop) := safe code /\ Q (value code).
+Definition ensures {A} (code : checked A) (Q : A -> Prop) := safe code /\ Q (value code).
 
 (* Returns a value. *)
 Definition ret {A} (a : A) := {| value := a; safe := True |}.

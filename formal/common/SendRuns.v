@@ -6,7 +6,7 @@ From Sidestep Require Export SendSpec.
 Module P := SendLoop.
 Notation progress := Send.progress.
 Notation last_broker s := (Queue.broker (P.mq (progress s))).
-Notation result_in p := (P.ending p, P.code p).
+Notation result_in p := (P.outcome p, P.code p).
 
 (* ---- Running the C++ loop ---- *)
 
@@ -96,7 +96,7 @@ Notation attempt_count t := (Z.of_nat (length (attempts_made t))).
 (* A send returns "stored" only with a store status that a broker gave to one of its attempts. *)
 Definition stored_only_if_confirmed (o : options) t :=
   forall status,
-  send_result t = (Ending.stored, status) ->
+  send_result t = (SendOutcome.stored, status) ->
   In (StoreStatus status) (map attempt_outcome (attempts_made t)).
 
 (* [SL-20] A send makes at most 1 + retries attempts, and a oneway send at most one. *)
@@ -106,8 +106,8 @@ Definition ends_within_its_attempts o t := attempt_count t <= times_total o.
    is left, and a broker error only for a code that is not retried. *)
 Definition uses_its_retries r o t :=
   let (ending, code) := send_result t in
-  (ending = Ending.client_error -> attempt_count t = times_total o) /\
-  (ending = Ending.broker_error -> is_retried_code r code = false).
+  (ending = SendOutcome.client_error -> attempt_count t = times_total o) /\
+  (ending = SendOutcome.broker_error -> is_retried_code r code = false).
 
 (* ---- No undefined behaviour ---- *)
 

@@ -34,7 +34,7 @@ Record environment := {
   random_number : Z;
   selected_at : Z;
   others_during : S.t -> S.t;  (* how other threads change the strategy before the update *)
-  observation : Z;             (* an ObservationKind *)
+  observation : Z;             (* an AttemptOutcome *)
   response_code : Z;
   reported_at : Z;
   others_after : S.t -> S.t    (* how they change it after the update *)
@@ -61,7 +61,7 @@ Record attempt := {
   attempt_outcome : outcome
 }.
 
-(* All that a send does: its attempts in order, its Ending with a code, and the strategy's state. *)
+(* All that a send does: its attempts in order, its SendOutcome with a code, and the strategy's state. *)
 Record trace := { attempts_made : list attempt; send_result : Z * Z; final_strategy : S.t }.
 
 (* ---- The outcome table ---- *)
@@ -69,18 +69,18 @@ Record trace := { attempts_made : list attempt; send_result : Z * Z; final_strat
 (* [SL-32] The outcome for each report of the transport. *)
 Definition outcome_of what code :=
   match what with
-  | ObservationKind.response => StoreStatus code
-  | ObservationKind.handed_off => Written
-  | ObservationKind.interrupted => Interrupted
-  | ObservationKind.no_address | ObservationKind.bad_argument => ClientError
-  | ObservationKind.broker_error => ErrorCode code
-  | ObservationKind.connect_refused
-  | ObservationKind.connect_timed_out
-  | ObservationKind.name_not_resolved => TransportError 10001
-  | ObservationKind.silent | ObservationKind.no_time => TransportError 10002
-  | ObservationKind.flow_control => FlowControl
-  | ObservationKind.undecodable => Undecodable
-  | ObservationKind.cancelled => Cancelled
+  | AttemptOutcome.response => StoreStatus code
+  | AttemptOutcome.written => Written
+  | AttemptOutcome.interrupted => Interrupted
+  | AttemptOutcome.no_address | AttemptOutcome.bad_argument => ClientError
+  | AttemptOutcome.broker_error => ErrorCode code
+  | AttemptOutcome.connect_refused
+  | AttemptOutcome.connect_timed_out
+  | AttemptOutcome.name_not_resolved => TransportError 10001
+  | AttemptOutcome.timed_out | AttemptOutcome.deadline_exceeded => TransportError 10002
+  | AttemptOutcome.flow_control => FlowControl
+  | AttemptOutcome.undecodable => Undecodable
+  | AttemptOutcome.cancelled => Cancelled
   | _ => TransportError (-1)
   end.
 
@@ -109,36 +109,36 @@ Definition is_retried r o outcome :=
 
 (* [SL-36] An error does not replace a store status. *)
 Definition unless_stored (previous error : Z * Z) :=
-  if fst previous =? Ending.stored then previous else error.
+  if fst previous =? SendOutcome.stored then previous else error.
 
 (* [SL-29] [SL-32] What the send returns if no other attempt follows this outcome. *)
 Definition result_after r previous outcome :=
   match outcome with
-  | StoreStatus status => (Ending.stored, status)
-  | Written => (Ending.handed_over, 0)
-  | Interrupted => (Ending.interrupted, 0)
-  | ClientError => unless_stored previous (Ending.client_error, 10003)
+  | StoreStatus status => (SendOutcome.stored, status)
+  | Written => (SendOutcome.written, 0)
+  | Interrupted => (SendOutcome.interrupted, 0)
+  | ClientError => unless_stored previous (SendOutcome.client_error, 10003)
   | ErrorCode code =>
     unless_stored previous
-      (if is_retried_code r code then Ending.client_error else Ending.broker_error, code)
-  | TransportError code => unless_stored previous (Ending.client_error, code)
-  | FlowControl => unless_stored previous (Ending.client_error, -1)
-  | Undecodable => (Ending.unchecked, 0)
-  | Cancelled => (Ending.cancelled, 0)
+      (if is_retried_code r code then SendOutcome.client_error else SendOutcome.broker_error, code)
+  | TransportError code => unless_stored previous (SendOutcome.client_error, code)
+  | FlowControl => unless_stored previous (SendOutcome.client_error, -1)
+  | Undecodable => (SendOutcome.unchecked, 0)
+  | Cancelled => (SendOutcome.cancelled, 0)
   end.
 
 (* [SL-12] What a send to a named queue returns after its only attempt. *)
 Definition named_queue_result outcome :=
   match outcome with
-  | StoreStatus status => (Ending.stored, status)
-  | Written => (Ending.handed_over, 0)
-  | Interrupted => (Ending.interrupted, 0)
-  | ClientError => (Ending.client_error, -1)
-  | ErrorCode code => (Ending.broker_error, code)
-  | TransportError code => (Ending.remoting_error, code)
-  | FlowControl => (Ending.call_timeout, 0)
-  | Undecodable => (Ending.unchecked, 0)
-  | Cancelled => (Ending.cancelled, 0)
+  | StoreStatus status => (SendOutcome.stored, status)
+  | Written => (SendOutcome.written, 0)
+  | Interrupted => (SendOutcome.interrupted, 0)
+  | ClientError => (SendOutcome.client_error, -1)
+  | ErrorCode code => (SendOutcome.broker_error, code)
+  | TransportError code => (SendOutcome.remoting_error, code)
+  | FlowControl => (SendOutcome.call_timeout, 0)
+  | Undecodable => (SendOutcome.unchecked, 0)
+  | Cancelled => (SendOutcome.cancelled, 0)
   end.
 
 (* ---- The loop ---- *)
@@ -178,7 +178,7 @@ Fixpoint specified_loop r o (env : Z -> environment) attempts_left n last result
     let queue := get (T.message_queue_list (S.tp_info strategy)) pos in
     let last := Queue.broker queue in
     let limit := time_limit r o (n + 1) (selected_at e) in
-    if limit <? 0 then stop (unless_stored result (Ending.call_timeout, 0)) strategy else
+    if limit <? 0 then stop (unless_stored result (SendOutcome.call_timeout, 0)) strategy else
     let outcome := outcome_of (observation e) (response_code e) in
     let latency := reported_at e - selected_at e in
     let strategy := others_during e strategy in
@@ -193,4 +193,4 @@ Fixpoint specified_loop r o (env : Z -> environment) attempts_left n last result
 
 (* A whole send. *)
 Definition specified_send r o env strategy :=
-  specified_loop r o env (Z.to_nat (times_total o)) 0 none (Ending.client_error, -1) strategy.
+  specified_loop r o env (Z.to_nat (times_total o)) 0 none (SendOutcome.client_error, -1) strategy.

@@ -7,7 +7,7 @@ Definition variables o n queue start limit (result : Z * Z) final :=
   P.make (called_at o) (send_timeout o) (retries o) (retry_not_ok o) (oneway o)
     n queue start limit (fst result) (snd result) final.
 
-(* Splits an ObservationKind into its five lowest bits, which decide each comparison. *)
+(* Splits an AttemptOutcome into its five lowest bits, which decide each comparison. *)
 Ltac each_kind what := destruct what as [|what|what]; [|do 5 try destruct what as [what|what|]|].
 
 Lemma named_queue_agrees : named_queue_send_meets_specification.
@@ -41,7 +41,7 @@ Definition selection_step := forall o strategy n queue start limit result final 
     let (pos, next) := select_queue r strategy (Queue.broker queue) (n >? 0) random now in
     let queue' := get (T.message_queue_list (S.tp_info next)) pos in
     let limit' := time_limit r o (n + 1) now in
-    let timed_out := unless_stored result (Ending.call_timeout, 0) in
+    let timed_out := unless_stored result (SendOutcome.call_timeout, 0) in
     if limit' <? 0 then (false, state o next (variables o n queue start limit timed_out true))
     else (true, state o next (variables o (n + 1) queue' now limit' result final)).
 
@@ -90,7 +90,7 @@ Qed.
 Lemma steps_agree : meets_specification cpp r.
 Proof.
   intros o env strategy Valid.
-  apply (loops_agree o env Valid _ 0 (Queue.make none 0) 0 0 (Ending.client_error, -1) true).
+  apply (loops_agree o env Valid _ 0 (Queue.make none 0) 0 0 (SendOutcome.client_error, -1) true).
   destruct Valid. unfold times_total. arithmetic.
 Qed.
 End Agreement.
@@ -106,12 +106,12 @@ Hypothesis Agrees : meets_specification cpp r.
 Lemma send_induction (I : options -> Z -> Z * Z -> trace -> Prop) :
   (forall o result s, I o 0 result (stop result s)) ->
   (forall o k result s, 0 <= k ->
-    I o k result (stop (unless_stored result (Ending.call_timeout, 0)) s)) ->
+    I o k result (stop (unless_stored result (SendOutcome.call_timeout, 0)) s)) ->
   (forall o k result n queue now outcome rest, 0 <= k ->
     let result' := result_after r result outcome in
     (if is_retried r o outcome then I o k result' rest else exists s, rest = stop result' s) ->
     I o (k + 1) result (prepend (Build_attempt n queue now (time_limit r o n now) outcome) rest)) ->
-  every_send cpp (fun o => I o (times_total o) (Ending.client_error, -1)).
+  every_send cpp (fun o => I o (times_total o) (SendOutcome.client_error, -1)).
 Proof.
   intros Exhausted TimedOut Attempt o env strategy Valid.
   rewrite (proj1 (Agrees o env strategy Valid)).
@@ -136,7 +136,7 @@ Qed.
 
 Lemma stored_is_confirmed : every_send cpp stored_only_if_confirmed.
 Proof.
-  intros o env strategy Valid status. set (stored := (Ending.stored, status)). intros Stored.
+  intros o env strategy Valid status. set (stored := (SendOutcome.stored, status)). intros Stored.
   assert (Step : forall result outcome,
     result_after r result outcome = stored -> result = stored \/ outcome = StoreStatus status).
   { intros result []; cbn; unfold unless_stored, stored; by_cases; intuition congruence. }
@@ -151,10 +151,10 @@ Qed.
 Lemma retries_are_used : every_send cpp (uses_its_retries r).
 Proof.
   intros o env strategy Valid.
-  apply (send_induction (fun _ k result t => fst result <> Ending.broker_error ->
+  apply (send_induction (fun _ k result t => fst result <> SendOutcome.broker_error ->
     let (ending, code) := send_result t in
-    (ending = Ending.client_error -> attempt_count t = k) /\
-    (ending = Ending.broker_error -> is_retried_code r code = false))); [..|easy|easy]; clear.
+    (ending = SendOutcome.client_error -> attempt_count t = k) /\
+    (ending = SendOutcome.broker_error -> is_retried_code r code = false))); [..|easy|easy]; clear.
   - now intros o [].
   - intros o k [] s _. unfold unless_stored. cbn. destruct (_ =? _) eqn:?; lia.
   - intros o k [ending code] n queue now outcome rest _. cbn. intros Rest NoError.

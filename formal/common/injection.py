@@ -27,7 +27,7 @@ def one_send(what, code, contradiction):
     `H` says what is wrongly claimed of it.
     """
     return (
-        f"pose proof (Holds default_options (repeating ObservationKind.{what} {code})"
+        f"pose proof (Holds default_options (repeating AttemptOutcome.{what} {code})"
         f" sample_strategy defaults_are_valid) as H. {contradiction}"
     )
 
@@ -43,14 +43,14 @@ SEND_BUGS = [
         "send_meets_specification",
         "return kClientTimeout;",
         "return kClientConnectFailed;",
-        one_send("silent", 0, differs_in("send_result")),
+        one_send("timed_out", 0, differs_in("send_result")),
         "java_send.h",
     ),
     Bug(
         "named_queue_send_meets_specification",
         "end_attempt(what, response_code, false);",
         "end_attempt(what, response_code, true);",
-        """destruct (Holds default_options Queue.default 0 0 ObservationKind.broker_error 1) as [H _].
+        """destruct (Holds default_options Queue.default 0 0 AttemptOutcome.broker_error 1) as [H _].
            vm_compute in H. discriminate H.""",
         "java_send.h",
     ),
@@ -64,16 +64,16 @@ SEND_BUGS = [
     # A transport error ends the send as stored.
     Bug(
         "stored_requires_a_store_status",
-        "set_error(Ending::client_error, error_code(what, response_code), false);",
-        "set_result(Ending::stored, kSuccess, true);",
-        one_send("silent", 0, "vm_compute in H. now destruct (H 0 eq_refl)."),
+        "set_error(SendOutcome::client_error, error_code(what, response_code), false);",
+        "set_result(SendOutcome::stored, kSuccess, true);",
+        one_send("timed_out", 0, "vm_compute in H. now destruct (H 0 eq_refl)."),
         "java_send.h",
     ),
     Bug(
         "send_ends_within_its_attempts",
         "times >= times_total()",
         "times > times_total()",
-        one_send("silent", 0, "vm_compute in H. now apply H."),
+        one_send("timed_out", 0, "vm_compute in H. now apply H."),
         "java_send.h",
     ),
     Bug(

@@ -24,8 +24,8 @@ void print_send(auto send, Millis now, std::mt19937_64& random, auto... random_n
 
     const std::int32_t codes[] = {0, 1, 2, 10, 13, 14, 16, 17, 204, 205, 1500};
     const std::int32_t code = codes[random() % std::size(codes)];
-    const auto kinds = static_cast<std::uint64_t>(ObservationKind::handed_off) + 1;
-    const auto what = static_cast<ObservationKind>(random() % kinds);
+    const auto kinds = static_cast<std::uint64_t>(AttemptOutcome::written) + 1;
+    const auto what = static_cast<AttemptOutcome>(random() % kinds);
     now += 1000 * static_cast<Millis>(random() % 4);
 
     java::SendLoop to_named_queue = send.progress;

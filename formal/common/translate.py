@@ -27,8 +27,9 @@ import sys
 
 # What the caller of `strict` uses, apart from validate().
 STRICT_FUNCTIONS = (
-    "seat_of comes_before place_of select_strict mark_after waits_for_route send_begin"
-    " send_looked_up send_selected send_none_selected send_observed send_timer step"
+    "broker_slot_of comes_before position_of select_strict broker_attempts_after waits_for_route"
+    " send_begin send_route_query_succeeded send_selected send_none_selected send_observed"
+    " send_timer step"
 ).split()
 SEND_FUNCTIONS = ["Send::next_attempt", "Send::report", "SendLoop::end_only_attempt"]
 # By rule: the header to translate, and the functions that its callers use.

@@ -8,10 +8,10 @@ Proof. repeat split. Qed.
 
 Lemma selection_agrees : selection_step cpp modern.
 Proof.
-  intros o strategy n queue start limit [ending code] final random now _.
+  intros o strategy n queue start limit [outcome code] final random now _.
   cbn. rewrite times_total_value. destruct (_ || _); [easy|]. cbn.
   destruct (value (MQFaultStrategy_select_one_message_queue _ _ _ _ _)).
-  unfold min, unless_stored. cbn. rewrite times_total_value. unfold variables.
+  unfold min_ms, unless_stored. cbn. rewrite times_total_value. unfold variables.
   repeat (cbn; by_cases); try lia; do 3 f_equal; lia.
 Qed.
 

@@ -32,7 +32,7 @@ Proof. assert (Run : failing sample [0; 1] 1 0 3000 [] (sample_send 2) []) by no
 
 (* The brokers that a send with the default options tries if each of them is busy. *)
 Definition tried_when_busy strategy :=
-  let busy := repeating ObservationKind.broker_error 2 in
+  let busy := repeating AttemptOutcome.broker_error 2 in
   brokers_tried (trace_of (run_send cpp default_options busy strategy)).
 
 Example three_attempts_reach_three_brokers : tried_when_busy three_brokers = [1; 2; 0].

@@ -2,7 +2,7 @@
    broker exists, one that is neither isolated nor the last broker. Every alternative is eligible,
    so this implies `avoids` and `moves-on`. The functions MQFaultStrategy_… are the translated C++.
 
-   `gives call P`: the call has no undefined behaviour, and its result has the property P.
+   `ensures call P`: the call has no undefined behaviour, and its result has the property P.
    `table_lookup start latency duration`: the two latency tables give this duration.
    `some_queue topic P`: the broker of one of the topic's queues has the property P.
    formal/common/Names.v defines the short names. *)
@@ -77,5 +77,5 @@ Definition isolated_broker_is_never_chosen :=
   far_from_overflow topic reset random ->
   let is_eligible broker := ~ isolated start history broker now /\ broker <> last in
   some_queue topic is_eligible ->
-  gives (select (after start history) topic last reset random now) (fun '(pos, _) =>
+  ensures (select (after start history) topic last reset random now) (fun '(pos, _) =>
     is_eligible (broker_at topic pos)).

@@ -34,7 +34,7 @@ Qed.
 
 (* An update extends the isolation by what the tables say, and takes over the flag. *)
 Lemma update_keeps_agreement start history s b latency failed reachable time : let c := Update b latency failed reachable time in
-  is_new start -> agrees start history s -> is_valid start c -> gives (perform s c) (agrees start (c :: history)).
+  is_new start -> agrees start history s -> is_valid start c -> ensures (perform s c) (agrees start (c :: history)).
 Proof.
   intros c (_ & Levels & _) (f & t & Same & Size & Items) [B Time]. subst c. cbn [perform].
   destruct (duration_spec s (if failed then 10000 else latency)) as (? & D & Earns); [now subst s|].
@@ -44,8 +44,8 @@ Proof.
     + rewrite Flag. cbn. destruct (b =? b0); [|easy]. clear - Branch. induction history as [|[] ?]; cbn; by_cases; lia.
     + intros now Now. rewrite isolated_after, Until by easy. intuition lia.
   - enter. do 3 statement. set (old := FaultItem.start_timestamp _).
-    apply gives_then with (P := eq (if d >? 0 then Z.max old (time + d) else old)).
-    { execute; unfold max; by_cases; cbn; lia. }
+    apply ensures_then with (P := eq (if d >? 0 then Z.max old (time + d) else old)).
+    { execute; unfold max_ms; by_cases; cbn; lia. }
     intros ? <-. execute. eexists _, t. split; [reflexivity|]. split; [easy|]. intros other.
     destruct (Items other) as (? & Flag & Until). unfold tells_history. cbn -[isolated]. unfold update. rewrite (Z.eqb_sym b).
     destruct (Z.eqb_spec other b) as [->|]; (split; [easy|split; [cbn; lia|]]); intros now Now; rewrite isolated_after, <- Until by easy.
@@ -61,7 +61,7 @@ Proof. intros (f & t & -> & Size & _). unfold is_topic. cbn. now rewrite Size. Q
 
 (* Each call is safe, and keeps the agreement. *)
 Lemma call_keeps_agreement start history s c :
-  is_new start -> agrees start history s -> is_valid start c -> gives (perform s c) (agrees start (c :: history)).
+  is_new start -> agrees start history s -> is_valid start c -> ensures (perform s c) (agrees start (c :: history)).
 Proof.
   destruct c; [apply update_keeps_agreement|]. intros New Agrees (Topic & ? & _). cbn [perform]. statement.
   call select_spec; [eapply topic_stays_valid; eauto|easy|]. intros ? (k & -> & _). execute.
@@ -106,7 +106,7 @@ Qed.
    the selection ends in this pass or earlier. *)
 Lemma passes_are_whole s topic last reset random now : is_topic s topic -> is_i32 random -> far_from_overflow topic reset random ->
   let n := T.size topic in
-  gives (select s topic last reset random now) (fun '(pos, _) => exists k, accepts s last now n k (broker_at topic pos) = true /\
+  ensures (select s topic last reset random now) (fun '(pos, _) => exists k, accepts s last now n k (broker_at topic pos) = true /\
     forall m b, m = 0 \/ m = n -> some_queue topic (eq b) -> (forall j, m < j <= m + n -> accepts s last now n j b = true) -> k <= m + n).
 Proof.
   intros Topic R [Room Reset] n. pose proof (proj1 Topic). call select_spec; [easy..|]. set (t := at_first_probe _ _ _ _).
@@ -247,10 +247,10 @@ Qed.
 
 (* ---- The two other methods ---- *)
 
-(* The loop of the pick reads only the lots of brokers that it has seen. *)
+(* The loop of the pick reads only the tie-breakers of brokers that it has seen. *)
 Lemma the_rest_is_defined : no_undefined_behaviour.
 Proof.
-  intros f lots b ? ? B. split; [done|]. enough (G : gives (LatencyFaultTolerance_pick_one_at_least f lots) (fun _ => True)) by apply G.
-  run. apply (gives_for _ (fun i picked => picked = none \/ 0 <= picked < i)); [lia|auto| |now split].
+  intros f tie_breakers b ? ? B. split; [done|]. enough (G : ensures (LatencyFaultTolerance_pick_one_at_least f tie_breakers) (fun _ => True)) by apply G.
+  run. apply (ensures_for _ (fun i picked => picked = none \/ 0 <= picked < i)); [lia|auto| |now split].
   intros i picked I Picked. unfold LatencyFaultTolerance_is_reachable. execute; lia.
 Qed.

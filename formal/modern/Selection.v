@@ -39,13 +39,13 @@ Proof.
 Qed.
 
 (* without_sign_bit() gives the remainder modulo 2^31. *)
-Lemma sign_bit_spec a : is_i32 a -> gives (without_sign_bit a) (fun x => x = a mod 2^31).
+Lemma sign_bit_spec a : is_i32 a -> ensures (without_sign_bit a) (fun x => x = a mod 2^31).
 Proof. cbn. intros. run; by_division. Qed.
 Arguments without_sign_bit : simpl never.
 
 (* A step adds 1 to the counter, and returns it without its sign bit. *)
 Lemma increment_spec c : is_i32 c ->
-  gives (ThreadLocalIndex_increment_and_get (ThreadLocalIndex.make c)) (eq ((c + 1) mod 2^31, ThreadLocalIndex.make (wrapped (c + 1)))).
+  ensures (ThreadLocalIndex_increment_and_get (ThreadLocalIndex.make c)) (eq ((c + 1) mod 2^31, ThreadLocalIndex.make (wrapped (c + 1)))).
 Proof.
   intros C. destruct (add_spec c 1 C) as [? Add]; [lia|].
   assert (Sum : value (java_add c 1) = wrapped (c + 1)) by (rewrite Add; unfold wrapped; cbn in C; by_cases; by_division).
@@ -55,7 +55,7 @@ Qed.
 
 (* The plain selection makes the next probe, and takes its queue. *)
 Lemma plain_spec t m : 0 < T.size t ->
-  gives (TopicPublishInfo_select_one_message_queue_0 (advanced t m)) (eq (probe t (m + 1), advanced t (m + 1))).
+  ensures (TopicPublishInfo_select_one_message_queue_0 (advanced t m)) (eq (probe t (m + 1), advanced t (m + 1))).
 Proof.
   intros N. rewrite <- probe_of_advanced, <- advanced_twice. run. call increment_spec; [apply wrapped_is_int|]. intros ? <-. execute.
   f_equal. symmetry. apply Z.rem_mod_nonneg; [by_division|easy].
@@ -63,7 +63,7 @@ Qed.
 
 (* A reset moves the counter to a random index below the largest int. *)
 Definition was_reset t random := with_counter t (random mod 2^31 mod int_max).
-Lemma reset_spec t random : is_i32 random -> gives (TopicPublishInfo_reset_index t random) (eq (was_reset t random)).
+Lemma reset_spec t random : is_i32 random -> ensures (TopicPublishInfo_reset_index t random) (eq (was_reset t random)).
 Proof.
   intros R. destruct (sign_bit_spec _ R) as [? Index]. run. run. unfold was_reset. cbn. rewrite Index, Z.rem_mod_nonneg by by_division. easy.
 Qed.
@@ -81,12 +81,12 @@ Proof. intros Seen ? j J. destruct (Z.eq_dec j to) as [->|]; [easy|apply Seen; l
 (* Both loops of modern.h are a search of this form. *)
 Lemma search_spec t test m body otherwise (Q : Z * T.t -> Prop) : 0 < T.size t ->
   (forall i k next, (test (probed t (k + 1)) = true -> Q (probe t (k + 1), advanced t (k + 1))) ->
-    (test (probed t (k + 1)) = false -> gives (next (advanced t (k + 1))) Q) -> gives (body i (advanced t k) next) Q) ->
+    (test (probed t (k + 1)) = false -> ensures (next (advanced t (k + 1))) Q) -> ensures (body i (advanced t k) next) Q) ->
   (forall result, finds t test m result -> Q result) ->
-  (misses t test m (m + T.size t + 1) -> gives (otherwise (advanced t (m + T.size t))) Q) ->
-  gives (search_loop 0 (T.size t) body (advanced t m) otherwise) Q.
+  (misses t test m (m + T.size t + 1) -> ensures (otherwise (advanced t (m + T.size t))) Q) ->
+  ensures (search_loop 0 (T.size t) body (advanced t m) otherwise) Q.
 Proof.
-  intros N Body Found Missed. apply (gives_search (fun i t' => t' = advanced t (m + i) /\ misses t test m (m + i + 1))); [lia| | |].
+  intros N Body Found Missed. apply (ensures_search (fun i t' => t' = advanced t (m + i) /\ misses t test m (m + i + 1))); [lia| | |].
   - split; [now rewrite Z.add_0_r|intros j J; lia].
   - intros i ? next I [-> Seen] Next. apply Body; intros Test.
     + apply Found. exists (m + i + 1). split; [lia|easy].
@@ -100,7 +100,7 @@ Definition passes filter f last now b :=
 
 (* With sendLatencyFaultEnable on, a pass finds a queue, or it returns kNoQueue after n probes. *)
 Lemma pass_spec s t m filter last now : is_topic s t -> let test := passes filter (table s) last now in
-  gives (TopicPublishInfo_select_one_message_queue_4 (advanced t m) filter last (table s) now) (fun result =>
+  ensures (TopicPublishInfo_select_one_message_queue_4 (advanced t m) filter last (table s) now) (fun result =>
     finds t test m result \/ result = (-1, advanced t (m + T.size t)) /\ misses t test m (m + T.size t + 1)).
 Proof.
   intros ([N _] & ? & _ & Known) test. enter. apply (search_spec t test); [easy| |auto|intros; execute; auto].
@@ -110,7 +110,7 @@ Qed.
 
 (* With sendLatencyFaultEnable off, a pass finds a queue of another broker, or one more probe follows. *)
 Lemma other_spec s t last : is_topic s t -> let test b := negb (b =? last) in
-  gives (TopicPublishInfo_select_one_message_queue_1 (advanced t 0) last) (fun result =>
+  ensures (TopicPublishInfo_select_one_message_queue_1 (advanced t 0) last) (fun result =>
     finds t test 0 result \/ result = (probe t (T.size t + 1), advanced t (T.size t + 1)) /\ misses t test 0 (T.size t + 1)).
 Proof.
   intros ([N _] & ? & _) test. enter. apply (search_spec t test); [easy| |auto|intros; call plain_spec; [easy|intros ? <-; auto]].
@@ -138,7 +138,7 @@ Arguments advanced : simpl never.
 
 (* A selection takes the first probe that it accepts, and changes nothing but the counter. *)
 Lemma select_spec s topic last reset random now : is_topic s topic -> is_i32 random -> let t := at_first_probe s topic reset random in
-  gives (select s topic last reset random now) (fun result =>
+  ensures (select s topic last reset random now) (fun result =>
     exists k, result = (probe t k, S.set_tp_info s (advanced t k)) /\ stops_at s last now t k).
 Proof.
   intros Topic R t. pose proof (first_probe_is_topic s topic reset random Topic) as Ok. fold t in Ok.
@@ -148,7 +148,7 @@ Proof.
   - replace (is_on s) with false in * by lia. cbn in Start. subst topic. execute. call (other_spec s); [easy|].
     intros ? [(k & K & -> & Test & Seen)|[-> Seen]]; execute; eexists; (split; [reflexivity|]); splits;
       try specialize (Seen j); cbn in *; arithmetic.
-  - statement. apply gives_then with (P := eq (S.set_tp_info s (advanced t 0))).
+  - statement. apply ensures_then with (P := eq (S.set_tp_info s (advanced t 0))).
     { rewrite <- Start. replace (is_on s) with true by lia. execute; [call reset_spec; [easy|intros ? <-; execute]|]; now subst. }
     intros ? <-. execute. call (pass_spec s); [easy|]. unfold finds, misses, passes. cbn [Z.eqb].
     intros ? [(k & K & -> & Test & Seen)|[-> First]]; [specialize (Range k); execute; try lia|execute].

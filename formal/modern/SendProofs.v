@@ -11,7 +11,7 @@ Proof.
   destruct (times_total_spec _ _ _ _ Order). open_order. run; [exact Order|].
   rewrite Is. call queue_exists; [easy|now constructor|]. intros [pos next] (Pos & Same & _).
   destruct Topic as (_ & Size & _ & Known). specialize (Known _ Pos). rewrite <- Same in *.
-  execute; try (unfold min; by_cases; exact I); repeat run; cbn; arithmetic.
+  execute; try (unfold min_ms; by_cases; exact I); repeat run; cbn; arithmetic.
 Qed.
 
 Lemma reporting : reporting_keeps_order is_strategy.

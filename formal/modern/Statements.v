@@ -26,7 +26,7 @@ Definition exists_ :=
   forall start history topic last reset random now,
   is_new start ->
   Forall (is_valid start) (Select topic last reset random now :: history) ->
-  gives (select (after start history) topic last reset random now) (fun '(pos, s) =>
+  ensures (select (after start history) topic last reset random now) (fun '(pos, s) =>
     0 <= pos < T.size topic /\
     T.message_queue_list (S.tp_info s) = T.message_queue_list topic /\
     T.size (S.tp_info s) = T.size topic).
@@ -39,7 +39,7 @@ Definition prefers (offered chosen : S.t -> list call -> Z -> Z -> Z -> Prop) :=
   Forall (is_valid start) (Select topic last reset random now :: history) ->
   far_from_overflow topic reset random ->
   some_queue topic (offered start history last now) ->
-  gives (select (after start history) topic last reset random now) (fun '(pos, _) =>
+  ensures (select (after start history) topic last reset random now) (fun '(pos, _) =>
     chosen start history last now (broker_at topic pos)).
 
 (* An alternative is an eligible broker (Invariant.v) that is also reachable, so the next two
@@ -144,8 +144,8 @@ Definition shares_during_an_isolation :=
 (* `remove` and `pick_one_at_least` have no undefined behaviour if the sizes agree and the broker is
    in range. *)
 Definition no_undefined_behaviour :=
-  forall f lots b,
+  forall f tie_breakers b,
   size_of (L.fault_item_table f) = L.brokers f ->
-  size_of lots = L.brokers f ->
+  size_of tie_breakers = L.brokers f ->
   0 <= b < L.brokers f ->
-  safe (LatencyFaultTolerance_remove f b) /\ safe (LatencyFaultTolerance_pick_one_at_least f lots).
+  safe (LatencyFaultTolerance_remove f b) /\ safe (LatencyFaultTolerance_pick_one_at_least f tie_breakers).

@@ -26,7 +26,7 @@ BUGS = [
     # [FT-7] A fast response ends an isolation, as up to 5.1.3.
     Bug(
         "isolated_broker_is_never_chosen",
-        "if (not_available_duration > 0) start = max(start, now + not_available_duration);",
+        "if (not_available_duration > 0) start = max_ms(start, now + not_available_duration);",
         "start = now + not_available_duration;",
         one_selection("[responds_fast 0; fails 0 true]", "none", f"apply proj1 in H. {BUT_IT_IS}"),
     ),
@@ -102,8 +102,8 @@ BUGS = [
     ),
     Bug(
         "no_undefined_behaviour",
-        "picked == kNoBroker || lots[b] < lots[picked]",
-        "lots[b] < lots[picked]",
+        "picked == kNoBroker || tie_breakers[b] < tie_breakers[picked]",
+        "tie_breakers[b] < tie_breakers[picked]",
         (
             "destruct (Holds (table (after sample [responds_fast 0])) (Build_array _ 2 id) 0)"
             " as [_ H]; [conditions..|]. vm_compute in H. now decompose [and] H."
@@ -113,8 +113,8 @@ BUGS = [
     Bug(
         "send_meets_specification",
         "&& !java::is_client_exception(what)",
-        "&& what != ObservationKind::silent",
-        one_send("silent", 0, differs_in("fun t => item (table (final_strategy t)) 0")),
+        "&& what != AttemptOutcome::timed_out",
+        one_send("timed_out", 0, differs_in("fun t => item (table (final_strategy t)) 0")),
         "modern_send.h",
     ),
     # Each attempt gets the whole timeout.
@@ -123,7 +123,7 @@ BUGS = [
         "limit = progress.timeout - (now - progress.begin_timestamp_first);",
         "limit = progress.timeout;",
         one_send(
-            "silent",
+            "timed_out",
             0,
             """cbv beta in H. set (attempts := attempts_made _) in H. vm_compute in attempts.
                now apply (H _ (or_intror (or_introl eq_refl))).""",
@@ -143,7 +143,7 @@ BUGS = [
         "if (!send_latency_fault_enable) return tp_info",
         "if (reset_index) tp_info.reset_index(0); if (!send_latency_fault_enable) return tp_info",
         """destruct three_brokers_are_valid as [Topic Grouped].
-           unshelve epose proof (Holds default_options (repeating ObservationKind.silent 0)
+           unshelve epose proof (Holds default_options (repeating AttemptOutcome.timed_out 0)
              three_brokers [1; 2] 1 [] defaults_are_valid eq_refl _ Topic Grouped eq_refl _ _ _ 0 _)
              as H; [easy|easy|now vm_compute|now left|easy|cbn in H; lia].""",
     ),

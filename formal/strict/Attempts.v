@@ -1,4 +1,4 @@
-(* The attempts of a send, and the fault table, agree with the observer's notes. *)
+(* The attempts of a send, and the fault table, agree with the ghost state. *)
 From Sidestep Require Import Basics Items.
 
 Module S := SendState.
@@ -24,10 +24,10 @@ Qed.
 Section WithSizes.
 Variables (brokers_ tolerance_ room : Z).
 
-(* The fault table has the right size, and agrees with the observer's notes about the brokers, the selections and the usual wait. *)
+(* The fault table has the right size, and agrees with the ghost state of the brokers, the selections and the last ack latency. *)
 Definition table_ok (t : FaultTable.t) (known : Z -> broker) counted usual :=
   size_of (FaultTable.items t) = brokers_ /\ FaultTable.tolerance t = tolerance_ /\ FaultTable.selections t = counted /\
-    (0 <= counted < i64_end /\ FaultTable.usual_wait t = usual /\ 0 <= usual <= 1000000) /\
+    (0 <= counted < i64_end /\ FaultTable.last_ack_latency t = usual /\ 0 <= usual <= 1000000) /\
   forall b, item_ok counted (get (FaultTable.items t) b) (known b).
 
 (* The rule's attempt x agrees with the observer's attempt a. r is the request, and `cap` the per-attempt timeout. *)
@@ -35,46 +35,46 @@ Definition same_attempt r cap i (x : A.t) (a : attempt) :=
   Queue.broker (A.queue x) = target a /\ A.since x = since a /\ A.open x = is_open a /\ A.stalled x = stalled a /\
     A.returns x = returns a /\
   negb (A.repeats x =? 0) = is_resend a /\ 0 <= target a < brokers_ /\ is_time (since a) /\ 0 <= A.limit x <= cap /\
-  A.limit x = own_time r cap i a /\
+  A.limit x = hedging_delay_of r cap i a /\
   Queue.id (A.queue x) = queue_id a /\
   (A.refused x = true -> has_refused a = true).
 
-(* All n attempts agree with the notes, and `open` counts the open ones. *)
-Definition same_attempts r cap open n (made : Z -> A.t) (noted : Z -> attempt) :=
-  open = how_many n (fun i => is_open (noted i)) /\ forall i, 0 <= i < n -> same_attempt r cap i (made i) (noted i).
+(* All n attempts agree with the ghost state, and `open` counts the open ones. *)
+Definition same_attempts r cap open n (made : Z -> A.t) (ghost : Z -> attempt) :=
+  open = how_many n (fun i => is_open (ghost i)) /\ forall i, 0 <= i < n -> same_attempt r cap i (made i) (ghost i).
 
-(* The request and the attempts of a send agree with the notes. *)
+(* The request and the attempts of a send agree with the ghost state. *)
 Definition send_ok (st : S.t) made (s : send) :=
   S.request st = request s /\ S.attempts st = count (log s) /\ 0 <= count (log s) < i32_end /\
     same_attempts (S.request st) (S.attempt_timeout st) (S.open st) (count (log s)) made (attempts s).
 
-(* The send and the fault table agree with the observer's notes, at this time. *)
-Definition tracks time (this : StrictSend.t) (n : notes) :=
+(* The send and the fault table agree with the ghost state, at this time. *)
+Definition tracks time (this : StrictSend.t) (n : ghost_state) :=
   StrictSend.now this = time /\ is_time time /\ size_of (StrictSend.attempts this) = room /\ count (log (the_send n)) <= room /\
-  table_ok (StrictSend.table this) (brokers n) (selections n) (usual_wait n) /\
+  table_ok (StrictSend.table this) (brokers n) (selections n) (last_ack_latency n) /\
     send_ok (StrictSend.state this) (get (StrictSend.attempts this)) (the_send n).
 End WithSizes.
 
-(* The attempts still agree with the notes after one attempt has changed in both. *)
-Lemma one_attempt_changes brokers_ r cap open n made noted i open' made' noted' :
-  same_attempts brokers_ r cap open n made noted -> 0 <= i < n -> (forall j, j <> i -> made' j = made j /\ noted' j = noted j) ->
-  same_attempt brokers_ r cap i (made' i) (noted' i) -> open' = open + Z.b2z (is_open (noted' i)) - Z.b2z (is_open (noted i)) ->
-    same_attempts brokers_ r cap open' n made' noted'.
+(* The attempts still agree with the ghost state after one attempt has changed in both. *)
+Lemma one_attempt_changes brokers_ r cap open n made ghost i open' made' ghost' :
+  same_attempts brokers_ r cap open n made ghost -> 0 <= i < n -> (forall j, j <> i -> made' j = made j /\ ghost' j = ghost j) ->
+  same_attempt brokers_ r cap i (made' i) (ghost' i) -> open' = open + Z.b2z (is_open (ghost' i)) - Z.b2z (is_open (ghost i)) ->
+    same_attempts brokers_ r cap open' n made' ghost'.
 Proof.
   intros [-> All] I Others One ->. split.
-  - rewrite (how_many_changes n (fun i => is_open (noted i)) (fun i => is_open (noted' i)) i); [cbn; arithmetic|lia|]. intros j _ J.
+  - rewrite (how_many_changes n (fun i => is_open (ghost i)) (fun i => is_open (ghost' i)) i); [cbn; arithmetic|lia|]. intros j _ J.
     now destruct (Others j J) as [_ ->].
   - intros j J. destruct (Z.eq_dec j i) as [->|Other]; [auto|]. destruct (Others j Other) as [-> ->]. auto.
 Qed.
 
-(* The attempts still agree with the notes after each has changed in both, if none has opened or closed. *)
-Lemma each_attempt_changes brokers_ r cap open n made noted made' noted' : 0 <= n -> same_attempts brokers_ r cap open n made noted ->
-  (forall i, 0 <= i < n -> same_attempt brokers_ r cap i (made i) (noted i) -> same_attempt brokers_ r cap i (made' i) (noted' i) /\
-    is_open (noted' i) = is_open (noted i)) ->
-  same_attempts brokers_ r cap open n made' noted'.
+(* The attempts still agree with the ghost state after each has changed in both, if none has opened or closed. *)
+Lemma each_attempt_changes brokers_ r cap open n made ghost made' ghost' : 0 <= n -> same_attempts brokers_ r cap open n made ghost ->
+  (forall i, 0 <= i < n -> same_attempt brokers_ r cap i (made i) (ghost i) -> same_attempt brokers_ r cap i (made' i) (ghost' i) /\
+    is_open (ghost' i) = is_open (ghost i)) ->
+  same_attempts brokers_ r cap open n made' ghost'.
 Proof.
   intros N [-> All] Each. split; [|intros; apply Each; auto].
-  rewrite (how_many_changes n (fun i => is_open (noted i)) (fun i => is_open (noted' i)) n); [cbn; arithmetic|lia|]. intros.
+  rewrite (how_many_changes n (fun i => is_open (ghost i)) (fun i => is_open (ghost' i)) n); [cbn; arithmetic|lia|]. intros.
   apply Each; auto.
 Qed.
 
@@ -82,12 +82,12 @@ Qed.
 Ltac open_send Tracks :=
   lazymatch type of Tracks with tracks _ _ _ _ ?this _ =>
     destruct this as [[asked phase started cap timer_at awake_at resume_at attempts_left made open failed_last failure backed_off_after next_back_off
-                       stale refresh_now refresh_at_end was_overdue final error error_code unsafe] attempts_ table clock];
+                       stale refresh_now refresh_at_end was_overdue final error error_code not_durable] attempts_ table clock];
     pose proof Tracks as (Clock & Time & Room & Fits & Table & Request & Made & Count & Attempts); cbn in
       Clock, Room, Table, Request, Made, Attempts;
     subst clock asked made;
-    lazymatch type of Attempts with same_attempts _ _ _ _ ?n _ ?noted =>
-      pose proof (how_many_range n (fun i => is_open (noted i)) (proj1 Count)) as [Open SomeOpen]; rewrite <- (proj1 Attempts) in
+    lazymatch type of Attempts with same_attempts _ _ _ _ ?n _ ?ghost =>
+      pose proof (how_many_range n (fun i => is_open (ghost i)) (proj1 Count)) as [Open SomeOpen]; rewrite <- (proj1 Attempts) in
         Open, SomeOpen
     end
   end.
@@ -100,43 +100,43 @@ Ltac others := let j := fresh "j" in let Other := fresh in intros j Other; cbn; 
 (* A loop that applies one change to each of the first n attempts changes all of them, and nothing else of the send. *)
 Lemma set_each change st attempts table time n body (Q : StrictSend.t -> Prop) : 0 <= n ->
   (forall i others, 0 <= i < n -> size_of others = size_of attempts ->
-     gives (body i (StrictSend.make st others table time)) (eq (StrictSend.make st (put others i (change (get others i))) table time))) ->
+     ensures (body i (StrictSend.make st others table time)) (eq (StrictSend.make st (put others i (change (get others i))) table time))) ->
   (forall others, size_of others = size_of attempts -> (forall i, 0 <= i < n -> get others i = change (get attempts i)) ->
     Q (StrictSend.make st others table time)) ->
-  gives (for_loop 0 n body (StrictSend.make st attempts table time)) Q.
+  ensures (for_loop 0 n body (StrictSend.make st attempts table time)) Q.
 Proof.
-  intros N Body Done. apply gives_for with (I := fun n this => exists others, this = StrictSend.make st others table time /\
+  intros N Body Done. apply ensures_for with (I := fun n this => exists others, this = StrictSend.make st others table time /\
     size_of others = size_of attempts /\
     forall i, get others i = if within 0 i n then change (get attempts i) else get attempts i); [lia| | |].
   - exists attempts. splits; auto. cbn. by_cases; auto; lia.
-  - intros i ? I (others & -> & Size & Each). eapply gives_then; [now apply Body|]. intros ? <-. eexists. splits; [reflexivity|assumption|].
+  - intros i ? I (others & -> & Size & Each). eapply ensures_then; [now apply Body|]. intros ? <-. eexists. splits; [reflexivity|assumption|].
     cbn. unfold update. rewrite !Each. cbn. destruct (Z.eqb_spec i0 i) as [->|]; by_cases; auto; lia.
   - intros ? (others & -> & Size & Each). apply Done; auto. intros. rewrite Each. cbn. by_cases; auto; lia.
 Qed.
 
-(* `result` matches the observer's feedback for this observation, once a repeated rejection and a stalled attempt count as neutral. *)
+(* `result` matches the observer's feedback for this outcome, once a repeated system error and a stalled attempt count as neutral. *)
 Definition classifies what code result :=
-  (result =? R.stored) || (result =? R.unsafe) = (what =? ObservationKind.response) /\
+  (result =? R.stored) || (result =? R.not_durable) = (what =? AttemptOutcome.response) /\
   forall a now r,
-  r = (if (result =? R.rejected) && returns a || (result =? R.unanswered) && stalled a then R.neutral else result) ->
+  r = (if (result =? R.system_error) && returns a || (result =? R.unanswered) && stalled a then R.neutral else result) ->
     means (feedback_of a what code now) a now r.
 
 Ltac classify := split; [cbn; arithmetic|]; intros a time r ->; unfold feedback_of, broken_connection; cbn [no_connection]; decide_ifs; cbn; try lia.
-(* result_of() gives the matching result for each observation but a cancellation or an interruption. *)
-Lemma result_of_spec what code : what <> ObservationKind.cancelled -> what <> ObservationKind.interrupted -> gives (result_of what code) (classifies what code).
+(* result_of() gives the matching result for each outcome but a cancellation or an interruption. *)
+Lemma result_of_spec what code : what <> AttemptOutcome.cancelled -> what <> AttemptOutcome.interrupted -> ensures (result_of what code) (classifies what code).
 Proof. intros. enter. execute; classify; arithmetic. Qed.
 (* An attempt that is given up counts as unanswered. *)
-Lemma giving_up_classifies : classifies ObservationKind.silent 0 R.unanswered. Proof. classify. Qed.
-(* A hand-over counts as neutral. *)
-Lemma hand_over_classifies : classifies ObservationKind.handed_off 0 R.neutral. Proof. classify. Qed.
+Lemma giving_up_classifies : classifies AttemptOutcome.timed_out 0 R.unanswered. Proof. classify. Qed.
+(* A write counts as neutral. *)
+Lemma write_classifies : classifies AttemptOutcome.written 0 R.neutral. Proof. classify. Qed.
 
-(* The table still agrees with the notes after one fault item, and perhaps the usual wait, has changed in both. *)
+(* The table still agrees with the ghost state after one fault item, and perhaps the last ack latency, has changed in both. *)
 Lemma table_changes {brokers_ tolerance_} table known counted usual b (item : FaultItem.t) (seen : broker)
                     items wait usual' :
   table_ok brokers_ tolerance_ table known counted usual ->
   size_of items = brokers_ -> get items b = item -> item_ok counted item seen ->
   (forall other, other <> b -> get items other = get (FaultTable.items table) other) ->
-  (FaultTable.usual_wait table = usual /\ 0 <= usual <= 1000000 -> wait = usual' /\ 0 <= usual' <= 1000000) ->
+  (FaultTable.last_ack_latency table = usual /\ 0 <= usual <= 1000000 -> wait = usual' /\ 0 <= usual' <= 1000000) ->
   table_ok brokers_ tolerance_ (FaultTable.make items (FaultTable.selections table) (FaultTable.tolerance table) wait)
            (update known b seen) counted usual'.
 Proof.
@@ -163,7 +163,7 @@ Notation follows := (tracks brokers_ tolerance_ room time).
 (* close() ends an open attempt, and records its result as the observer does. *)
 Lemma close_spec this n i what code result :
   follows this n -> 0 <= i < count (log (the_send n)) -> is_open (attempts (the_send n) i) = true -> classifies what code result ->
-  gives (StrictSend_close this i result) (fun next =>
+  ensures (StrictSend_close this i result) (fun next =>
     StrictSend.state next = S.set_open (StrictSend.state this) (S.open (StrictSend.state this) - 1) /\
       follows next (end_attempt i what code time n)).
 Proof.
@@ -186,32 +186,32 @@ Proof.
                    repeat (split; [assumption || reflexivity|]); cbn; clear - Refused; lia].
   all: eapply (table_changes _ _ _ _ _ _ _ _ _ _ Table);
     [assumption|simplify; reflexivity| |intros other ?; cbn; unfold update; by_cases; auto; lia|cbn; arithmetic].
-  all: unfold note_end; destruct (SendRequest.mode (request (the_send n)) =? Mode.oneway) eqn:Mode; try (exfalso; lia); try assumption.
+  all: unfold observe_end; destruct (SendRequest.mode (request (the_send n)) =? Mode.oneway) eqn:Mode; try (exfalso; lia); try assumption.
   all: destruct (feedback_of a what code time) as [[]| | |]; try assumption; try apply Items; exfalso; cbn in Classifies; revert Classifies;
     by_cases; lia.
 Qed.
 #[global] Arguments StrictSend_close : simpl never.
 
 (* finish() ends the send with the given ending and code, and gives up the open attempts as the observer does. *)
-Lemma finish_spec this n ending code : follows this n ->
-  gives (StrictSend_finish this ending code) (fun '(action, next) =>
-    SendAction.kind action = SendActionKind.finish /\ SendEnd.ending (SendAction.end_ action) = ending /\
-      SendEnd.code (SendAction.end_ action) = code /\
-    S.phase (StrictSend.state next) = SendPhase.done /\ follows next (note_finish ending time n)).
+Lemma finish_spec this n outcome code : follows this n ->
+  ensures (StrictSend_finish this outcome code) (fun '(action, next) =>
+    SendAction.kind action = SendActionKind.finish /\ SendSummary.outcome (SendAction.end_ action) = outcome /\
+      SendSummary.code (SendAction.end_ action) = code /\
+    S.phase (StrictSend.state next) = SendPhase.done /\ follows next (observe_finish outcome time n)).
 Proof.
   intros Tracks. pose proof Tracks as (_ & _ & _ & _ & _ & _ & Made & Count & Opened & _).
   pose proof (proj2 (how_many_range _ (fun i => is_open (attempts (the_send n) i)) (proj1 Count))) as Some.
   rewrite <- Opened in Some. clear Opened. apply aside in Some.
-  enter. execute. rewrite Made. unfold note_finish, give_up_attempts.
-  set (give_up := fun (i : Z) (n : notes) => _).
-  apply gives_for with (I := fun i this => follows this (loop 0 i give_up n) /\ log (the_send (loop 0 i give_up n)) = log (the_send n) /\
+  enter. execute. rewrite Made. unfold observe_finish, abandon_attempts.
+  set (give_up := fun (i : Z) (n : ghost_state) => _).
+  apply ensures_for with (I := fun i this => follows this (loop 0 i give_up n) /\ log (the_send (loop 0 i give_up n)) = log (the_send n) /\
     request (the_send (loop 0 i give_up n)) = request (the_send n));
     [lia|now split| |].
   - clear Tracks Made Count Some this. intros i this I (Tracks & Log & Asked). rewrite loop_last by lia. set (k := loop 0 i give_up n) in *. clearbody k.
     unfold give_up. rewrite <- Log in *.
-    pose proof (close_spec this k i ObservationKind.silent 0 R.unanswered Tracks I) as Close. open_send Tracks. open_attempt i. rewrite <- IsOpen in *.
+    pose proof (close_spec this k i AttemptOutcome.timed_out 0 R.unanswered Tracks I) as Close. open_send Tracks. open_attempt i. rewrite <- IsOpen in *.
     execute; rewrite Branch; [|now split].
-    eapply gives_then; [apply Close; [assumption|apply giving_up_classifies]|]. intros next [State Next].
+    eapply ensures_then; [apply Close; [assumption|apply giving_up_classifies]|]. intros next [State Next].
     execute; [now rewrite State|now split].
   - generalize (loop 0 (count (log (the_send n))) give_up n). intros k [st ? [] ?] (Next & _ & Asked).
     destruct Some as [Some]. unfold some_attempt. rewrite <- Some, <- Asked.
@@ -224,11 +224,11 @@ Qed.
 #[global] Arguments StrictSend_finish : simpl never.
 
 (* mark_stalled() marks each attempt as stalled, and leaves the state and the fault table alone. *)
-Lemma mark_stalled_spec this n noted : follows this n ->
-  (forall i, noted i = let a := attempts (the_send n) i in changed a (since a) (is_open a) true) ->
-  gives (StrictSend_mark_stalled this) (fun next =>
+Lemma mark_stalled_spec this n ghost : follows this n ->
+  (forall i, ghost i = let a := attempts (the_send n) i in changed a (since a) (is_open a) true) ->
+  ensures (StrictSend_mark_stalled this) (fun next =>
     StrictSend.state next = StrictSend.state this /\ StrictSend.table next = StrictSend.table this /\
-      follows next (on_send (with_attempts noted) n)).
+      follows next (on_send (with_attempts ghost) n)).
 Proof.
   intros Tracks Noted. open_send Tracks. enter. execute. apply set_each with (change := fun x => A.set_stalled x true);
     [apply Count|cbn; intros; now execute|].
@@ -239,10 +239,10 @@ Qed.
 
 (* open_attempt() finds the same attempt as the observer, but counts from 1. *)
 Lemma open_attempt_spec this n number : follows this n ->
-  gives (StrictSend_open_attempt this number) (fun found => found = find_open (the_send n) number + 1).
+  ensures (StrictSend_open_attempt this number) (fun found => found = find_open (the_send n) number + 1).
 Proof.
   intros Tracks. open_send Tracks. enter. execute. unfold find_open. set (body := fun i found : Z => if is_open _ && _ then _ else _).
-  apply gives_for with (I := fun i found => found = loop 0 i body (-1) + 1); [apply Count|reflexivity| |intros; now execute].
+  apply ensures_for with (I := fun i found => found = loop 0 i body (-1) + 1); [apply Count|reflexivity| |intros; now execute].
   cbn. intros i ? I ->. rewrite loop_last by lia. generalize (loop 0 i body (-1)). intros found. unfold body. open_attempt i.
   execute; arithmetic.
 Qed.
@@ -252,17 +252,17 @@ Qed.
 Definition is_newest s now n i :=
   0 <= i < count (log s) /\ is_open (attempts s i) = true /\
   forall j, 0 <= j < n -> is_open (attempts s j) = true ->
-    passed_since (since (attempts s i)) now <= passed_since (since (attempts s j)) now.
+    elapsed_since (since (attempts s i)) now <= elapsed_since (since (attempts s j)) now.
 
 (* If an attempt is open, newest_open() gives an open attempt with the shortest wait. *)
 Lemma newest_open_spec this n : follows this n -> 0 < S.open (StrictSend.state this) ->
-  gives (StrictSend_newest_open this) (fun x => exists i,
+  ensures (StrictSend_newest_open this) (fun x => exists i,
     is_newest (the_send n) time (count (log (the_send n))) i /\ x = get (StrictSend.attempts this) i).
 Proof.
   intros Tracks Some. destruct (open_attempt_spec this n 0 Tracks) as [Safe Value]. open_send Tracks.
   pose proof (find_open_spec (the_send n) 0 (proj1 Count)) as Found.
   unfold some_attempt in Found. cbn in Some, Found. enter. execute.
-  apply gives_for with (I := is_newest (the_send n) time); [apply Count| | |].
+  apply ensures_for with (I := is_newest (the_send n) time); [apply Count| | |].
   - replace (_ - 1) with (find_open (the_send n) 0) by lia. split; [lia|]. split; [lia|]. intros. lia.
   - clear Found Value. cbn. intros i newest I (Newest & ? & Shortest).
     pose proof (proj2 Attempts newest Newest) as (_ & ? & _ & _ & _ & _ & _ & ? & _).
@@ -272,7 +272,7 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_newest_open : simpl never.
 
-(* start() opens an attempt as the observer notes it, and waits at most for its hedging delay.
+(* start() opens an attempt as the observer records it, and waits at most for its hedging delay.
    `counting` is the fault table with this selection counted. *)
 Lemma start_spec this n counting x resent :
   let st := StrictSend.state this in let s := the_send n in let broker := Queue.broker (A.queue x) in let after :=
@@ -283,7 +283,7 @@ Lemma start_spec this n counting x resent :
   A.open x = true /\ A.stalled x = false /\ A.refused x = false /\ A.returns x = returns a /\ negb (A.repeats x =? 0) = is_resend a ->
   S.started st = began s /\ is_time (began s) /\ 10 <= time_left s time /\ SendRequest.timeout (request s) < time_end /\ 10 <= S.attempt_timeout st /\
     0 <= S.attempts_left st < 4611686018427387904 ->
-  gives (StrictSend_start (StrictSend.set_table this counting) x) (fun '(action, next) =>
+  ensures (StrictSend_start (StrictSend.set_table this counting) x) (fun '(action, next) =>
     SendAction.kind action = SendActionKind.attempt /\
     (0 < SendAction.limit action <= time_left s time /\
      SendAction.limit action <= Z.min (S.attempt_timeout st) (if (count (log s) =? 0) || allows_whole_timeout (request s) then time_left s time
@@ -304,9 +304,9 @@ Proof.
   assert (A : a = Build_attempt broker time (time_left (the_send n) time) true (is_resend a) (returns a) false
                                 (Queue.id (A.queue x)) false)
     by (subst a; simplify; reflexivity).
-  assert (After : after = Build_notes (if is_oneway (the_send n) then brokers n
-    else update (brokers n) broker (note_start time (selections after) (brokers n broker)))
-    (selections after) (usual_wait n) (note (Started (is_resend a)) (with_attempts (update (attempts (the_send n)) (count (log (the_send n))) a)
+  assert (After : after = Build_ghost_state (if is_oneway (the_send n) then brokers n
+    else update (brokers n) broker (observe_start time (selections after) (brokers n broker)))
+    (selections after) (last_ack_latency n) (append_log (Started (is_resend a)) (with_attempts (update (attempts (the_send n)) (count (log (the_send n))) a)
       (the_send n)))) by (subst a; simplify; reflexivity).
   clearbody a after. rewrite After. revert More Limits Later StartSafe Begun. generalize (selections after). intros later ? ? ? ? ?.
   subst broker. clear After.
@@ -322,7 +322,7 @@ Proof.
                etransitivity; [apply (how_many_changes _ (fun i => is_open (attempts (the_send n) i)) _ (-1));
                  [lia|intros; unfold update; by_cases; auto; lia]|cbn; arithmetic]|].
   all: intros i I; unfold update; destruct (Z.eqb_spec i (count (log (the_send n)))); [|apply Attempts; lia].
-  all: rewrite A; unfold same_attempt, own_time; subst i; cbn; rewrite <- (proj1 Numbers).
+  all: rewrite A; unfold same_attempt, hedging_delay_of; subst i; cbn; rewrite <- (proj1 Numbers).
   all: splits; try tauto; arithmetic.
 Qed.
 #[global] Arguments StrictSend_start : simpl never.

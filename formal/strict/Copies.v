@@ -16,13 +16,13 @@ Definition spare_for (resent : option attempt) := if resent then 1 else 0.
 (* An event adds no copy. *)
 Lemma event_adds_no_copy e time n :
   has_spare 0 (the_send n) ->
-  has_spare (spare_for (resent_by (the_send n) e)) (the_send (note_event e time n)).
+  has_spare (spare_for (resent_by (the_send n) e)) (the_send (observe_event e time n)).
 Proof.
-  intros [Counted Allowed]. unfold resent_by, note_event, is_hand_over, is_about_attempt. cbv zeta.
+  intros [Counted Allowed]. unfold resent_by, observe_event, is_write, is_about_attempt. cbv zeta.
   by_cases; split; cbn; arithmetic.
 Qed.
 
-(* The invariant of a send between two of its moments. *)
+(* The invariant of a send between two of its transitions. *)
 Definition is_within_limit (watched : option send) :=
   match watched with
   | None => True
@@ -33,50 +33,50 @@ Definition is_within_limit (watched : option send) :=
 Lemma action_keeps_limit m :
   attempts_are_bounded m = true ->
   has_spare (spare_for (resent m)) (send_at m) ->
-  copies_are_bounded m = true /\ is_within_limit (Some (the_send (note_action m))).
+  copies_are_bounded m = true /\ is_within_limit (Some (the_send (observe_action m))).
 Proof.
-  unfold attempts_are_bounded, copies_are_bounded, note_action. cbv zeta.
+  unfold attempts_are_bounded, copies_are_bounded, observe_action. cbv zeta.
   intros Bounded [Counted Allowed]. split; [destruct (resent m); cbn in *; lia|].
   destruct (does m SendActionKind.finish); [now left|right].
   destruct (resent m); by_cases; split; cbn in *; lia.
 Qed.
 
-(* So does a whole moment, whether or not the send waits for its event. *)
-Lemma moment_keeps_limit w c t time e r :
-  let m := moment_of w c t time e r in
+(* So does a whole transition, whether or not the send waits for its event. *)
+Lemma transition_keeps_limit w c t time e r :
+  let m := transition_of w c t time e r in
   0 <= SendRequest.retries (SendEvent.request e) ->
-  is_right m ->
+  all_properties_hold m ->
   is_within_limit (watched c) ->
   copies_are_bounded m = true /\
-  is_within_limit (if fits m then Some (the_send (note_action m)) else watched c).
+  is_within_limit (if fits m then Some (the_send (observe_action m)) else watched c).
 Proof.
   intros m Retries [(_ & _ & Bounded & Accurate & _) _] Within. destruct (fits m) eqn:Fits.
   - apply action_keeps_limit; [exact Bounded|]. clear Bounded Accurate. subst m.
-    unfold moment_of in *. cbn [fits send_at noted resent] in *. rewrite Fits.
+    unfold transition_of in *. cbn [fits send_at ghost resent] in *. rewrite Fits.
     apply event_adds_no_copy. cbn [on_send the_send].
-    edestruct (delay_keeps time) as (noted & -> & _). destruct (watched c); cbn in *.
+    edestruct (delay_keeps time) as (ghost & -> & _). destruct (watched c); cbn in *.
     + destruct Within; [lia|assumption].
     + split; unfold allowed; cbn; arithmetic.
   - split; [|exact Within]. clearbody m. unfold one_accurate_result in Accurate.
     rewrite Fits in Accurate. unfold copies_are_bounded. cbn in *. lia.
 Qed.
 
-(* By induction, the limit holds at each moment of any happenings. *)
-Lemma moments_keep_limit xs : forall w,
-  Forall is_right (value (run_from w xs)) ->
+(* By induction, the limit holds at each transition of any inputs. *)
+Lemma transitions_keep_limit xs : forall w,
+  Forall all_properties_hold (value (run_from w xs)) ->
   (forall id, is_within_limit (watched (callers w id))) ->
   forallb copies_are_bounded (value (run_from w xs)) = true.
 Proof.
-  induction xs as [|x xs IH]; intros w; [reflexivity|]. cbn [run_from]. unfold happen.
+  induction xs as [|x xs IH]; intros w; [reflexivity|]. cbn [run_from]. unfold apply_input.
   destruct (is_well_formed w x) eqn:Formed; cbn [negb]; [|exact (IH _)].
   destruct x as [| |id name time e]; [exact (IH _)..|].
   cbv zeta. unfold after_reply. cbn [value bind need ret app forallb].
   set (r := value (drive _ _ _ _)). clearbody r. intros [Right Later]%Forall_cons_iff Within.
-  apply moment_keeps_limit in Right as [-> Still]; [|cbn in Formed; lia|apply Within].
+  apply transition_keeps_limit in Right as [-> Still]; [|cbn in Formed; lia|apply Within].
   apply (IH _ Later). intros other. cbn [callers]. unfold update.
   destruct (other =? id); [exact Still|apply Within].
 Qed.
 
-(* The limit holds at each moment of each history. *)
+(* The limit holds at each transition of each history. *)
 Lemma limit_is_kept : always copies_are_bounded.
-Proof. intros h Tolerance. apply moments_keep_limit; [now apply run_spec|easy]. Qed.
+Proof. intros h Tolerance. apply transitions_keep_limit; [now apply run_spec|easy]. Qed.

@@ -1,20 +1,20 @@
 (* A producer with any number of brokers, topics and sends, and an observer who watches it. *)
 From Sidestep Require Import Machine Source Producer Observer Properties.
 
-Inductive happening :=
-| Route (topic : Z) (turn : Turn.t) (cursor : Z)  (* the topic gets a new list, and any cursor *)
+Inductive input :=
+| Route (topic : Z) (rotation : Rotation.t) (cursor : Z)  (* the topic gets a new list, and any cursor *)
 | Forget (broker : Z)                             (* the producer removes a fault item *)
 | Event (send topic time : Z) (e : SendEvent.t).  (* the clock may go back *)
 
-Record history := { broker_count : Z; tolerance_setting : Z; happenings : list happening }.
+Record history := { broker_count : Z; tolerance_setting : Z; inputs : list input }.
 
-Record topic := { turn_of : Turn.t; cursor_of : Z; passed : reason -> Z -> Z }.
+Record topic := { rotation_of : Rotation.t; cursor_of : Z; passed : reason -> Z -> Z }.
 Record caller := { state_of : SendState.t; made : Z -> AttemptState.t; watched : option send }.
 Record world := { table_of : FaultTable.t; known : Z -> broker; counted : Z; usual : Z;
                   topics : Z -> topic; callers : Z -> caller }.
 
-Definition no_queues := Turn.make (Build_array _ 0 (fun _ => TurnEntry.default)) 0
-                                  (Build_array _ 0 (fun _ => TurnBroker.make 0 0 (Build_array _ 0 (fun _ => 0)))) 0.
+Definition no_queues := Rotation.make (Build_array _ 0 (fun _ => RotationEntry.default)) 0
+                                  (Build_array _ 0 (fun _ => RotationBroker.make 0 0 (Build_array _ 0 (fun _ => 0)))) 0.
 (* A producer that has no fault items, no queues and no sends yet. *)
 Definition new_world h :=
   {| table_of := FaultTable.make {| size_of := broker_count h; get _ := FaultItem.default |} 0 (tolerance_setting h) 0;
@@ -26,12 +26,12 @@ Definition new_world h :=
 Definition is_well_formed w x :=
   let brokers := size_of (FaultTable.items (table_of w)) in
   match x with
-  | Route _ turn cursor => is_turn brokers turn && within (-2^31) cursor (2^31)
+  | Route _ rotation cursor => is_rotation brokers rotation && within (-2^31) cursor (2^31)
   | Forget _ => true
   | Event id _ time e =>
     let r := SendEvent.request e in
     within 0 time (2^61) && within 0 (SendEvent.kind e) 5 && negb (SendEvent.kind e =? SendEventKind.selected) &&
-    within (1 - 2^61) (SendRequest.timeout r) (2^61) && (SendRequest.cap r <? 2^61) && within 0 (SendRequest.retries r) (2^31) &&
+    within (1 - 2^61) (SendRequest.timeout r) (2^61) && (SendRequest.attempt_timeout r <? 2^61) && within 0 (SendRequest.retries r) (2^31) &&
     (SendRequest.explicit_queue r ==> within 0 (Queue.broker (SendRequest.queue r)) brokers) &&
     (SendState.attempts (state_of (callers w id)) <? 2^31 - 1) && (counted w <? 2^63 - 1)
   end.
@@ -41,45 +41,45 @@ Definition must_take (s : option send) e action :=
   match s with
   | None => SendEvent.kind e =? SendEventKind.begin
   | Some s => negb (has_finished (log s)) && negb (SendEvent.kind e =? SendEventKind.begin) &&
-              ((SendEvent.kind e =? SendEventKind.looked_up) ==> (count (log s) =? 0) ||
+              ((SendEvent.kind e =? SendEventKind.route_queried) ==> (count (log s) =? 0) ||
                 negb (SendAction.kind action =? SendActionKind.ignore)) &&
               (is_about_attempt e ==> (subject s e >=? 0))
   end.
 
 Definition resent_by s e :=
   let a := attempts s (subject s e) in
-  if is_about_attempt e && (SendEvent.what e =? ObservationKind.broker_error) && (SendEvent.code e =? 1500) && negb (is_resend a) then Some a
+  if is_about_attempt e && (SendEvent.what e =? AttemptOutcome.broker_error) && (SendEvent.code e =? 1500) && negb (is_resend a) then Some a
     else None.
 
-(* The moment that the observer sees when the rule gives the reply r to the event e. *)
-Definition moment_of w (c : caller) (t : topic) time e (r : reply) :=
+(* The transition that the observer sees when the rule gives the reply r to the event e. *)
+Definition transition_of w (c : caller) (t : topic) time e (r : reply) :=
   let s := match watched c with Some s => s | None =>
     Build_send (SendEvent.request e) time (fun _ => no_attempt) [] end in
-  let before := Build_notes (known w) (counted w) (usual w) s in
-  let delayed := on_send (note_delay time) before in
+  let before := Build_ghost_state (known w) (counted w) (usual w) s in
+  let delayed := on_send (observe_delay time) before in
   let fits := must_take (watched c) e (next_action r) in
-  {| now := time; tolerance := FaultTable.tolerance (table_of w); topic_list := turn_of t; event := e; fits := fits;
-     noted := if fits then note_event e time delayed else before; resent := resent_by (the_send delayed) e; passed_over := passed t;
+  {| now := time; tolerance := FaultTable.tolerance (table_of w); topic_list := rotation_of t; event := e; fits := fits;
+     ghost := if fits then observe_event e time delayed else before; resent := resent_by (the_send delayed) e; passed_over := passed t;
      action := next_action r; queue := last_queue (stepped r); isolated := was_isolated r |}.
 
-(* The world after the rule's reply to an event, and the moment before this reply. *)
+(* The world after the rule's reply to an event, and the transition before this reply. *)
 Definition after_reply w id name time e r :=
   let c := callers w id in
   let t := topics w name in
-  let m := moment_of w c t time e r in
-  let n := note_action m in
-  let t := Build_topic (turn_of t) (next_cursor r) (passed_over_now m) in
+  let m := transition_of w c t time e r in
+  let n := observe_action m in
+  let t := Build_topic (rotation_of t) (next_cursor r) (passed_over_now m) in
   let c := Build_caller (StrictSend.state (stepped r)) (get (StrictSend.attempts (stepped r)))
                         (if fits m then Some (the_send n) else watched c) in
-  (Build_world (StrictSend.table (stepped r)) (brokers n) (selections n) (usual_wait n)
+  (Build_world (StrictSend.table (stepped r)) (brokers n) (selections n) (last_ack_latency n)
                (update (topics w) name t) (update (callers w) id c), [m]).
 
-(* The world after a happening, and its moment, if it has one. *)
-Definition happen w x : checked (world * list moment) :=
+(* The world after a input, and its transition, if it has one. *)
+Definition apply_input w x : checked (world * list transition) :=
   if negb (is_well_formed w x) then ret (w, []) else
   match x with
-  | Route name turn cursor =>
-    ret (Build_world (table_of w) (known w) (counted w) (usual w) (update (topics w) name (Build_topic turn cursor (fun _ _ => 0))) (callers w), [])
+  | Route name rotation cursor =>
+    ret (Build_world (table_of w) (known w) (counted w) (usual w) (update (topics w) name (Build_topic rotation cursor (fun _ _ => 0))) (callers w), [])
   | Forget b =>
     ret (Build_world (FaultTable.set_items (table_of w) (put (FaultTable.items (table_of w)) b FaultItem.default))
                      (update (known w) b new_broker) (counted w) (usual w) (topics w) (callers w), [])
@@ -87,35 +87,35 @@ Definition happen w x : checked (world * list moment) :=
     let c := callers w id in
     let t := topics w name in
     let attempts := {| size_of := SendState.attempts (state_of c) + 1; get := made c |} in
-    do r <- drive (StrictSend.make (state_of c) attempts (table_of w) time) (turn_of t) (cursor_of t) e;
+    do r <- drive (StrictSend.make (state_of c) attempts (table_of w) time) (rotation_of t) (cursor_of t) e;
     ret (after_reply w id name time e r)
   end.
 
-(* The moments of these happenings, in their order. *)
-Fixpoint run_from w xs : checked (list moment) :=
+(* The transitions of these inputs, in their order. *)
+Fixpoint run_from w xs : checked (list transition) :=
   match xs with
   | [] => ret []
-  | x :: rest => do (w, first) <- happen w x; do later <- run_from w rest; ret (first ++ later)
+  | x :: rest => do (w, first) <- apply_input w x; do later <- run_from w rest; ret (first ++ later)
   end.
 
-Definition run h := run_from (new_world h) (happenings h).
+Definition run h := run_from (new_world h) (inputs h).
 Definition has_valid_tolerance h := 1 <= tolerance_setting h <= 1000000.
-Definition holds_in (property : moment -> bool) h := forallb property (value (run h)).
-(* The property holds at each moment of each history whose tolerance is valid. *)
+Definition holds_in (property : transition -> bool) h := forallb property (value (run h)).
+(* The property holds at each transition of each history whose tolerance is valid. *)
 Definition always property := forall h, has_valid_tolerance h -> holds_in property h = true.
 
-(* ---- Property 10 is about all moments of one send ---- *)
+(* ---- Property 10 is about all transitions of one send ---- *)
 
 Definition is_event_of id x := match x with Event send _ _ _ => send =? id | _ => false end.
 
-(* The moments of the events that the send with this id waits for. *)
-Fixpoint moments_of id w xs :=
+(* The transitions of the events that the send with this id waits for. *)
+Fixpoint transitions_of id w xs :=
   match xs with
   | [] => []
   | x :: rest =>
-    let (next, moments) := value (happen w x) in
-    (if is_event_of id x then filter fits moments else []) ++ moments_of id next rest
+    let (next, transitions) := value (apply_input w x) in
+    (if is_event_of id x then filter fits transitions else []) ++ transitions_of id next rest
   end.
 
-Definition for_every_send (property : list moment -> bool) :=
-  forall h id, has_valid_tolerance h -> property (moments_of id (new_world h) (happenings h)) = true.
+Definition for_every_send (property : list transition -> bool) :=
+  forall h id, has_valid_tolerance h -> property (transitions_of id (new_world h) (inputs h)) = true.

@@ -2,7 +2,7 @@
 From Sidestep Require Import Basics.
 
 Module R := AttemptResult.
-Notation failing l := ((l =? R.refused) || (l =? R.unreached) || (l =? R.failed)).
+Notation failing l := ((l =? R.connect_refused) || (l =? R.unreachable) || (l =? R.failed)).
 Notation failing_or_busy l := (failing l || (l =? R.busy)).
 Notation busy_lately i now := (negb (FaultItem.busy_at i =? -1) && (now - FaultItem.busy_at i <? 10000)).
 
@@ -20,49 +20,49 @@ Proof. intros. unfold silence. by_cases; safety. Qed.
 Definition in_range count (i : FaultItem.t) :=
   0 <= FaultItem.cost i <= FaultItem.latest i /\ FaultItem.latest i <= 2000000 /\ 0 <= FaultItem.selections i <= count /\
   -1 <= FaultItem.attempted_at i < time_end /\ -1 <= FaultItem.silent_since i < time_end /\ -1 <= FaultItem.busy_at i < time_end /\
-  0 <= FaultItem.declines i <= 8.
+  0 <= FaultItem.message_errors i <= 8.
 
-(* The members `last` and `latest` of a fault item agree with the latest result that the observer has noted. *)
+(* The members `last` and `latest` of a fault item agree with the latest result that the observer has recorded. *)
 Definition fits_last (r : result) l latest :=
   match r with
   | Untried => l = R.none /\ latest = 0
   | Stored least most => l = R.stored /\ 0 <= least /\ least <= latest <= most
-  | Unsafe least most => l = R.unsafe /\ 0 <= least /\ least + 500 <= latest <= most + 500
-  | Rejected => l = R.rejected \/ l = R.failed
+  | NotDurable least most => l = R.not_durable /\ 0 <= least /\ least + 500 <= latest <= most + 500
+  | SystemError => l = R.system_error \/ l = R.failed
   | Busy => l = R.busy
   | Failed => failing l = true
-  | GivenUp _ => l = R.unanswered
-  | Unknown => l <> R.stored /\ l <> R.unsafe
+  | Abandoned _ => l = R.unanswered
+  | Unknown => l <> R.stored /\ l <> R.not_durable
   end.
 
-(* The members `last`, `cost` and `latest` agree with the two latest results that the observer has noted. *)
+(* The members `last`, `cost` and `latest` agree with the two latest results that the observer has recorded. *)
 Definition fits_both (r before : result) l cost latest :=
   match r, before with
   | Stored least _, Stored other most => Z.min least other <= cost <= most
   | Stored _ _, Untried => cost = 0
-  | Busy, _ | Unsafe _ _, Unsafe _ _ => 500 <= cost
-  | Rejected, (Rejected | Failed) => l = R.failed
-  | Rejected, Stored least most => l = R.rejected /\ cost <= most /\ 0 <= least <= latest
-  | Rejected, Untried => l = R.rejected /\ cost = 0
-  | GivenUp silence, _ => silence <= cost
+  | Busy, _ | NotDurable _ _, NotDurable _ _ => 500 <= cost
+  | SystemError, (SystemError | Failed) => l = R.failed
+  | SystemError, Stored least most => l = R.system_error /\ cost <= most /\ 0 <= least <= latest
+  | SystemError, Untried => l = R.system_error /\ cost = 0
+  | Abandoned silence, _ => silence <= cost
   | _, _ => True
   end.
 
-(* A fault item is in range, and agrees with the observer's notes about its broker. *)
+(* A fault item is in range, and agrees with the ghost state of its broker. *)
 Definition item_ok count (i : FaultItem.t) (b : broker) :=
   in_range count i /\
-  (tried_at b = FaultItem.attempted_at i /\ tried_after b = FaultItem.selections i /\ asked_at b = FaultItem.silent_since i /\
+  (tried_at b = FaultItem.attempted_at i /\ tried_after b = FaultItem.selections i /\ unanswered_since b = FaultItem.silent_since i /\
    busy_at b = FaultItem.busy_at i) /\
   (failing (FaultItem.last i) = true -> 500 <= FaultItem.cost i) /\
-  declines b = FaultItem.declines i /\
+  message_errors b = FaultItem.message_errors i /\
   fits_last (last b) (FaultItem.last i) (FaultItem.latest i) /\
     fits_both (last b) (before b) (FaultItem.last i) (FaultItem.cost i) (FaultItem.latest i).
 
-(* A new fault item agrees with the notes about a new broker. *)
+(* A new fault item agrees with the ghost state of a new broker. *)
 Lemma new_item_ok count : 0 <= count -> item_ok count FaultItem.default new_broker.
 Proof. unfold item_ok, in_range. cbn. lia. Qed.
 
-(* A fault item still agrees with the notes after more selections. *)
+(* A fault item still agrees with the ghost state after more selections. *)
 Lemma item_ok_later count later i b : item_ok count i b -> count <= later -> item_ok later i b.
 Proof. intros [Range Rest] ?. split; [clear Rest; unfold in_range in *; lia|exact Rest]. Qed.
 
@@ -72,50 +72,50 @@ Ltac open_item :=
     destruct H as (Range & (? & ? & ? & ?) & Failing & ? & Last & Both); subst
   end.
 
-(* record_attempt() keeps the fault item in agreement with the notes. *)
+(* record_attempt() keeps the fault item in agreement with the ghost state. *)
 Lemma record_attempt_ok count i b time :
-  item_ok count i b -> is_time time -> gives (record_attempt i (Now.make time count)) (fun i => item_ok count i (note_start time count b)).
+  item_ok count i b -> is_time time -> ensures (record_attempt i (Now.make time count)) (fun i => item_ok count i (observe_start time count b)).
 Proof. intros. open_item. enter. execute; unfold item_ok, in_range; cbn; splits; auto; clear Failing; arithmetic. Qed.
 
-(* `result` is the rule's name for the feedback that the observer has noted. *)
+(* `result` is the rule's name for the feedback that the observer has recorded. *)
 Definition means feedback (a : attempt) now result :=
   match feedback with
   | Result (Stored least most) => result = R.stored /\ most = waited (since a) now /\ least = if stalled a then 0 else most
-  | Result (Unsafe least most) => result = R.unsafe /\ most = waited (since a) now /\ least = if stalled a then 0 else most
-  | Result Rejected => result = R.rejected
+  | Result (NotDurable least most) => result = R.not_durable /\ most = waited (since a) now /\ least = if stalled a then 0 else most
+  | Result SystemError => result = R.system_error
   | Result Busy => result = R.busy
-  | Result Failed => result = R.refused \/ result = R.unreached \/ result = R.failed
+  | Result Failed => result = R.connect_refused \/ result = R.unreachable \/ result = R.failed
   | Result _ => False
-  | Declined => result = R.declined
+  | MessageError => result = R.message_error
   | Unanswered => result = R.unanswered /\ stalled a = false
   | Nothing => result = R.neutral
   end.
 
-(* record_result() keeps the fault item in agreement with the notes, if it gets the result and the wait that the observer saw. *)
+(* record_result() keeps the fault item in agreement with the ghost state, if it gets the result and the wait that the observer saw. *)
 Lemma record_result_ok count i b feedback a now result wait :
   item_ok count i b ->
   is_time now ->
   means feedback a now result ->
-  (if stalled a then 0 else passed_since (since a) now) <= wait <= passed_since (since a) now ->
-  gives (record_result i result wait now) (fun i => item_ok count i (note_feedback feedback a now b)).
+  (if stalled a then 0 else elapsed_since (since a) now) <= wait <= elapsed_since (since a) now ->
+  ensures (record_result i result wait now) (fun i => item_ok count i (observe_feedback feedback a now b)).
 Proof.
   intros ? Now Means Wait. cbn in Wait.
   assert (stalled a = true /\ 0 <= wait <= Z.max (now - since a) 0 \/
           stalled a = false /\ wait = Z.max (now - since a) 0) as Held by (clear - Wait; arithmetic).
   clear Wait.
   open_item. pose proof (silent_for_range silent_since now).
-  destruct feedback as [[]| | |]; cbn in Means; try tauto; unpack; try destruct Means as [?|[?|?]]; subst; cbn [note_feedback].
+  destruct feedback as [[]| | |]; cbn in Means; try tauto; unpack; try destruct Means as [?|[?|?]]; subst; cbn [observe_feedback].
   all: try change (silence_of _ now) with (silent_for silent_since now).
   all: enter; execute; cbn; by_cases; try (exfalso; clear Failing; lia).
   all: unfold item_ok, in_range; cbn; splits; try assumption; try reflexivity; try arithmetic.
   all: destruct newer; cbn in *; try exact I; try clear Both; arithmetic.
 Qed.
 
-(* record_hand_over() keeps the fault item in agreement with the notes. *)
-Lemma record_hand_over_ok count i b now :
-  item_ok count i b -> is_time now -> gives (record_hand_over i now) (fun i => item_ok count i (note_hand_over b)).
+(* record_write() keeps the fault item in agreement with the ghost state. *)
+Lemma record_write_ok count i b now :
+  item_ok count i b -> is_time now -> ensures (record_write i now) (fun i => item_ok count i (observe_write b)).
 Proof.
-  intros. open_item. enter. execute; unfold item_ok, in_range, note_hand_over; destruct newer; cbn in *; splits; try assumption; try lia.
+  intros. open_item. enter. execute; unfold item_ok, in_range, observe_write; destruct newer; cbn in *; splits; try assumption; try lia.
 Qed.
 
 (* ---- Isolation ---- *)
@@ -125,7 +125,7 @@ Notation current i now := (Z.max (FaultItem.cost i) (silence_in i now)).
 Notation expected i now := (Z.max (FaultItem.latest i) (silence_in i now)).
 Notation is_threshold t := (t = time_end \/ 1 <= t <= 5000000).
 
-Notation is_baseline i := (negb (failing_or_busy (FaultItem.last i)) && (FaultItem.declines i <=? 0)).
+Notation is_baseline i := (negb (failing_or_busy (FaultItem.last i)) && (FaultItem.message_errors i <=? 0)).
 
 (* t is the threshold that this broker alone would set. `time_end` means that it sets none. *)
 Definition is_threshold_from i now tolerance t :=
@@ -138,7 +138,7 @@ Definition is_threshold_from i now tolerance t :=
    A broker that is not a baseline (ST-7) sets no threshold. *)
 Lemma threshold_from_spec count i now tolerance :
   in_range count i -> is_time now -> 1 <= tolerance <= 1000000 ->
-  gives (threshold_from i now tolerance) (is_threshold_from i now tolerance).
+  ensures (threshold_from i now tolerance) (is_threshold_from i now tolerance).
 Proof.
   unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since i) now).
   enter. execute; simplify; arithmetic.
@@ -147,7 +147,7 @@ Qed.
 (* is_steady() accepts only a broker that is a baseline, and was not busy within 10 s. *)
 Lemma is_steady_spec count i now tolerance :
   in_range count i -> is_time now -> 1 <= tolerance <= 1000000 ->
-  gives (is_steady i now tolerance) (fun steady => steady = true -> is_baseline i = true /\ busy_lately i now = false).
+  ensures (is_steady i now tolerance) (fun steady => steady = true -> is_baseline i = true /\ busy_lately i now = false).
 Proof.
   unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since i) now).
   enter. execute. simplify. lia.
@@ -159,11 +159,11 @@ Definition is_duration i t now d :=
   0 <= d <= longest_gap /\ (t = time_end \/ failing_or_busy (FaultItem.last i) = false /\ current i now <= t -> d = 0) /\
   (t <> time_end -> failing_or_busy (FaultItem.last i) = true -> 500 <= FaultItem.cost i -> short_gap <= d) /\
   (t <> time_end -> Z.max 500 (5 * t) <= current i now -> long_gap <= d) /\
-  (t <> time_end -> 4 * t <= current i now -> FaultItem.last i <> R.refused \/ FaultItem.silent_since i <> -1 ->
+  (t <> time_end -> 4 * t <= current i now -> FaultItem.last i <> R.connect_refused \/ FaultItem.silent_since i <> -1 ->
    Z.min (3 * current i now) longest_gap <= d).
 
 (* isolation() gives a duration within these bounds. *)
-Lemma isolation_spec count i t now : in_range count i -> is_time now -> is_threshold t -> gives (isolation i t now) (is_duration i t now).
+Lemma isolation_spec count i t now : in_range count i -> is_time now -> is_threshold t -> ensures (isolation i t now) (is_duration i t now).
 Proof.
   unfold in_range, is_duration. intros Range Now T. pose proof (silent_for_range (FaultItem.silent_since i) now).
   set (excess := current i now - if failing_or_busy (FaultItem.last i) then 0 else t).
@@ -187,8 +187,8 @@ Qed.
 (* is_isolated() holds until both the duration and its number of selections have passed since the latest attempt. *)
 Lemma is_isolated_spec count i t now :
   in_range count i -> is_time now -> count < i64_end -> is_threshold t ->
-  gives (is_isolated i t (Now.make now count)) (fun isolated => exists d, is_duration i t now d /\
-    isolated = negb (((FaultItem.attempted_at i =? -1) || (passed_since (FaultItem.attempted_at i) now >=? d)) &&
+  ensures (is_isolated i t (Now.make now count)) (fun isolated => exists d, is_duration i t now d /\
+    isolated = negb (((FaultItem.attempted_at i =? -1) || (elapsed_since (FaultItem.attempted_at i) now >=? d)) &&
                      (count - FaultItem.selections i >=? Z.quot d 1000))).
 Proof.
   intros Range Now Count T. destruct (isolation_spec count i t now Range Now T) as [Safe Duration]. unfold in_range in Range.
@@ -196,4 +196,4 @@ Proof.
 Qed.
 #[global] Arguments is_isolated : simpl never. #[global] Arguments threshold_from : simpl never.
 #[global] Arguments record_attempt : simpl never. #[global] Arguments record_result : simpl never.
-#[global] Arguments record_hand_over : simpl never.
+#[global] Arguments record_write : simpl never.

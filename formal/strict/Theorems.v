@@ -1,12 +1,12 @@
 (* What is proved about the C++ source of the rule. Properties.v has the exact wording, and docs/properties.md the numbering.
-   `always` means at every moment of every history (History.v): any number of topics, sends and events, up to 65,536 queues a list.
+   `always` means at every transition of every history (History.v): any number of topics, sends and events, up to 65,536 queues a list.
    A broker has its share if, in a list of n queues, fewer than n first attempts in a row pass over any one of its queues. *)
 From Sidestep Require Import Machine Source Producer Properties History.
-From Sidestep Require Turns Sends Histories Copies WholeSend.  (* not imported, so the proofs cannot change the meaning of a word *)
+From Sidestep Require Rotations Sends Histories Copies WholeSend.  (* not imported, so the proofs cannot change the meaning of a word *)
 
 Ltac by_induction := apply Histories.is_kept; intros m Kept; try (apply andb_true_iff; split; apply Kept); apply Kept.
-Ltac as_no_waste := apply Histories.is_kept; intros m Kept;
-  assert (Sends.wastes_nothing m = true) as [[? ?]%andb_prop ?]%andb_prop by apply Kept; assumption.
+Ltac by_efficiency := apply Histories.is_kept; intros m Kept;
+  assert (Sends.efficiency_properties m = true) as [[? ?]%andb_prop ?]%andb_prop by apply Kept; assumption.
 
 (* Property 1. A first attempt never chooses a broker that the rule counts as isolated.
    A retry does so only if each broker of the list is isolated or already tried. *)
@@ -77,19 +77,19 @@ Proof. by_induction. Qed.
 (* Property 4. Under the conditions of `tries_every_broker` and some more, a send waits only for a limited time before it hedges,
    if each untried broker has stored its latest message, with any status. *)
 Theorem any_stored_message_counts : always Properties.any_stored_message_counts.
-Proof. as_no_waste. Qed.
+Proof. by_efficiency. Qed.
 
 (* Property 7. A send hedges only after an unusually long wait, and never to a broker that is known to be about as slow. *)
 Theorem no_needless_hedge : always Properties.no_needless_hedge.
-Proof. as_no_waste. Qed.
+Proof. by_efficiency. Qed.
 
 (* Property 8. A send without an open attempt ends at once if no attempt is left, or an error was not transient.
    The one exception is a resend after the code 1500. *)
 Theorem hopeless_send_ends : always Properties.hopeless_send_ends.
-Proof. as_no_waste. Qed.
+Proof. by_efficiency. Qed.
 
 (* Property 10. If one of up to three brokers confirms within 25 ms, a send can only end as stored.
-   This holds under the strong conditions of `is_promising`: for example, no timer is late. *)
+   This holds under the strong conditions of `delivery_premises`: for example, no timer is late. *)
 Theorem stored_if_one_broker_is_fast : for_every_send Properties.stored_if_one_broker_is_fast.
 Proof. exact WholeSend.is_stored. Qed.
 
@@ -98,11 +98,11 @@ Proof. exact WholeSend.is_stored. Qed.
 Theorem no_undefined_behaviour : forall h, has_valid_tolerance h -> safe (run h).
 Proof. apply Histories.run_spec. Qed.
 
-(* seat_of(), with which the caller builds a turn, has no undefined behaviour for up to 65,536 brokers. *)
-Theorem seats_are_safe : forall i n, 0 <= i < n -> n <= 65536 -> safe (seat_of i n).
-Proof. apply Turns.seat_of_spec. Qed.
+(* broker_slot_of(), with which the caller builds a rotation, has no undefined behaviour for up to 65,536 brokers. *)
+Theorem slots_are_safe : forall i n, 0 <= i < n -> n <= 65536 -> safe (broker_slot_of i n).
+Proof. apply Rotations.broker_slot_of_spec. Qed.
 
-(* comes_before(), with which the caller sorts a turn, has no undefined behaviour for any two queues of a valid turn. *)
-Theorem order_is_safe : forall brokers t p q, is_turn brokers t = true -> 0 <= p < Turn.size t -> 0 <= q < Turn.size t ->
-  safe (comes_before t (get (Turn.entries t) p) (get (Turn.entries t) q)).
-Proof. intros brokers t p q Ok%Turns.is_turn_ok. apply (Turns.comes_before_safe Ok). Qed.
+(* comes_before(), with which the caller sorts a rotation, has no undefined behaviour for any two queues of a valid rotation. *)
+Theorem order_is_safe : forall brokers t p q, is_rotation brokers t = true -> 0 <= p < Rotation.size t -> 0 <= q < Rotation.size t ->
+  safe (comes_before t (get (Rotation.entries t) p) (get (Rotation.entries t) q)).
+Proof. intros brokers t p q Ok%Rotations.is_rotation_ok. apply (Rotations.comes_before_safe Ok). Qed.

@@ -1,4 +1,4 @@
-// Names for the codes in observations and results. The model has its own numbers, so that the tests
+// Names for the codes in outcomes and results. The model has its own numbers, so that the tests
 // notice a wrong number in the core.
 #pragma once
 

@@ -4,15 +4,15 @@
 
 #include <variant>
 
-#include "core/common/terms.h"
+#include "core/common/outcomes.h"
 #include "strategy_types.h"
 
 namespace sidestep::events {
 
-using core::Ending;
+using core::AttemptOutcome;
 using core::Millis;
-using core::ObservationKind;
 using core::RouteQueryFailure;
+using core::SendOutcome;
 
 struct Settings {
   Millis tolerance = 25;           ///< [ST-8]
@@ -46,7 +46,7 @@ struct Begin {
   Millis timeout = 3000;
   std::int32_t retries = 2;
   bool retry_not_ok = false;
-  Millis cap = 0;  ///< SendOptions::attempt_timeout
+  Millis attempt_timeout = 0;  ///< SendOptions::attempt_timeout
   std::optional<MessageQueue> queue{};
   bool blocking = true;
   bool queries_routes = false;  ///< if not, a topic without a route first gets an empty one
@@ -55,22 +55,23 @@ struct Begin {
 struct Report {
   std::int32_t slot = 0;
   std::int32_t attempt = 0;  ///< 0: the last one that is open
-  ObservationKind what = ObservationKind::response;
+  AttemptOutcome what = AttemptOutcome::response;
   std::int32_t code = 0;
 
   /// The call cancel(), which needs no open attempt.
-  bool is_cancel() const { return what == ObservationKind::cancelled && attempt == 0; }
+  bool is_cancel() const { return what == AttemptOutcome::cancelled && attempt == 0; }
 };
 struct Timer {
   std::int32_t slot = 0;
 };
 /// A route query has ended. If it has brought a route, SetRoute comes first.
-struct LookedUp {
+struct RouteQueried {
   std::int32_t slot = 0;
   std::optional<RouteQueryFailure> failure{};
 };
 
-using Event = std::variant<SetClock, SetRoute, SetCursor, Forget, Begin, Report, Timer, LookedUp>;
+using Event =
+    std::variant<SetClock, SetRoute, SetCursor, Forget, Begin, Report, Timer, RouteQueried>;
 
 // What a send does next. It needs a timer after `limit` [ST-26], and `refresh` asks for an early
 // refresh of the route [ST-30].
@@ -98,7 +99,7 @@ struct Waiting {
   bool operator==(const Waiting&) const = default;
 };
 struct Finished {
-  Ending ending = Ending::stored;
+  SendOutcome outcome = SendOutcome::stored;
   std::int32_t code = 0;
   std::int32_t attempts = 0;
   bool refresh = false;

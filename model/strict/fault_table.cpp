@@ -8,16 +8,16 @@ namespace sidestep::model::strict {
 
 namespace {
 
-constexpr std::int64_t kLongestSpan = 1000000;        // [ST-1]
+constexpr std::int64_t kMaxSpan = 1000000;            // [ST-1]
 constexpr std::int64_t kPenalty = 500;                // [ST-4]
-constexpr std::int32_t kDeclinesOfRefusal = 8;        // [ST-4]
+constexpr std::int32_t kMaxMessageErrors = 8;         // [ST-4]
 constexpr std::int64_t kBusyWindow = 10000;           // [ST-7]
-constexpr std::int64_t kLongestIsolation = 30000;     // [ST-9]
-constexpr std::int64_t kLongestAfterRefusal = 2000;   // [ST-9]
+constexpr std::int64_t kMaxIsolation = 30000;         // [ST-9]
+constexpr std::int64_t kMaxAfterRefusal = 2000;       // [ST-9]
 constexpr std::int64_t kDurationPerSelection = 1000;  // [ST-10]
 
 std::int64_t silence(const Producer& producer, const FaultItem& item) {
-  return item.silent_since ? std::min(producer.since(*item.silent_since), kLongestSpan) : 0;
+  return item.silent_since ? std::min(producer.since(*item.silent_since), kMaxSpan) : 0;
 }
 
 bool is_failing_or_busy(const Producer& producer, const std::string& broker) {
@@ -27,8 +27,8 @@ bool is_failing_or_busy(const Producer& producer, const std::string& broker) {
 /// [ST-7]
 bool is_steady(const Producer& producer, const std::string& broker) {
   const FaultItem item = item_of(producer, broker);
-  if (item.last != Result::stored && item.last != Result::unsafe) return false;
-  if (item.declines > 0 || was_busy(producer, broker)) return false;
+  if (item.last != Result::stored && item.last != Result::not_durable) return false;
+  if (item.message_errors > 0 || was_busy(producer, broker)) return false;
   return silence(producer, item) <= 2 * item.latest + producer.settings.tolerance;
 }
 
@@ -38,9 +38,9 @@ std::int64_t duration_of_isolation(const Producer& producer, const std::string& 
   const FaultItem item = item_of(producer, broker);
   const std::int64_t cost =
       current_cost(producer, broker) + (is_failing_or_busy(producer, broker) ? threshold : 0);
-  const bool only_refused = item.last == Result::refused && !item.silent_since;
+  const bool only_refused = item.last == Result::connect_refused && !item.silent_since;
   return std::clamp<std::int64_t>(cost * (cost - threshold) / threshold, 0,
-                                  only_refused ? kLongestAfterRefusal : kLongestIsolation);
+                                  only_refused ? kMaxAfterRefusal : kMaxIsolation);
 }
 
 }  // namespace
@@ -52,22 +52,22 @@ FaultItem item_of(const Producer& producer, const std::string& broker) {
 }
 
 /// [ST-2]
-Result result_of(ObservationKind what, std::int32_t code) {
+Result result_of(AttemptOutcome what, std::int32_t code) {
   switch (what) {
-    case ObservationKind::response: return code == kSuccess ? Result::stored : Result::unsafe;
-    case ObservationKind::broker_error:
-      if (code == kSystemError) return Result::rejected;
+    case AttemptOutcome::response: return code == kSuccess ? Result::stored : Result::not_durable;
+    case AttemptOutcome::broker_error:
+      if (code == kSystemError) return Result::system_error;
       if (code == kSystemBusy) return Result::busy;
-      return code == kServiceNotAvailable ? Result::failed : Result::declined;
-    case ObservationKind::connect_refused: return Result::refused;
-    case ObservationKind::connect_timed_out:
-    case ObservationKind::name_not_resolved:
-    case ObservationKind::send_failed: return Result::unreached;
-    case ObservationKind::undecodable:
-    case ObservationKind::closed_fresh: return Result::failed;
-    case ObservationKind::silent:
-    case ObservationKind::interrupted:
-    case ObservationKind::cancelled: return Result::unanswered;
+      return code == kServiceNotAvailable ? Result::failed : Result::message_error;
+    case AttemptOutcome::connect_refused: return Result::connect_refused;
+    case AttemptOutcome::connect_timed_out:
+    case AttemptOutcome::name_not_resolved:
+    case AttemptOutcome::send_failed: return Result::unreachable;
+    case AttemptOutcome::undecodable:
+    case AttemptOutcome::closed_fresh: return Result::failed;
+    case AttemptOutcome::timed_out:
+    case AttemptOutcome::interrupted:
+    case AttemptOutcome::cancelled: return Result::unanswered;
     default: return Result::neutral;
   }
 }
@@ -84,37 +84,37 @@ void record_start(Producer& producer, const std::string& broker, std::int64_t st
 void record_result(Producer& producer, const std::string& broker, Result result,
                    std::int64_t latency) {
   FaultItem& item = producer.items[broker];
-  latency = std::min(latency, kLongestSpan);
+  latency = std::min(latency, kMaxSpan);
   const std::int64_t ended_silence = silence(producer, item);
   // [ST-5]
   if (result == Result::unanswered && ended_silence < latency) return;
   item.silent_since.reset();
-  if (result == Result::rejected &&
-      (item.last == Result::rejected || is_failing(producer, broker))) {
+  if (result == Result::system_error &&
+      (item.last == Result::system_error || is_failing(producer, broker))) {
     result = Result::failed;
   }
-  if (result == Result::declined) {
-    item.declines = std::min(item.declines + 1, kDeclinesOfRefusal);
-    if (item.declines == kDeclinesOfRefusal) result = Result::refused;
+  if (result == Result::message_error) {
+    item.message_errors = std::min(item.message_errors + 1, kMaxMessageErrors);
+    if (item.message_errors == kMaxMessageErrors) result = Result::connect_refused;
   }
   const std::int64_t previous = item.latest;
   switch (result) {
     case Result::stored:
-    case Result::unsafe:
-      item.latest = latency + (result == Result::unsafe ? kPenalty : 0);
+    case Result::not_durable:
+      item.latest = latency + (result == Result::not_durable ? kPenalty : 0);
       item.cost = std::min(previous, item.latest);
-      item.declines = 0;
+      item.message_errors = 0;
       break;
     case Result::busy:
     case Result::failed:
-    case Result::unreached:
-    case Result::refused: item.cost = item.latest = latency + kPenalty; break;
-    case Result::rejected: break;
+    case Result::unreachable:
+    case Result::connect_refused: item.cost = item.latest = latency + kPenalty; break;
+    case Result::system_error: break;
     case Result::unanswered:
-      item.cost = std::min(item.cost + ended_silence, kLongestSpan);
+      item.cost = std::min(item.cost + ended_silence, kMaxSpan);
       item.latest = std::max(item.latest, item.cost);
       break;
-    case Result::declined:
+    case Result::message_error:
     case Result::neutral: return;
   }
   item.last = result;
@@ -122,10 +122,10 @@ void record_result(Producer& producer, const std::string& broker, Result result,
 }
 
 /// [ST-25]
-void record_hand_over(Producer& producer, const std::string& broker) {
+void record_write(Producer& producer, const std::string& broker) {
   FaultItem& item = producer.items[broker];
-  if (item.last != Result::refused && item.last != Result::unreached) return;
-  if (item.attempted_at && producer.since(*item.attempted_at) < kLongestIsolation) return;
+  if (item.last != Result::connect_refused && item.last != Result::unreachable) return;
+  if (item.attempted_at && producer.since(*item.attempted_at) < kMaxIsolation) return;
   item.last.reset();
   item.latest = item.cost = 0;
 }
@@ -134,7 +134,7 @@ void record_hand_over(Producer& producer, const std::string& broker) {
 
 bool is_failing(const Producer& producer, const std::string& broker) {
   const std::optional<Result> last = item_of(producer, broker).last;
-  return last == Result::failed || last == Result::refused || last == Result::unreached;
+  return last == Result::failed || last == Result::connect_refused || last == Result::unreachable;
 }
 
 bool was_busy(const Producer& producer, const std::string& broker) {
@@ -159,7 +159,8 @@ std::optional<std::int64_t> threshold_of(const Producer& producer,
       brokers, [&](const std::string& broker) { return is_steady(producer, broker); });
   std::vector<std::int64_t> costs;
   for (const std::string& broker : brokers) {
-    if (is_failing_or_busy(producer, broker) || item_of(producer, broker).declines > 0) continue;
+    if (is_failing_or_busy(producer, broker) || item_of(producer, broker).message_errors > 0)
+      continue;
     if (!was_busy(producer, broker))
       costs.push_back(expected_cost(producer, broker));
     else if (!one_is_steady)

@@ -37,7 +37,8 @@ Action perform(Producer& producer, const Begin& event) {
   const auto [send, is_new] = producer.sends.try_emplace(event.slot, Send{event, producer.now});
   if (!is_new) return NoAction{};
   if (!event.queries_routes) producer.topics[event.topic].has_route = true;
-  if (event.blocking && event.cap == 0) send->second.begin.cap = event.timeout;  // [ST-51]
+  if (event.blocking && event.attempt_timeout == 0)
+    send->second.begin.attempt_timeout = event.timeout;  // [ST-51]
   return start(producer, send->second);
 }
 

@@ -24,21 +24,21 @@ struct Topic {
 /// The result of an attempt [ST-2].
 enum class Result {
   stored,
-  unsafe,
-  rejected,
+  not_durable,
+  system_error,
   busy,
-  refused,
-  unreached,
+  connect_refused,
+  unreachable,
   failed,
   unanswered,
-  declined,
+  message_error,
   neutral
 };
 
 /// The fault item of one broker [ST-1].
 struct FaultItem {
   std::optional<Result> last;
-  std::int32_t declines = 0;
+  std::int32_t message_errors = 0;
   std::int64_t latest = 0;
   std::int64_t cost = 0;
   std::optional<std::int64_t> attempted_at;
@@ -54,7 +54,7 @@ enum class SendPhase { route, template_route, response, fresh_route, back_off };
 /// An attempt. Send::brokers has its broker.
 struct AttemptState {
   MessageQueue queue;
-  std::int64_t waits_since = 0;  ///< its start, or its latest hand-over [ST-22]
+  std::int64_t waits_since = 0;  ///< its start, or its latest write [ST-22]
   std::int64_t limit = 0;        ///< in ms [ST-21]
   bool tried_before = false;     ///< the send had tried this broker before [ST-25]
   bool open = true;
@@ -65,7 +65,7 @@ struct AttemptState {
 
 /// The error with which the send ends if there is no next attempt.
 struct LastError {
-  Ending ending = Ending::client_error;
+  SendOutcome outcome = SendOutcome::client_error;
   std::int32_t code = -1;
 };
 
@@ -82,9 +82,9 @@ struct Send {
   std::int64_t timer_at = 0;    ///< when the send needs a timer [ST-26]
   std::int64_t awake_at = 0;    ///< its latest timer event that was not late [ST-26]
   std::size_t failed_last = 0;  ///< the number of the attempt that failed last; 0: none
-  ObservationKind failure = ObservationKind::response;  ///< how this attempt failed
-  bool throttled = false;                               ///< this attempt was throttled [ST-37]
-  bool error_is_final = false;                          ///< [ST-28]
+  AttemptOutcome failure = AttemptOutcome::response;  ///< how this attempt failed
+  bool throttled = false;                             ///< this attempt was throttled [ST-37]
+  bool error_is_final = false;                        ///< [ST-28]
   std::vector<std::string> refused{};  ///< the brokers that have refused the message [ST-29]
   bool refresh_at_end = false;  ///< the finish asks for an early refresh of the route [ST-30]
   bool was_overdue = false;     ///< the newest open attempt has waited for its limit before [ST-30]
@@ -108,7 +108,7 @@ struct Producer {
   std::map<std::string, Topic> topics{};
   std::map<std::string, FaultItem> items{};  ///< the fault table, by broker
   std::int64_t selections = 0;               ///< how many selections were used [ST-15]
-  std::int64_t usual_wait = 0;               ///< [ST-36]
+  std::int64_t last_ack_latency = 0;         ///< [ST-36]
   std::map<std::int32_t, Send> sends{};      ///< the open ones, by slot
 
   /// The time in ms since a moment. It is 0 if the clock was set back meanwhile [ST-1].
@@ -121,11 +121,11 @@ Action step(Producer& producer, const Event& event);
 // ---- fault_table.cpp ----
 /// The fault item of the broker, or a new one.
 FaultItem item_of(const Producer& producer, const std::string& broker);
-Result result_of(ObservationKind what, std::int32_t code);
+Result result_of(AttemptOutcome what, std::int32_t code);
 void record_start(Producer& producer, const std::string& broker, std::int64_t started);
 void record_result(Producer& producer, const std::string& broker, Result result,
                    std::int64_t latency);
-void record_hand_over(Producer& producer, const std::string& broker);
+void record_write(Producer& producer, const std::string& broker);
 bool is_failing(const Producer& producer, const std::string& broker);
 bool was_busy(const Producer& producer, const std::string& broker);
 std::int64_t current_cost(const Producer& producer, const std::string& broker);
@@ -146,8 +146,8 @@ std::vector<std::string> brokers_in(const Topic& topic);
 std::size_t last_attempt_at(const std::vector<std::string>& tried, const std::string& broker);
 struct Choice {
   MessageQueue queue;
-  std::string broker;           ///< the owner of the queue
-  std::int32_t next_place = 0;  ///< the place after the queue in the turn
+  std::string broker;              ///< the owner of the queue
+  std::int32_t next_position = 0;  ///< the position after the queue in the rotation
 };
 /// Chooses a queue, but does not use it yet. Returns nullopt if there is no candidate.
 std::optional<Choice> select(Producer& producer, Topic& topic, const Send& send,
@@ -156,8 +156,8 @@ void use_choice(Producer& producer, Topic& topic, const Choice& choice);
 
 // ---- send.cpp ----
 Action start(Producer& producer, Send& send);
-Action resume(Producer& producer, Send& send, const LookedUp& response);
-Action resume(Producer& producer, Send& send, const Report& seen);
+Action resume(Producer& producer, Send& send, const RouteQueried& response);
+Action resume(Producer& producer, Send& send, const Report& report);
 Action resume(Producer& producer, Send& send, const Timer&);
 
 }  // namespace sidestep::model::strict

@@ -9,8 +9,8 @@ namespace sidestep::model::strict {
 
 namespace {
 
-bool is_code(ObservationKind what, std::int32_t code, std::initializer_list<std::int32_t> codes) {
-  return what == ObservationKind::broker_error &&
+bool is_code(AttemptOutcome what, std::int32_t code, std::initializer_list<std::int32_t> codes) {
+  return what == AttemptOutcome::broker_error &&
          std::find(codes.begin(), codes.end(), code) != codes.end();
 }
 
@@ -23,30 +23,32 @@ std::int64_t attempts_allowed(const Begin& begin) {
 
 /// [ST-20]
 std::int64_t attempt_timeout_of(const Begin& begin) {
-  return std::max<std::int64_t>(
-      10, begin.cap > 0 ? begin.cap : begin.timeout / attempts_allowed(begin));
+  return std::max<std::int64_t>(10, begin.attempt_timeout > 0
+                                        ? begin.attempt_timeout
+                                        : begin.timeout / attempts_allowed(begin));
 }
 
 /// [ST-35]
-LastError error_of(ObservationKind what, std::int32_t code) {
+LastError error_of(AttemptOutcome what, std::int32_t code) {
   switch (what) {
-    case ObservationKind::broker_error: return {Ending::broker_error, code};
-    case ObservationKind::no_time: return {Ending::call_timeout, 0};
-    case ObservationKind::connect_refused:
-    case ObservationKind::connect_timed_out:
-    case ObservationKind::name_not_resolved: return {Ending::client_error, kClientConnectFailed};
-    case ObservationKind::silent: return {Ending::client_error, kClientTimeout};
-    case ObservationKind::no_address:
-    case ObservationKind::bad_argument:
-    case ObservationKind::flow_control: return {Ending::client_error, kClientBrokerNotExist};
-    default: return {Ending::client_error, -1};
+    case AttemptOutcome::broker_error: return {SendOutcome::broker_error, code};
+    case AttemptOutcome::deadline_exceeded: return {SendOutcome::call_timeout, 0};
+    case AttemptOutcome::connect_refused:
+    case AttemptOutcome::connect_timed_out:
+    case AttemptOutcome::name_not_resolved:
+      return {SendOutcome::client_error, kClientConnectFailed};
+    case AttemptOutcome::timed_out: return {SendOutcome::client_error, kClientTimeout};
+    case AttemptOutcome::no_address:
+    case AttemptOutcome::bad_argument:
+    case AttemptOutcome::flow_control: return {SendOutcome::client_error, kClientBrokerNotExist};
+    default: return {SendOutcome::client_error, -1};
   }
 }
 
 /// [ST-28]
-bool is_final(ObservationKind what, std::int32_t code, bool named) {
-  if (what == ObservationKind::bad_argument || what == ObservationKind::flow_control) return true;
-  if (what != ObservationKind::broker_error) return false;
+bool is_final(AttemptOutcome what, std::int32_t code, bool named) {
+  if (what == AttemptOutcome::bad_argument || what == AttemptOutcome::flow_control) return true;
+  if (what != AttemptOutcome::broker_error) return false;
   if (named && (code == kNoBuyerId || code == kNotInCurrentUnit)) return true;
   return !is_code(what, code,
                   {kSystemError, kSystemBusy, kServiceNotAvailable, kNoPermission, kTopicNotExist,
@@ -54,43 +56,43 @@ bool is_final(ObservationKind what, std::int32_t code, bool named) {
                    kNotLeaderForQueue, kGoAway});
 }
 
-std::optional<Ending> ending_if_aborted(ObservationKind what) {
-  if (what == ObservationKind::interrupted) return Ending::interrupted;
-  if (what == ObservationKind::cancelled) return Ending::cancelled;
+std::optional<SendOutcome> outcome_if_aborted(AttemptOutcome what) {
+  if (what == AttemptOutcome::interrupted) return SendOutcome::interrupted;
+  if (what == AttemptOutcome::cancelled) return SendOutcome::cancelled;
   return std::nullopt;
 }
 
-bool is_go_away(ObservationKind what, std::int32_t code) { return is_code(what, code, {kGoAway}); }
+bool is_go_away(AttemptOutcome what, std::int32_t code) { return is_code(what, code, {kGoAway}); }
 
 /// [ST-29]
-bool refuses_message(ObservationKind what, std::int32_t code) {
-  return what == ObservationKind::no_address ||
+bool refuses_message(AttemptOutcome what, std::int32_t code) {
+  return what == AttemptOutcome::no_address ||
          is_code(what, code, {kNoPermission, kTopicNotExist, kNoBuyerId, kNotInCurrentUnit});
 }
 
 /// [ST-31]
-bool suggests_stale_route(ObservationKind what, std::int32_t code) {
-  return what == ObservationKind::no_address ||
+bool suggests_stale_route(AttemptOutcome what, std::int32_t code) {
+  return what == AttemptOutcome::no_address ||
          is_code(what, code,
                  {kSystemError, kSystemBusy, kServiceNotAvailable, kNoPermission, kTopicNotExist,
                   kInvalidParameter, kNotLeaderForQueue});
 }
 
 /// [ST-37]
-bool is_throttled(const Begin& begin, ObservationKind what, std::int32_t code) {
+bool is_throttled(const Begin& begin, AttemptOutcome what, std::int32_t code) {
   return begin.retry_until_timeout &&
          is_code(what, code, {kSystemBusy, kServiceNotAvailable, kFlowControl});
 }
 
-bool is_connect_failure(ObservationKind what) {
-  return what == ObservationKind::connect_refused || what == ObservationKind::connect_timed_out ||
-         what == ObservationKind::name_not_resolved;
+bool is_connect_failure(AttemptOutcome what) {
+  return what == AttemptOutcome::connect_refused || what == AttemptOutcome::connect_timed_out ||
+         what == AttemptOutcome::name_not_resolved;
 }
 
 /// [ST-19]
-bool reached_no_broker(ObservationKind what) {
-  return is_connect_failure(what) || what == ObservationKind::no_address ||
-         what == ObservationKind::no_time;
+bool reached_no_broker(AttemptOutcome what) {
+  return is_connect_failure(what) || what == AttemptOutcome::no_address ||
+         what == AttemptOutcome::deadline_exceeded;
 }
 
 }  // namespace sidestep::model::strict

@@ -1,4 +1,4 @@
-// The send of `strict` (spec/strict/send.md). retry.cpp says what an observation means for
+// The send of `strict` (spec/strict/send.md). retry.cpp says what an outcome means for
 // the send.
 #include <algorithm>
 #include <utility>
@@ -11,9 +11,9 @@ namespace sidestep::model::strict {
 
 namespace {
 
-constexpr std::int64_t kLeastTime = 10;              // [ST-18]
-constexpr std::int64_t kLatestEvent = 100;           // [ST-26]
-constexpr std::int64_t kLongestUsualWait = 1000000;  // [ST-36]
+constexpr std::int64_t kMinRemaining = 10;            // [ST-18]
+constexpr std::int64_t kLateTimer = 100;              // [ST-26]
+constexpr std::int64_t kMaxLastAckLatency = 1000000;  // [ST-36]
 
 // ---- Time and attempts ----
 
@@ -46,7 +46,7 @@ std::int64_t attempts_left(const Send& send) {
 
 bool can_start_attempt(const Producer& producer, const Send& send) {
   if (send.named() && newest_open(producer, send) != nullptr) return false;  // [ST-24]
-  return left(producer, send) >= kLeastTime && attempts_left(send) > 0 && !send.error_is_final;
+  return left(producer, send) >= kMinRemaining && attempts_left(send) > 0 && !send.error_is_final;
 }
 
 /// [ST-26] Returns the limit of an action. No wait outlasts the timeout.
@@ -57,8 +57,8 @@ std::int64_t set_timer(const Producer& producer, Send& send, std::int64_t ms) {
 }
 
 /// [ST-26]
-void notice_hold_up(Producer& producer, Send& send) {
-  if (producer.now - send.timer_at <= kLatestEvent) return;
+void detect_stall(Producer& producer, Send& send) {
+  if (producer.now - send.timer_at <= kLateTimer) return;
   for (AttemptState& attempt : send.attempts) {
     attempt.stalled = true;
   }
@@ -69,7 +69,7 @@ void close_attempt(Producer& producer, Send& send, std::size_t number, Result re
   AttemptState& attempt = send.attempts[number - 1];
   const std::string& broker = send.brokers[number - 1];
   attempt.open = false;
-  if (result == Result::rejected && attempt.tried_before) result = Result::neutral;
+  if (result == Result::system_error && attempt.tried_before) result = Result::neutral;
   if (result == Result::unanswered && attempt.stalled) result = Result::neutral;  // [ST-26]
   if (send.begin.oneway) {
     if (result == Result::neutral) return;
@@ -80,28 +80,28 @@ void close_attempt(Producer& producer, Send& send, std::size_t number, Result re
   const auto witnessed = std::clamp<std::int64_t>(send.awake_at - attempt.waits_since, 0, wait);
   record_result(producer, broker, result, attempt.stalled ? witnessed : wait);
   // [ST-36]
-  if (result == Result::stored || result == Result::unsafe)
-    producer.usual_wait = attempt.stalled ? 0 : std::min(wait, kLongestUsualWait);
+  if (result == Result::stored || result == Result::not_durable)
+    producer.last_ack_latency = attempt.stalled ? 0 : std::min(wait, kMaxLastAckLatency);
 }
 
 // ---- Actions ----
 
 /// [ST-16]
-Action finish(Producer& producer, const Send& send, Ending ending, std::int32_t code) {
-  const Finished finished{ending, code, send.made(), send.refresh || send.refresh_at_end};
+Action finish(Producer& producer, const Send& send, SendOutcome outcome, std::int32_t code) {
+  const Finished finished{outcome, code, send.made(), send.refresh || send.refresh_at_end};
   producer.sends.erase(producer.sends.find(send.begin.slot));
   return finished;
 }
 
 /// [ST-27] A store status takes precedence over any error.
-Action finish_unless_stored(Producer& producer, const Send& send, Ending ending,
+Action finish_unless_stored(Producer& producer, const Send& send, SendOutcome outcome,
                             std::int32_t code) {
-  if (send.stored_status) return finish(producer, send, Ending::stored, *send.stored_status);
-  return finish(producer, send, ending, code);
+  if (send.stored_status) return finish(producer, send, SendOutcome::stored, *send.stored_status);
+  return finish(producer, send, outcome, code);
 }
 
 /// [ST-25]
-void give_up_open_attempts(Producer& producer, Send& send) {
+void abandon_open_attempts(Producer& producer, Send& send) {
   for (std::size_t number = 1; number <= send.attempts.size(); ++number) {
     if (send.attempts[number - 1].open) close_attempt(producer, send, number, Result::unanswered);
   }
@@ -109,15 +109,16 @@ void give_up_open_attempts(Producer& producer, Send& send) {
 
 /// [ST-35]
 Action fail(Producer& producer, Send& send) {
-  if (send.made() == 0) return finish(producer, send, Ending::call_timeout, 0);  // [ST-18]
+  if (send.made() == 0) return finish(producer, send, SendOutcome::call_timeout, 0);  // [ST-18]
   const bool unanswered = newest_open(producer, send) != nullptr && !send.error_is_final;
-  const LastError error = unanswered ? error_of(ObservationKind::silent, 0) : send.error;
+  const LastError error = unanswered ? error_of(AttemptOutcome::timed_out, 0) : send.error;
   // [ST-36]
-  const bool ends_with_client_error = error.ending == Ending::client_error && !send.stored_status;
+  const bool ends_with_client_error =
+      error.outcome == SendOutcome::client_error && !send.stored_status;
   if (newest_open(producer, send) != nullptr && ends_with_client_error)
-    producer.usual_wait = std::min(send.begin.timeout, kLongestUsualWait);
-  give_up_open_attempts(producer, send);
-  return finish_unless_stored(producer, send, error.ending, error.code);
+    producer.last_ack_latency = std::min(send.begin.timeout, kMaxLastAckLatency);
+  abandon_open_attempts(producer, send);
+  return finish_unless_stored(producer, send, error.outcome, error.code);
 }
 
 Action wait_for(const Producer& producer, Send& send, std::int64_t ms) {
@@ -127,7 +128,7 @@ Action wait_for(const Producer& producer, Send& send, std::int64_t ms) {
 Action attempt_at(Producer& producer, Send& send, const MessageQueue& queue,
                   const std::string& broker) {
   // [ST-21]
-  const bool shrinks = send.made() > 0 && send.begin.cap < send.begin.timeout;
+  const bool shrinks = send.made() > 0 && send.begin.attempt_timeout < send.begin.timeout;
   const std::int64_t share = shrinks ? 3 * left(producer, send) / 4 : left(producer, send);
   const std::int64_t limit =
       set_timer(producer, send, std::min(attempt_timeout_of(send.begin), share));
@@ -141,19 +142,19 @@ Action attempt_at(Producer& producer, Send& send, const MessageQueue& queue,
 
 /// [ST-18] How long a route query before the first attempt may still take, in ms.
 std::int64_t time_for_first_route(const Producer& producer, const Send& send) {
-  return left(producer, send) - (kLeastTime - 1);
+  return left(producer, send) - (kMinRemaining - 1);
 }
 
 /// [ST-53]
 Action query_route(Producer& producer, Send& send, RouteQuery query) {
   if (send.begin.queries_routes) return query;
   send.refresh = true;
-  return resume(producer, send, LookedUp{send.begin.slot, RouteQueryFailure::connect_failed});
+  return resume(producer, send, RouteQueried{send.begin.slot, RouteQueryFailure::connect_failed});
 }
 
 /// [ST-17]
 Action query_first_route(Producer& producer, Send& send, SendPhase phase) {
-  if (left(producer, send) < kLeastTime) return fail(producer, send);
+  if (left(producer, send) < kMinRemaining) return fail(producer, send);
   send.phase = phase;
   const bool from_template = phase == SendPhase::template_route;
   return query_route(
@@ -199,7 +200,7 @@ Action back_off(Producer& producer, Send& send) {
 /// [ST-23]
 Action select_again_later(Producer& producer, Send& send) {
   const std::int64_t tenth = std::min(attempt_timeout_of(send.begin), left(producer, send)) / 10;
-  return wait_for(producer, send, std::max(tenth, kLeastTime));
+  return wait_for(producer, send, std::max(tenth, kMinRemaining));
 }
 
 // ---- The steps after an event ----
@@ -210,7 +211,7 @@ const std::string& broker_of(const Send& send, const AttemptState& attempt) {
 
 /// [ST-23]
 bool is_due(const FaultItem& awaited, std::int64_t wait, std::int64_t margin) {
-  if (awaited.last != Result::stored && awaited.last != Result::unsafe) return false;
+  if (awaited.last != Result::stored && awaited.last != Result::not_durable) return false;
   return awaited.latest - margin <= wait && wait <= awaited.latest + margin;
 }
 
@@ -218,7 +219,7 @@ bool is_due(const FaultItem& awaited, std::int64_t wait, std::int64_t margin) {
 bool hangs(const Producer& producer, const Send& send, const AttemptState& attempt) {
   const std::string& broker = broker_of(send, attempt);
   const std::optional<Result> last = item_of(producer, broker).last;
-  if (last == Result::stored || last == Result::unsafe) return false;
+  if (last == Result::stored || last == Result::not_durable) return false;
   return expected_cost(producer, broker) >=
          2 * std::min(attempt_timeout_of(send.begin), left(producer, send));
 }
@@ -228,7 +229,7 @@ bool is_much_faster(const Producer& producer, const Send& send, const std::strin
                     const AttemptState& open) {
   const std::int64_t wait = wait_of(producer, open);
   const FaultItem item = item_of(producer, broker);
-  if (wait <= 2 * producer.usual_wait + producer.settings.tolerance) return false;
+  if (wait <= 2 * producer.last_ack_latency + producer.settings.tolerance) return false;
   const auto was_attempted_within = [&](std::int64_t span) {
     return item.attempted_at && producer.now - *item.attempted_at < span;
   };
@@ -240,7 +241,7 @@ bool is_much_faster(const Producer& producer, const Send& send, const std::strin
   const bool due =
       is_due(item_of(producer, broker_of(send, open)), wait, expected_cost(producer, broker));
   if (!is_late) return was_fast && was_attempted_within(2 * wait) && !is_spared && !due;
-  const bool is_known = item.last == Result::stored || item.last == Result::unsafe ||
+  const bool is_known = item.last == Result::stored || item.last == Result::not_durable ||
                         item.silent_since || was_attempted_within(wait);
   return was_fast || !is_known;
 }
@@ -250,7 +251,7 @@ bool waits_for_backlog(const Producer& producer, const Send& send, const std::st
                        const AttemptState& open) {
   const std::int64_t wait = wait_of(producer, open), tolerance = producer.settings.tolerance;
   const FaultItem awaited = item_of(producer, broker_of(send, open));
-  if (awaited.last != Result::stored && awaited.last != Result::unsafe) return false;
+  if (awaited.last != Result::stored && awaited.last != Result::not_durable) return false;
   if (wait > 2 * awaited.latest + tolerance || 2 * wait >= left(producer, send)) return false;
   return expected_cost(producer, broker) > tolerance || was_busy(producer, broker);
 }
@@ -261,10 +262,10 @@ std::optional<Action> delay_before_attempt(Producer& producer, Send& send,
                                            std::size_t last_attempt) {
   if (send.failed_last == 0) return std::nullopt;
   const bool failed_last = last_attempt == send.failed_last;
-  const bool doubts_route =
-      send.error.ending == Ending::broker_error && send.error.code != kSystemBusy;
+  const bool suspects_stale_route =
+      send.error.outcome == SendOutcome::broker_error && send.error.code != kSystemBusy;
   if (send.route_is_stale && failed_last) return query_fresh_route(producer, send);
-  if (send.route_is_stale && attempts_left(send) == 1 && doubts_route)
+  if (send.route_is_stale && attempts_left(send) == 1 && suspects_stale_route)
     return query_fresh_route(producer, send);
   if (send.throttled && last_attempt > 0) {  // [ST-37]
     const std::int64_t reserve = std::min(attempt_timeout_of(send.begin), send.begin.timeout / 3);
@@ -274,8 +275,7 @@ std::optional<Action> delay_before_attempt(Producer& producer, Send& send,
       return back_off(producer, send);
   }
   if (last_attempt <= send.attempts_before_back_off) return std::nullopt;
-  if (failed_last && send.failure != ObservationKind::closed_reused)
-    return back_off(producer, send);
+  if (failed_last && send.failure != AttemptOutcome::closed_reused) return back_off(producer, send);
   if (!failed_last && reached_no_broker(send.failure)) return back_off(producer, send);
   return std::nullopt;
 }
@@ -332,11 +332,11 @@ Action continue_send(Producer& producer, Send& send) {
 
 // ---- Results ----
 
-/// The number of the open attempt that an observation is about; 0: there is none.
-std::size_t observed_attempt(const Send& send, const Report& seen) {
+/// The number of the open attempt that an outcome is about; 0: there is none.
+std::size_t observed_attempt(const Send& send, const Report& report) {
   for (std::size_t number = send.attempts.size(); number > 0; --number) {
     if (send.attempts[number - 1].open &&
-        (seen.attempt == 0 || std::cmp_equal(seen.attempt, number)))
+        (report.attempt == 0 || std::cmp_equal(report.attempt, number)))
       return number;
   }
   return 0;
@@ -353,7 +353,7 @@ Action repeat(Producer& producer, Send& send, std::size_t number) {
   return repetition;
 }
 
-void remember_failure(Send& send, std::size_t number, ObservationKind what, std::int32_t code) {
+void remember_failure(Send& send, std::size_t number, AttemptOutcome what, std::int32_t code) {
   send.failed_last = number;
   send.failure = what;
   send.throttled = is_throttled(send.begin, what, code);
@@ -364,27 +364,27 @@ void remember_failure(Send& send, std::size_t number, ObservationKind what, std:
   if (suggests_stale_route(what, code)) {
     send.route_is_stale = true;  // [ST-31]
     const bool can_wait =
-        what == ObservationKind::broker_error && (code == kSystemError || code == kSystemBusy);
+        what == AttemptOutcome::broker_error && (code == kSystemError || code == kSystemBusy);
     (can_wait ? send.refresh_at_end : send.refresh) = true;  // [ST-30]
   }
-  if (what == ObservationKind::response) send.stored_status = code;      // [ST-27]
-  if (what == ObservationKind::response || send.error_is_final) return;  // [ST-28]
+  if (what == AttemptOutcome::response) send.stored_status = code;      // [ST-27]
+  if (what == AttemptOutcome::response || send.error_is_final) return;  // [ST-28]
   send.error = error_of(what, code);
   send.error_is_final = is_final(what, code, send.named());
 }
 
 /// [ST-52]
-bool is_overrun(const Producer& producer, const Send& send, const Report& seen) {
+bool is_overrun(const Producer& producer, const Send& send, const Report& report) {
   return send.begin.blocking && left(producer, send) <= 0 &&
          std::ranges::count(send.attempts, true, &AttemptState::open) == 1 &&
-         (seen.what == ObservationKind::response || seen.what == ObservationKind::silent);
+         (report.what == AttemptOutcome::response || report.what == AttemptOutcome::timed_out);
 }
 
-Action end_after_overrun(Producer& producer, Send& send, std::size_t number, const Report& seen) {
+Action end_after_overrun(Producer& producer, Send& send, std::size_t number, const Report& report) {
   const std::int64_t now = std::exchange(producer.now, std::min(producer.now, send.timer_at));
-  close_attempt(producer, send, number, result_of(seen.what, seen.code));
+  close_attempt(producer, send, number, result_of(report.what, report.code));
   producer.now = now;
-  remember_failure(send, number, seen.what, seen.code);
+  remember_failure(send, number, report.what, report.code);
   return fail(producer, send);  // a store status takes precedence
 }
 
@@ -406,10 +406,10 @@ Action start(Producer& producer, Send& send) {
   return query_first_route(producer, send, SendPhase::route);
 }
 
-Action resume(Producer& producer, Send& send, const LookedUp& response) {
+Action resume(Producer& producer, Send& send, const RouteQueried& response) {
   if (!send.waits_for_route()) return NoAction{};
   follow_named_queue(producer, send);
-  notice_hold_up(producer, send);
+  detect_stall(producer, send);
   const bool has_queues = !response.failure && has_list(producer, send);
   if (send.phase == SendPhase::fresh_route) {
     if (has_queues) send.refused.clear();  // [ST-29]
@@ -421,48 +421,48 @@ Action resume(Producer& producer, Send& send, const LookedUp& response) {
     return query_first_route(producer, send, SendPhase::template_route);
   const std::int32_t code =
       response.failure == RouteQueryFailure::no_name_server ? kClientNoNameServer : kClientNoRoute;
-  return finish(producer, send, Ending::client_error, code);  // [ST-17]
+  return finish(producer, send, SendOutcome::client_error, code);  // [ST-17]
 }
 
-Action resume(Producer& producer, Send& send, const Report& seen) {
-  const std::size_t number = observed_attempt(send, seen);
-  const std::optional<Ending> aborted = ending_if_aborted(seen.what);
-  if (number == 0 && !seen.is_cancel()) return NoAction{};  // [ST-50]
-  if (is_overrun(producer, send, seen)) return end_after_overrun(producer, send, number, seen);
+Action resume(Producer& producer, Send& send, const Report& report) {
+  const std::size_t number = observed_attempt(send, report);
+  const std::optional<SendOutcome> aborted = outcome_if_aborted(report.what);
+  if (number == 0 && !report.is_cancel()) return NoAction{};  // [ST-50]
+  if (is_overrun(producer, send, report)) return end_after_overrun(producer, send, number, report);
   follow_named_queue(producer, send);
-  notice_hold_up(producer, send);
+  detect_stall(producer, send);
   if (aborted) {  // [ST-34]
-    give_up_open_attempts(producer, send);
+    abandon_open_attempts(producer, send);
     return finish_unless_stored(producer, send, *aborted, 0);
   }
-  if (seen.what == ObservationKind::handed_off) {  // [ST-22]
+  if (report.what == AttemptOutcome::written) {  // [ST-22]
     if (send.begin.oneway) {
-      record_hand_over(producer, send.brokers[number - 1]);
-      return finish(producer, send, Ending::handed_over, 0);
+      record_write(producer, send.brokers[number - 1]);
+      return finish(producer, send, SendOutcome::written, 0);
     }
     send.attempts[number - 1].waits_since = producer.now;
     return continue_send(producer, send);
   }
-  close_attempt(producer, send, number, result_of(seen.what, seen.code));
+  close_attempt(producer, send, number, result_of(report.what, report.code));
   // [ST-27]
-  if (seen.what == ObservationKind::response &&
-      (seen.code == kSuccess || !send.begin.retry_not_ok)) {
-    give_up_open_attempts(producer, send);
-    return finish(producer, send, Ending::stored, seen.code);
+  if (report.what == AttemptOutcome::response &&
+      (report.code == kSuccess || !send.begin.retry_not_ok)) {
+    abandon_open_attempts(producer, send);
+    return finish(producer, send, SendOutcome::stored, report.code);
   }
   const bool may_repeat = !send.attempts[number - 1].is_repetition && !send.error_is_final &&
-                          left(producer, send) >= kLeastTime;
-  if (is_go_away(seen.what, seen.code) && may_repeat) return repeat(producer, send, number);
-  remember_failure(send, number, seen.what, seen.code);
+                          left(producer, send) >= kMinRemaining;
+  if (is_go_away(report.what, report.code) && may_repeat) return repeat(producer, send, number);
+  remember_failure(send, number, report.what, report.code);
   return continue_send(producer, send);
 }
 
 Action resume(Producer& producer, Send& send, const Timer&) {
   follow_named_queue(producer, send);
-  notice_hold_up(producer, send);
-  if (producer.now - send.timer_at <= kLatestEvent) send.awake_at = producer.now;  // [ST-26]
+  detect_stall(producer, send);
+  if (producer.now - send.timer_at <= kLateTimer) send.awake_at = producer.now;  // [ST-26]
   if (send.made() > 0) return continue_send(producer, send);
-  return left(producer, send) < kLeastTime
+  return left(producer, send) < kMinRemaining
              ? fail(producer, send)
              : wait_for(producer, send, time_for_first_route(producer, send));
 }

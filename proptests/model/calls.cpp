@@ -16,7 +16,7 @@ Step waiting_step(const model::Send& send) {
 }  // namespace
 
 ModelProducer::ModelProducer(model::Behaviour behaviour, std::int32_t first_number)
-    : strategy{behaviour, true, {}, lot_of},
+    : strategy{behaviour, true, {}, tie_breaker_of},
       versions{model::Topic(Route{}), model::Topic(Route{})},
       current{0, 1} {
   for (model::Thread thread = 0; thread < model::Thread{kThreads}; ++thread)
@@ -67,16 +67,16 @@ std::string ModelProducer::apply(const Call& call) {
     case Call::timer: {
       const model::Send& send = sends.at(call.thread).send;
       if (strategy.now < deadline_of(send)) return describe(waiting_step(send));
-      return report(call.thread, ObservationKind::silent, 0);  // [SL-25]
+      return report(call.thread, AttemptOutcome::timed_out, 0);  // [SL-25]
     }
     case Call::bad_argument: break;
   }
   return "";
 }
 
-std::string ModelProducer::report(std::size_t thread, ObservationKind what, std::int32_t code) {
+std::string ModelProducer::report(std::size_t thread, AttemptOutcome what, std::int32_t code) {
   auto& [send, version, oneway] = sends.at(thread);
-  if (what == ObservationKind::handed_off && !oneway) return describe(waiting_step(send));
+  if (what == AttemptOutcome::written && !oneway) return describe(waiting_step(send));
   send.report(strategy, versions[version], what, code);
   return next_step(thread);
 }
@@ -85,7 +85,7 @@ std::string ModelProducer::next_step(std::size_t thread) {
   const model::Send& send = sends.at(thread).send;
   Step step = waiting_step(send);
   if (send.end) {
-    step.end = {send.end->ending, send.end->code, send.attempt.number};
+    step.end = {send.end->outcome, send.end->code, send.attempt.number};
     sends.erase(thread);
   } else {
     step.queue = public_queue(send.attempt.queue);

@@ -12,7 +12,7 @@ inline constexpr std::size_t kTopics = 2, kThreads = 3;
 inline const std::vector<std::string> kBrokers = {"d", "a", "broker with a long name", "c", "b"};
 
 /// Any fixed order of the names serves as the shuffle.
-inline std::uint32_t lot_of(std::string_view broker) {
+inline std::uint32_t tie_breaker_of(std::string_view broker) {
   return static_cast<std::uint32_t>(std::hash<std::string_view>()(broker));
 }
 
@@ -43,7 +43,7 @@ struct Call {
   Route route{};
   model::LatencyTable table{};
   model::SendOptions options{};
-  ObservationKind what = ObservationKind::response;
+  AttemptOutcome what = AttemptOutcome::response;
   std::int32_t code = 0;
 };
 
@@ -69,7 +69,7 @@ struct ModelProducer {
   std::map<std::size_t, OpenSend> sends;       ///< by thread
 
  private:
-  std::string report(std::size_t thread, ObservationKind what, std::int32_t code);
+  std::string report(std::size_t thread, AttemptOutcome what, std::int32_t code);
   std::string next_step(std::size_t thread);
 };
 

@@ -95,7 +95,7 @@ class Classes {
     SendOptions options{.timeout = Ms(given.timeout),
                         .retries = given.retries,
                         .blocking = call.blocking,
-                        .attempt_timeout = Ms(given.cap.value_or(0)),
+                        .attempt_timeout = Ms(given.attempt_timeout.value_or(0)),
                         .oneway = given.oneway,
                         .retry_not_ok = given.retry_not_ok};
     if (given.queue) options.queue = {given.queue->broker, given.queue->id};
@@ -164,8 +164,9 @@ class Classes {
   }
 
   std::int32_t number_;
-  MQFaultStrategy<Rule> strategy_{
-      {.send_latency_fault_enable = true, .random = [this] { return number_; }, .lot = lot_of}};
+  MQFaultStrategy<Rule> strategy_{{.send_latency_fault_enable = true,
+                                   .random = [this] { return number_; },
+                                   .tie_breaker = tie_breaker_of}};
   LatencyFaultTolerance<Rule>& table_ = strategy_.latency_fault_tolerance();
   std::vector<TopicPublishInfo<Rule>> topics_;
   std::array<Thread, kThreads> threads_;

@@ -11,10 +11,11 @@ std::string entries_of(const auto& map) {
 }
 
 std::string describe(const model::SendOptions& options) {
-  return text("timeout ", options.timeout, " ms, retries ", options.retries,
-              options.cap ? text(", attempt_timeout ", *options.cap, " ms") : "",
-              options.queue ? ", a queue of " + options.queue->broker : "",
-              options.oneway ? ", oneway" : "", options.retry_not_ok ? ", retry_not_ok" : "");
+  return text(
+      "timeout ", options.timeout, " ms, retries ", options.retries,
+      options.attempt_timeout ? text(", attempt_timeout ", *options.attempt_timeout, " ms") : "",
+      options.queue ? ", a queue of " + options.queue->broker : "",
+      options.oneway ? ", oneway" : "", options.retry_not_ok ? ", retry_not_ok" : "");
 }
 
 }  // namespace
@@ -50,7 +51,7 @@ std::string describe(const Call& call) {
 
 std::string describe(const Step& step) {
   if (const auto& end = step.end)
-    return text(name_of(end->ending), " ", end->code, " after attempt ", end->attempts);
+    return text(name_of(end->outcome), " ", end->code, " after attempt ", end->attempts);
   return text(step.queue ? text("attempt ", step.attempt, " at ", *step.queue) : "a wait",
               " until ", detail::millis(step.deadline), " ms");
 }

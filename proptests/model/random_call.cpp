@@ -32,7 +32,7 @@ model::SendOptions random_options(Random& random, bool is_modern) {
                              .retries = random.of({2, 2, 0, 1, 5, INT32_MAX}),
                              .retry_not_ok = random.percent(40),
                              .oneway = random.percent(10)};
-  if (is_modern && random.percent(40)) options.cap = random.of({1, 1000, 5000});
+  if (is_modern && random.percent(40)) options.attempt_timeout = random.of({1, 1000, 5000});
   if (random.percent(10)) options.queue = {random.of(kBrokers), 1};
   return options;
 }

@@ -22,7 +22,7 @@ struct Describer {
   std::string operator()(const Begin& e) const {
     return text("send ", e.slot, " starts: topic ", e.topic, ", timeout ", e.timeout,
                 " ms, retries ", e.retries,
-                e.cap > 0 ? text(", attempt_timeout ", e.cap, " ms") : "",
+                e.attempt_timeout > 0 ? text(", attempt_timeout ", e.attempt_timeout, " ms") : "",
                 e.queue ? text(", queue ", *e.queue) : "", e.oneway ? ", oneway" : "",
                 e.retry_not_ok ? ", retry_not_ok" : "", e.blocking ? "" : ", not blocking",
                 e.queries_routes ? ", queries_routes" : "",
@@ -34,7 +34,7 @@ struct Describer {
                 name_of(e.what), code(e.code));
   }
   std::string operator()(const Timer& e) const { return text("send ", e.slot, ": timer"); }
-  std::string operator()(const LookedUp& e) const {
+  std::string operator()(const RouteQueried& e) const {
     const char* const result = !e.failure                                       ? "succeeds"
                                : e.failure == RouteQueryFailure::unknown_topic  ? "finds no topic"
                                : e.failure == RouteQueryFailure::no_name_server ? "has no server"
@@ -55,7 +55,7 @@ struct Describer {
     return text("wait for ", a.limit, " ms", refresh(a));
   }
   std::string operator()(const Finished& a) const {
-    return text("end as ", name_of(a.ending), code(a.code), " after attempt ", a.attempts,
+    return text("end as ", name_of(a.outcome), code(a.code), " after attempt ", a.attempts,
                 refresh(a));
   }
 

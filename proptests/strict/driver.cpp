@@ -31,32 +31,33 @@ struct Driver::Caller {
     if (send) return;
     if (!event.queries_routes && !has_route(event.topic))
       driver.strategy_->set_route(event.topic, {});
-    send = std::make_unique<Send>(*driver.strategy_, event.topic,
-                                  SendOptions{.timeout = milliseconds(event.timeout),
-                                              .retries = event.retries,
-                                              .blocking = event.blocking,
-                                              .attempt_timeout = milliseconds(event.cap),
-                                              .queue = event.queue,
-                                              .oneway = event.oneway,
-                                              .retry_not_ok = event.retry_not_ok,
-                                              .queries_routes = event.queries_routes,
-                                              .retry_until_timeout = event.retry_until_timeout});
-    note_isolated(*send);
+    send =
+        std::make_unique<Send>(*driver.strategy_, event.topic,
+                               SendOptions{.timeout = milliseconds(event.timeout),
+                                           .retries = event.retries,
+                                           .blocking = event.blocking,
+                                           .attempt_timeout = milliseconds(event.attempt_timeout),
+                                           .queue = event.queue,
+                                           .oneway = event.oneway,
+                                           .retry_not_ok = event.retry_not_ok,
+                                           .queries_routes = event.queries_routes,
+                                           .retry_until_timeout = event.retry_until_timeout});
+    observe_isolated(*send);
     take(event.slot, send->start(now));
   }
 
   void operator()(const Timer& event) {
     Send* const send = driver.send_in(event.slot);
     if (send == nullptr) return;
-    note_isolated(*send);
+    observe_isolated(*send);
     take(event.slot, send->timer(now));
   }
 
-  void operator()(const LookedUp& event) {
+  void operator()(const RouteQueried& event) {
     Send* const send = driver.send_in(event.slot);
     if (send == nullptr || !core::waits_for_route(send->state_->state())) return;
-    note_isolated(*send);
-    take(event.slot, send->looked_up(now, event.failure));
+    observe_isolated(*send);
+    take(event.slot, send->on_route(now, event.failure));
   }
 
   void operator()(const Report& event) {
@@ -81,7 +82,7 @@ struct Driver::Caller {
     return state.topics.contains(topic) && state.known(topic).has_route;
   }
 
-  /// report() records a result and selects in one call. Property 1 is about the moment in between,
+  /// report() records a result and selects in one call. Property 1 is about the state in between,
   /// so this takes the first half on a copy.
   void dry_run(const Send& send, const core::SendEvent& event) {
     core::SendState send_state = send.state_->state();
@@ -92,18 +93,18 @@ struct Driver::Caller {
     const std::vector<core::FaultItem> items = state.items;
     const core::SendAction action =
         core::StrictSend{send_state, attempts.data(), table, driver.now_}.step(event);
-    if (action.kind == core::SendActionKind::select) note_isolated(send);
+    if (action.kind == core::SendActionKind::select) observe_isolated(send);
     std::ranges::copy(items, state.items.begin());
   }
 
-  void note_isolated(const Send& send) {
+  void observe_isolated(const Send& send) {
     outcome.isolated = state.isolated(send.state_->entry(), driver.now_);
   }
 
   void take(std::int32_t slot, const Step& step) {
     const Millis limit = (step.deadline - now) / milliseconds(1);
     if (const auto& end = step.end) {
-      outcome.action = Finished{end->ending, end->code, end->attempts, step.refresh_route};
+      outcome.action = Finished{end->outcome, end->code, end->attempts, step.refresh_route};
       driver.sends_[slot].reset();
     } else if (step.queue) {
       outcome.action = Attempt{*step.queue, step.broker, step.attempt, limit, step.refresh_route};

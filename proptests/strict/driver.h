@@ -1,6 +1,6 @@
 // Executes events with the classes of <sidestep/strict.h>.
 //
-// This header only declares these classes. So the wrong rules and the comparison with Coq get their
+// This header only declares these classes. So the mutants and the comparison with Coq get their
 // own variant of the rule by compiling driver.cpp once more.
 #pragma once
 

@@ -1,7 +1,7 @@
-// What an observer notes about a producer, from its events and their outcomes alone. Times are in
-// ms.
+// The ghost state of the properties: what an observer records from events and actions alone. Times
+// are in ms.
 // The observer calls no function of the rule, and reads no fault item. formal/strict/Observer.v
-// takes the same notes.
+// keeps the same state.
 #pragma once
 
 #include <algorithm>
@@ -18,55 +18,57 @@ namespace sidestep::proptests {
 using namespace events;
 
 /// The clock may have been set back.
-inline Millis passed_since(Millis since, Millis now) { return std::max<Millis>(now - since, 0); }
+inline Millis elapsed_since(Millis since, Millis now) { return std::max<Millis>(now - since, 0); }
 /// Longer waits all count alike.
-inline constexpr Millis kLongestWait = 1000000;
+inline constexpr Millis kMaxWait = 1000000;
 
-inline bool no_connection(ObservationKind what) {
-  return what == ObservationKind::connect_refused || what == ObservationKind::connect_timed_out ||
-         what == ObservationKind::name_not_resolved;
+inline bool no_connection(AttemptOutcome what) {
+  return what == AttemptOutcome::connect_refused || what == AttemptOutcome::connect_timed_out ||
+         what == AttemptOutcome::name_not_resolved;
 }
 
 /// What the end of an attempt has shown of a broker.
 struct BrokerResult {
   enum Kind : std::uint8_t {
     untried,
-    stored,    ///< with the status OK; the response took between `least` and `most`
-    unsafe,    ///< stored with another status; the same holds
-    rejected,  ///< the code 1
-    busy,      ///< the code 2
-    failed,    ///< the code 14, no connection, a broken one, or 8 declined messages in a row
-    given_up,  ///< the broker had not responded for the time `least`
+    stored,        ///< with the status OK; the response took between `least` and `most`
+    not_durable,   ///< stored with another status; the same holds
+    system_error,  ///< the code 1
+    busy,          ///< the code 2
+    failed,        ///< the code 14, no connection, a broken one, or 8 message errors in a row
+    abandoned,     ///< the broker had not responded for the time `least`
     unknown,
   };
   Kind kind = untried;
   Millis least = 0, most = 0;
 
-  bool is_confirmation() const { return kind == stored || kind == unsafe; }
+  bool is_confirmation() const { return kind == stored || kind == not_durable; }
 };
 
-struct BrokerNotes {
+struct BrokerHistory {
   std::string name;
   BrokerResult last{}, before{};  ///< its two latest results
   /// its error codes that are about a message or a topic, since it stored a message; at most 8
-  std::int32_t declines = 0;
+  std::int32_t message_errors = 0;
   Millis busy_at = core::kNever;
   Millis tried_at = core::kNever;  ///< the start of its latest attempt
   std::int64_t tried_after = 0;    ///< the number of selections until then
   /// the start of the first attempt since an attempt has ended
-  Millis asked_at = core::kNever;
+  Millis unanswered_since = core::kNever;
 
-  bool has_declined() const { return declines > 0; }
+  bool has_message_errors() const { return message_errors > 0; }
   bool was_busy(Millis now) const { return busy_at != core::kNever && now - busy_at < 10000; }
   Millis silence(Millis now) const {
-    return asked_at == core::kNever ? 0 : std::min(passed_since(asked_at, now), kLongestWait);
+    return unanswered_since == core::kNever
+               ? 0
+               : std::min(elapsed_since(unanswered_since, now), kMaxWait);
   }
 };
 
-struct AttemptNotes {
-  BrokerNotes* target = nullptr;
+struct AttemptHistory {
+  BrokerHistory* target = nullptr;
   MessageQueue queue{};
-  Millis since = 0;          ///< the start, or the latest hand-over
+  Millis since = 0;          ///< the start, or the latest write
   Millis time_at_start = 0;  ///< the time that the send had left
   bool is_open = true;
   bool is_resend = false;  ///< it follows the code 1500
@@ -76,28 +78,28 @@ struct AttemptNotes {
 };
 
 struct AttemptEnd {
-  ObservationKind what = ObservationKind::response;
+  AttemptOutcome what = AttemptOutcome::response;
   std::int32_t code = 0;
 };
 
-/// The three reasons for which a broker has a right to its share: properties 3, 5 and 6.
-enum class Right : std::uint8_t { recovered, as_fast, after_outlier };
+/// The three reasons for which a broker is entitled to its share: properties 3, 5 and 6.
+enum class ShareReason : std::uint8_t { recovered, as_fast, after_outlier };
 
 /// A broker in the list of a topic. A *round* is the number of first attempts that the topic has
 /// had.
 struct ListedBroker {
-  struct QueueNotes {
+  struct QueueHistory {
     std::int32_t id = 0;
     std::int64_t chosen_in = 0;  ///< the round of its latest attempt
     std::int64_t first_in = 0;   ///< the round of its latest first attempt; 0: none
   };
-  BrokerNotes* notes = nullptr;
-  std::vector<QueueNotes> queues{};  ///< the one that has waited longest comes first
-  /// by Right: the latest round in which the producer owed the broker nothing
-  std::array<std::int64_t, 3> owed_since{};
+  BrokerHistory* history = nullptr;
+  std::vector<QueueHistory> queues{};  ///< the one that has waited longest comes first
+  /// by ShareReason: the latest round in which the broker was not entitled to its share
+  std::array<std::int64_t, 3> entitled_since{};
 };
 
-struct TopicNotes {
+struct TopicHistory {
   QueueList list;
   std::vector<ListedBroker> brokers;
   std::int64_t round = 0;
@@ -105,20 +107,20 @@ struct TopicNotes {
   std::int64_t previous_round = 0;
 };
 
-struct SendNotes {
+struct SendHistory {
   Begin request;
-  TopicNotes* topic = nullptr;
+  TopicHistory* topic = nullptr;
   Millis began = 0;
   Millis timer_due = 0;
   Millis latest_event = 0;
   Millis looks_up_until = core::kNever;  ///< kNever: no route query is without a response
-  std::vector<AttemptNotes> attempts{};
+  std::vector<AttemptHistory> attempts{};
   std::vector<AttemptEnd> ends{};           ///< in the order in which they came
   std::size_t ends_before_route_query = 0;  ///< how many of them came before the latest route query
   /// the brokers of the list when the send began
-  std::vector<const BrokerNotes*> first_brokers{};
-  /// those of them for which the conditions of property 10 have held at each moment
-  std::vector<const BrokerNotes*> promising{};
+  std::vector<const BrokerHistory*> first_brokers{};
+  /// those of them for which the conditions of property 10 have held at each transition
+  std::vector<const BrokerHistory*> good_brokers{};
   bool is_open = false;
   bool clock_went_back = false;
   bool had_two_open = false;   ///< two of its attempts were open at the same time
@@ -128,35 +130,35 @@ struct SendNotes {
   /// still have been open: a send also backs off before a hedged request.
   bool may_have_backed_off = false;
 
-  Millis time_left(Millis now) const { return request.timeout - passed_since(began, now); }
-  bool has_open_attempt() const { return std::ranges::any_of(attempts, &AttemptNotes::is_open); }
-  bool has_tried(const BrokerNotes& broker) const {
+  Millis time_left(Millis now) const { return request.timeout - elapsed_since(began, now); }
+  bool has_open_attempt() const { return std::ranges::any_of(attempts, &AttemptHistory::is_open); }
+  bool has_tried(const BrokerHistory& broker) const {
     return std::ranges::any_of(
-        attempts, [&](const AttemptNotes& attempt) { return attempt.target == &broker; });
+        attempts, [&](const AttemptHistory& attempt) { return attempt.target == &broker; });
   }
   bool has_untried_broker() const {
     return std::ranges::any_of(
-        topic->brokers, [&](const ListedBroker& broker) { return !has_tried(*broker.notes); });
+        topic->brokers, [&](const ListedBroker& broker) { return !has_tried(*broker.history); });
   }
 };
 
-/// The moment between an event of a send and its action. The notes have the event, and not yet the
+/// An event of a send, and its action. The histories include the event, but not yet the
 /// action.
-struct SendMoment {
+struct Transition {
   Millis now = 0, tolerance = 0;
   std::int64_t selections = 0;
   /// how long the producer's latest confirmation took, or the timeout of a send that got none
-  Millis usual_wait = 0;
-  SendNotes& send;
+  Millis last_ack_latency = 0;
+  SendHistory& send;
   const Action& action;
   /// the brokers that were isolated at the selection; only property 1 reads this
   const std::set<std::string>& isolated;
   bool fits = false;  ///< the send waits for this event
-  bool is_begin = false, is_timer = false, is_hand_over = false, aborts = false;
+  bool is_begin = false, is_timer = false, is_write = false, aborts = false;
   bool brings_no_queues = false;  ///< the event ends a route query, which has found no queue
   /// the event is the code 1500 for this attempt, which is no resend itself
-  std::optional<AttemptNotes> resent{};
-  BrokerNotes* chosen = nullptr;  ///< where the action goes, if it is an attempt
+  std::optional<AttemptHistory> resent{};
+  BrokerHistory* chosen = nullptr;  ///< where the action goes, if it is an attempt
   /// when the send needs its timer
   std::optional<Millis> limit{};
 
@@ -172,28 +174,28 @@ struct SendMoment {
 class Observer {
  public:
   explicit Observer(const Settings& settings) : tolerance_(settings.tolerance) {}
-  Observer(const Observer&) = delete;  // the notes point to each other
+  Observer(const Observer&) = delete;  // the histories point to each other
 
-  /// Notes an event. If it is an event of a send, this returns the moment, and the caller then
-  /// calls note_action().
-  std::optional<SendMoment> note_event(const Event& event, const Outcome& outcome);
-  void note_action(const SendMoment& moment);
+  /// Records an event. If it is an event of a send, this returns the transition, and the caller
+  /// then calls observe_action().
+  std::optional<Transition> observe_event(const Event& event, const Outcome& outcome);
+  void observe_action(const Transition& transition);
   void forget(const std::string& name) { broker(name) = {name}; }
 
  private:
-  void note_outside_sends(const Event& event);
-  void note_route(const SetRoute& event);
-  void note_begin(SendNotes& send, const Begin& event);
-  void note_observation(SendMoment& moment, const Report& event);
-  void end_attempt(const SendNotes& send, AttemptNotes& attempt, AttemptEnd end);
-  void give_up_attempts(SendNotes& send);
-  BrokerNotes& broker(const std::string& name);
+  void observe_outside_sends(const Event& event);
+  void observe_route(const SetRoute& event);
+  void observe_begin(SendHistory& send, const Begin& event);
+  void observe_outcome(Transition& transition, const Report& event);
+  void end_attempt(const SendHistory& send, AttemptHistory& attempt, AttemptEnd end);
+  void abandon_attempts(SendHistory& send);
+  BrokerHistory& broker(const std::string& name);
 
-  Millis tolerance_, now_ = 0, usual_wait_ = 0;
+  Millis tolerance_, now_ = 0, last_ack_latency_ = 0;
   std::int64_t selections_ = 0;
-  std::map<std::string, BrokerNotes> brokers_;
-  std::map<std::string, TopicNotes> topics_;
-  std::map<std::int32_t, SendNotes> sends_;
+  std::map<std::string, BrokerHistory> brokers_;
+  std::map<std::string, TopicHistory> topics_;
+  std::map<std::int32_t, SendHistory> sends_;
 };
 
 }  // namespace sidestep::proptests

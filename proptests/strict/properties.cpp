@@ -11,79 +11,80 @@ namespace sidestep::proptests {
 namespace {
 
 // The times between attempts that 2 and 3 promise.
-constexpr Millis kShortGap = 500, kLongGap = 2000, kLongestGap = 30000;
+constexpr Millis kShortGap = 500, kLongGap = 2000, kMaxGap = 30000;
 
 Finding broken_by(std::string why) { return {Finding::broken, std::move(why)}; }
-Finding holds_if_at_stake(bool at_stake) {
-  return {at_stake ? Finding::holds : Finding::not_at_stake};
+Finding holds_or_vacuous(bool premise_met) {
+  return {premise_met ? Finding::holds : Finding::vacuous};
 }
 std::string in_ms(Millis time) { return std::to_string(time) + " ms"; }
 
 /// The first broker of the list that passes the test; nullptr if there is none.
 template <class Test>
-const BrokerNotes* some_broker(const SendMoment& m, Test test) {
+const BrokerHistory* some_broker(const Transition& m, Test test) {
   for (const ListedBroker& listed : m.send.topic->brokers) {
-    if (test(*listed.notes)) return listed.notes;
+    if (test(*listed.history)) return listed.history;
   }
   return nullptr;
 }
 
 // ---- Brokers ----
 
-/// How long the broker takes, if it is known to work: its latest result is OK, it declines nothing,
-/// and was not busy within 10 s.
-std::optional<Millis> working_delay(const SendMoment& m, const BrokerNotes& b) {
-  if (b.last.kind != BrokerResult::stored || b.has_declined() || b.was_busy(m.now))
+/// How long the broker takes, if it is known to work: its latest result is OK, it has no message
+/// errors, and was not busy within 10 s.
+std::optional<Millis> working_delay(const Transition& m, const BrokerHistory& b) {
+  if (b.last.kind != BrokerResult::stored || b.has_message_errors() || b.was_busy(m.now))
     return std::nullopt;
   return std::max(b.last.most, b.silence(m.now));
 }
 
-bool has_failed(const BrokerNotes& b) {
+bool has_failed(const BrokerHistory& b) {
   const bool failed_before =
-      b.before.kind == BrokerResult::rejected || b.before.kind == BrokerResult::failed;
+      b.before.kind == BrokerResult::system_error || b.before.kind == BrokerResult::failed;
   return b.last.kind == BrokerResult::failed ||
-         (b.last.kind == BrokerResult::rejected && failed_before);
+         (b.last.kind == BrokerResult::system_error && failed_before);
 }
 
 /// How late the broker keeps responding. An error, and a second status other than OK, count as 500
 /// ms.
-Millis lateness(const SendMoment& m, const BrokerNotes& b) {
+Millis lateness(const Transition& m, const BrokerHistory& b) {
   const auto twice = [&](BrokerResult::Kind kind) {
     return b.last.kind == kind && b.before.kind == kind;
   };
   Millis late = 0;
   if (twice(BrokerResult::stored)) late = std::min(b.last.least, b.before.least);
-  if (b.last.kind == BrokerResult::given_up) late = b.last.least;
-  if (has_failed(b) || b.last.kind == BrokerResult::busy || twice(BrokerResult::unsafe)) late = 500;
+  if (b.last.kind == BrokerResult::abandoned) late = b.last.least;
+  if (has_failed(b) || b.last.kind == BrokerResult::busy || twice(BrokerResult::not_durable))
+    late = 500;
   return std::max(b.silence(m.now), late);
 }
 
-bool has_gap(const SendMoment& m, const BrokerNotes& b, Millis time, std::int64_t selections) {
-  return (b.tried_at == core::kNever || passed_since(b.tried_at, m.now) >= time) &&
+bool has_gap(const Transition& m, const BrokerHistory& b, Millis time, std::int64_t selections) {
+  return (b.tried_at == core::kNever || elapsed_since(b.tried_at, m.now) >= time) &&
          m.selections - b.tried_after >= selections;
 }
 
 /// The time that a broker is known to take at least.
-Millis least_time(const SendMoment& m, const BrokerNotes& b) {
+Millis least_time(const Transition& m, const BrokerHistory& b) {
   Millis least = 0;
-  if (b.last.kind == BrokerResult::stored || b.last.kind == BrokerResult::given_up)
+  if (b.last.kind == BrokerResult::stored || b.last.kind == BrokerResult::abandoned)
     least = b.last.least;
-  if (b.last.kind == BrokerResult::rejected && b.before.kind == BrokerResult::stored)
+  if (b.last.kind == BrokerResult::system_error && b.before.kind == BrokerResult::stored)
     least = b.before.least;
-  if (b.last.kind == BrokerResult::busy || b.last.kind == BrokerResult::unsafe) least = 500;
-  return std::max(b.silence(m.now), has_failed(b) ? kLongestWait : least);
+  if (b.last.kind == BrokerResult::busy || b.last.kind == BrokerResult::not_durable) least = 500;
+  return std::max(b.silence(m.now), has_failed(b) ? kMaxWait : least);
 }
 
 /// Twice the time of the fastest broker, and the tolerance.
-Millis about_as_fast(const SendMoment& m) {
-  Millis fastest = kLongestWait;
+Millis about_as_fast(const Transition& m) {
+  Millis fastest = kMaxWait;
   for (const ListedBroker& listed : m.send.topic->brokers)
-    fastest = std::min(fastest, least_time(m, *listed.notes));
+    fastest = std::min(fastest, least_time(m, *listed.history));
   return 2 * fastest + m.tolerance;
 }
 
 /// [QL-16] The attempt goes to the broker that has its queue.
-bool goes_to_owner(const SendMoment& m) {
+bool goes_to_owner(const Transition& m) {
   return m.chosen->name == m.send.topic->list.owner_of(m.does<Attempt>()->queue);
 }
 
@@ -95,38 +96,39 @@ bool is_within(const BrokerResult& result, Millis bound) {
 }
 
 /// `as_fast`: about_as_fast().
-bool has_right(const SendMoment& m, Right right, const BrokerNotes& b, Millis as_fast) {
+bool is_entitled(const Transition& m, ShareReason why, const BrokerHistory& b, Millis as_fast) {
   const auto was_within = [&](Millis bound, const BrokerResult& result) {
     return b.silence(m.now) <= bound && is_within(result, bound);
   };
-  switch (right) {
-    case Right::recovered:
-      return has_gap(m, b, kLongestGap, kLongestGap / 1000) ||
-             (!b.has_declined() && was_within(m.tolerance, b.last));
-    case Right::as_fast: return !b.has_declined() && was_within(as_fast, b.last);
-    case Right::after_outlier:
+  switch (why) {
+    case ShareReason::recovered:
+      return has_gap(m, b, kMaxGap, kMaxGap / 1000) ||
+             (!b.has_message_errors() && was_within(m.tolerance, b.last));
+    case ShareReason::as_fast: return !b.has_message_errors() && was_within(as_fast, b.last);
+    case ShareReason::after_outlier:
     default:
-      return (b.has_declined() && was_within(as_fast, b.last)) ||
-             ((b.last.kind == BrokerResult::rejected || b.last.kind == BrokerResult::stored) &&
+      return (b.has_message_errors() && was_within(as_fast, b.last)) ||
+             ((b.last.kind == BrokerResult::system_error || b.last.kind == BrokerResult::stored) &&
               was_within(as_fast, b.before));
   }
 }
 
-/// Counts this choice for each queue whose right it ignores. A retry owes nothing to a broker that
+/// Counts this choice for each entitled queue that it passes over. A retry may skip a broker that
 /// its send has tried.
-void count_passed_over(const SendMoment& m) {
-  TopicNotes& topic = *m.send.topic;
+void count_passed_over(const Transition& m) {
+  TopicHistory& topic = *m.send.topic;
   if (m.is_first()) ++topic.round;
   const Millis as_fast = about_as_fast(m);
   for (ListedBroker& listed : topic.brokers) {
-    for (const Right right : {Right::recovered, Right::as_fast, Right::after_outlier}) {
-      if (m.send.has_tried(*listed.notes) || !has_right(m, right, *listed.notes, as_fast))
-        listed.owed_since[static_cast<std::size_t>(right)] = topic.round;
+    for (const ShareReason why :
+         {ShareReason::recovered, ShareReason::as_fast, ShareReason::after_outlier}) {
+      if (m.send.has_tried(*listed.history) || !is_entitled(m, why, *listed.history, as_fast))
+        listed.entitled_since[static_cast<std::size_t>(why)] = topic.round;
     }
-    if (listed.notes != m.chosen) continue;
+    if (listed.history != m.chosen) continue;
     // If the list has a queue twice, the entry that has waited longer counts as chosen.
     const auto queue = std::ranges::find(listed.queues, m.does<Attempt>()->queue.queue_id,
-                                         &ListedBroker::QueueNotes::id);
+                                         &ListedBroker::QueueHistory::id);
     if (queue == listed.queues.end()) continue;
     queue->chosen_in = topic.round;
     if (m.is_first()) topic.previous_round = std::exchange(queue->first_in, topic.round);
@@ -134,80 +136,81 @@ void count_passed_over(const SendMoment& m) {
   }
 }
 
-/// No queue with this right is passed over by as many first attempts in a row as the list has
+/// No entitled queue is passed over by as many first attempts in a row as the list has
 /// queues.
-Finding keeps_share(const SendMoment& m, Right right, const char* reason) {
+Finding keeps_share(const Transition& m, ShareReason why, const char* reason) {
   if (!m.chooses()) return {};
-  const TopicNotes& topic = *m.send.topic;
-  bool at_stake = false;
+  const TopicHistory& topic = *m.send.topic;
+  bool premise_met = false;
   for (const ListedBroker& listed : topic.brokers) {
-    const BrokerNotes& b = *listed.notes;
+    const BrokerHistory& b = *listed.history;
     const std::int64_t passed_over =
-        topic.round - std::max(listed.owed_since[static_cast<std::size_t>(right)],
+        topic.round - std::max(listed.entitled_since[static_cast<std::size_t>(why)],
                                listed.queues.front().chosen_in);
     if (passed_over >= std::ssize(topic.list.queues))
       return broken_by("queue " + text(MessageQueue{b.name, listed.queues.front().id}) +
                        " got none of the last " +
                        support::counted(topic.list.queues.size(), "first attempt") +
                        ", although its broker " + reason);
-    const bool had_error = b.has_declined() || !is_within(b.last, m.tolerance) ||
-                           (right == Right::recovered && !is_within(b.before, m.tolerance));
-    at_stake = at_stake || (passed_over > 0 && had_error);
+    const bool had_error = b.has_message_errors() || !is_within(b.last, m.tolerance) ||
+                           (why == ShareReason::recovered && !is_within(b.before, m.tolerance));
+    premise_met = premise_met || (passed_over > 0 && had_error);
   }
-  return holds_if_at_stake(at_stake);
+  return holds_or_vacuous(premise_met);
 }
 
 // ---- Sends ----
 
-std::int64_t allowed_attempts(const SendNotes& s) {
+std::int64_t allowed_attempts(const SendHistory& s) {
   return s.request.oneway ? 1 : std::int64_t{1} + s.request.retries;
 }
 
-Millis attempt_timeout_of(const SendNotes& s) {
-  return std::max<Millis>(
-      10, s.request.cap > 0 ? s.request.cap : s.request.timeout / allowed_attempts(s));
+Millis attempt_timeout_of(const SendHistory& s) {
+  return std::max<Millis>(10, s.request.attempt_timeout > 0
+                                  ? s.request.attempt_timeout
+                                  : s.request.timeout / allowed_attempts(s));
 }
 
 bool was_not_sent(AttemptEnd end) {
-  return no_connection(end.what) || end.what == ObservationKind::no_address ||
-         end.what == ObservationKind::no_time;
+  return no_connection(end.what) || end.what == AttemptOutcome::no_address ||
+         end.what == AttemptOutcome::deadline_exceeded;
 }
 
-bool has_throttling_code(AttemptEnd end) {
-  return end.what == ObservationKind::broker_error &&
+bool is_throttling(AttemptEnd end) {
+  return end.what == AttemptOutcome::broker_error &&
          (end.code == 2 || end.code == 14 || end.code == 215);
 }
 
 /// The outcomes that are assumed to store nothing.
 bool leaves_no_copy(AttemptEnd end) {
-  const bool is_go_away = end.what == ObservationKind::broker_error && end.code == 1500;
-  return was_not_sent(end) || has_throttling_code(end) || is_go_away;
+  const bool is_go_away = end.what == AttemptOutcome::broker_error && end.code == 1500;
+  return was_not_sent(end) || is_throttling(end) || is_go_away;
 }
 
-std::int64_t throttled_attempts(const SendNotes& s) {
-  return s.request.retry_until_timeout ? std::ranges::count_if(s.ends, has_throttling_code) : 0;
+std::int64_t throttled_attempts(const SendHistory& s) {
+  return s.request.retry_until_timeout ? std::ranges::count_if(s.ends, is_throttling) : 0;
 }
 
 /// The attempts that may have reached a broker, and were not throttled.
-std::int64_t reached_attempts(const SendNotes& s) {
-  return std::ranges::count(s.attempts, false, &AttemptNotes::is_resend) -
+std::int64_t reached_attempts(const SendHistory& s) {
+  return std::ranges::count(s.attempts, false, &AttemptHistory::is_resend) -
          std::ranges::count_if(s.ends, was_not_sent) - throttled_attempts(s);
 }
 
 /// The latest store status that a broker gave.
-std::optional<std::int32_t> store_status(const SendNotes& s) {
+std::optional<std::int32_t> store_status(const SendHistory& s) {
   const auto response = std::find_if(s.ends.rbegin(), s.ends.rend(), [](AttemptEnd end) {
-    return end.what == ObservationKind::response;
+    return end.what == AttemptOutcome::response;
   });
   return response == s.ends.rend() ? std::nullopt : std::optional(response->code);
 }
 
 /// The codes 204 and 205 are retried only at another broker.
-bool had_final_error(const SendNotes& s) {
+bool had_final_error(const SendHistory& s) {
   return std::ranges::any_of(s.ends, [&](AttemptEnd end) {
     constexpr std::array kRetried{1, 2, 14, 16, 17, 29, 215, 501, 1500};
-    if (end.what != ObservationKind::broker_error)
-      return end.what == ObservationKind::bad_argument || end.what == ObservationKind::flow_control;
+    if (end.what != AttemptOutcome::broker_error)
+      return end.what == AttemptOutcome::bad_argument || end.what == AttemptOutcome::flow_control;
     if (end.code == 204 || end.code == 205) return s.request.queue.has_value();
     return std::ranges::count(kRetried, end.code) == 0;
   });
@@ -216,41 +219,43 @@ bool had_final_error(const SendNotes& s) {
 /// The broker cannot take this message at all.
 bool is_refusal(AttemptEnd end) {
   constexpr std::array kRefusing{16, 17, 204, 205};
-  return end.what == ObservationKind::no_address ||
-         (end.what == ObservationKind::broker_error && std::ranges::count(kRefusing, end.code) > 0);
+  return end.what == AttemptOutcome::no_address ||
+         (end.what == AttemptOutcome::broker_error && std::ranges::count(kRefusing, end.code) > 0);
 }
 
-bool fails(const SendMoment& m) {
+bool fails(const Transition& m) {
   const auto* end = m.does<Finished>();
-  return end && end->ending != Ending::stored && end->ending != Ending::handed_over && !m.aborts;
+  return end && end->outcome != SendOutcome::stored && end->outcome != SendOutcome::written &&
+         !m.aborts;
 }
 
 /// An error code, or a missing address, since the latest route query.
-bool doubts_route(const SendNotes& s) {
+bool suspects_stale_route(const SendHistory& s) {
   return std::any_of(s.ends.begin() + static_cast<std::ptrdiff_t>(s.ends_before_route_query),
                      s.ends.end(), [](AttemptEnd end) {
-                       return end.what == ObservationKind::broker_error ||
-                              end.what == ObservationKind::no_address;
+                       return end.what == AttemptOutcome::broker_error ||
+                              end.what == AttemptOutcome::no_address;
                      });
 }
 
-bool can_try_another_broker(const SendMoment& m) {
-  const SendNotes& s = m.send;
+bool can_try_another_broker(const Transition& m) {
+  const SendHistory& s = m.send;
   return !s.request.queue && s.had_queues && !had_final_error(s) &&
          reached_attempts(s) < allowed_attempts(s) && s.time_left(m.now) >= 10 &&
          s.has_untried_broker();
 }
 
-bool others_are_new(const SendMoment& m) {
-  return !some_broker(m, [&](const BrokerNotes& b) {
-    return !m.send.has_tried(b) && (b.last.kind != BrokerResult::untried ||
-                                    b.tried_at != core::kNever || b.asked_at != core::kNever);
+bool others_are_new(const Transition& m) {
+  return !some_broker(m, [&](const BrokerHistory& b) {
+    return !m.send.has_tried(b) &&
+           (b.last.kind != BrokerResult::untried || b.tried_at != core::kNever ||
+            b.unanswered_since != core::kNever);
   });
 }
 
-/// Each untried broker has room, and has had an attempt within twice the per-attempt timeout.
-bool others_are_fresh(const SendMoment& m) {
-  return !some_broker(m, [&](const BrokerNotes& b) {
+/// Each untried broker was not busy, and has had an attempt within twice the per-attempt timeout.
+bool others_are_fresh(const Transition& m) {
+  return !some_broker(m, [&](const BrokerHistory& b) {
     const bool is_fresh =
         b.tried_at != core::kNever && m.now - b.tried_at < 2 * attempt_timeout_of(m.send);
     return !m.send.has_tried(b) && (!is_fresh || b.was_busy(m.now));
@@ -260,37 +265,37 @@ bool others_are_fresh(const SendMoment& m) {
 /// An untried broker that is known to work, is about as fast as the fastest, and whose delay passes
 /// the test.
 template <class Test>
-const BrokerNotes* prompt_broker(const SendMoment& m, Test test) {
+const BrokerHistory* prompt_broker(const Transition& m, Test test) {
   const Millis as_fast = about_as_fast(m);
-  return some_broker(m, [&](const BrokerNotes& b) {
+  return some_broker(m, [&](const BrokerHistory& b) {
     const std::optional<Millis> delay = working_delay(m, b);
     return delay && *delay <= as_fast && !m.send.has_tried(b) && test(*delay);
   });
 }
 
 /// The per-attempt timeout, or the remaining time if that is less.
-Millis measure_of(const SendMoment& m) {
+Millis effective_timeout(const Transition& m) {
   return std::min(attempt_timeout_of(m.send), m.send.time_left(m.now));
 }
 
 /// The hedging delay of an attempt that starts with so much time left.
-Millis hedging_delay(const SendNotes& s, bool is_first, Millis left) {
-  const bool takes_all = is_first || s.request.cap >= s.request.timeout;
+Millis hedging_delay(const SendHistory& s, bool is_first, Millis left) {
+  const bool takes_all = is_first || s.request.attempt_timeout >= s.request.timeout;
   return std::min(attempt_timeout_of(s), takes_all ? left : 3 * left / 4);
 }
 
-/// The time that an attempt has for itself.
-Millis own_time(const SendNotes& s, const AttemptNotes& a) {
+/// The hedging delay of an attempt that the send has made.
+Millis hedging_delay_of(const SendHistory& s, const AttemptHistory& a) {
   return hedging_delay(s, &a == &s.attempts.front(), a.time_at_start);
 }
 
 /// An open attempt has waited as long as its broker's latest confirmation took, give or take
 /// `margin`. A status other than OK adds 500 ms.
-bool expects_response(const SendMoment& m, Millis margin) {
-  return std::ranges::any_of(m.send.attempts, [&](const AttemptNotes& a) {
+bool expects_response(const Transition& m, Millis margin) {
+  return std::ranges::any_of(m.send.attempts, [&](const AttemptHistory& a) {
     const BrokerResult& last = a.target->last;
-    const Millis penalty = last.kind == BrokerResult::unsafe ? 500 : 0;
-    const Millis wait = passed_since(a.since, m.now) - penalty;
+    const Millis penalty = last.kind == BrokerResult::not_durable ? 500 : 0;
+    const Millis wait = elapsed_since(a.since, m.now) - penalty;
     return a.is_open && last.is_confirmation() && last.least - margin <= wait &&
            wait <= last.most + margin;
   });
@@ -298,49 +303,53 @@ bool expects_response(const SendMoment& m, Millis margin) {
 
 /// An open attempt has waited at most about twice as long as its broker's latest confirmation took,
 /// as it would behind a backlog. A status other than OK adds 500 ms.
-bool waits_behind_backlog(const SendMoment& m) {
-  return std::ranges::any_of(m.send.attempts, [&](const AttemptNotes& a) {
+bool waits_behind_backlog(const Transition& m) {
+  return std::ranges::any_of(m.send.attempts, [&](const AttemptHistory& a) {
     const BrokerResult& last = a.target->last;
-    const Millis latency = last.most + (last.kind == BrokerResult::unsafe ? 500 : 0);
+    const Millis latency = last.most + (last.kind == BrokerResult::not_durable ? 500 : 0);
     return a.is_open && last.is_confirmation() &&
-           passed_since(a.since, m.now) <= 2 * latency + m.tolerance;
+           elapsed_since(a.since, m.now) <= 2 * latency + m.tolerance;
   });
 }
 
-/// Beyond its own time, an open attempt is a reason for a time of `wait_limit`, in short steps. So
-/// it is while its wait is usual for this producer, and for half of the time left behind a backlog.
-bool has_reason_to_wait(const SendMoment& m, Millis wait_limit) {
+/// Beyond its hedging delay, an open attempt is a reason for a time of `wait_limit`, in short
+/// steps. So it is while its wait is usual for this producer, and for half of the time left behind
+/// a backlog.
+bool has_reason_to_wait(const Transition& m, Millis wait_limit) {
   const Millis limit = m.limit.value_or(0);
   const Millis backlog_limit = waits_behind_backlog(m) ? m.send.time_left(m.now) / 2 : 0;
-  const Millis longest = std::max({wait_limit, 2 * m.usual_wait + m.tolerance, backlog_limit});
-  const bool is_short_step = limit <= std::max<Millis>(10, measure_of(m) / 10);
-  const auto is_reason = [&](const AttemptNotes& a) {
-    const Millis wait = passed_since(a.since, m.now);
-    return a.is_open && (wait + limit <= own_time(m.send, a) || (wait <= longest && is_short_step));
+  const Millis longest =
+      std::max({wait_limit, 2 * m.last_ack_latency + m.tolerance, backlog_limit});
+  const bool is_short_step = limit <= std::max<Millis>(10, effective_timeout(m) / 10);
+  const auto is_reason = [&](const AttemptHistory& a) {
+    const Millis wait = elapsed_since(a.since, m.now);
+    return a.is_open &&
+           (wait + limit <= hedging_delay_of(m.send, a) || (wait <= longest && is_short_step));
   };
   return m.send.had_tried_all || m.now + limit <= m.send.looks_up_until ||
          std::ranges::any_of(m.send.attempts, is_reason);
 }
 
 /// The wait of the newest open attempt. An attempt must be open.
-Millis shortest_wait(const SendMoment& m) {
+Millis shortest_wait(const Transition& m) {
   Millis shortest = core::kTimeEnd;
-  for (const AttemptNotes& a : m.send.attempts) {
-    if (a.is_open) shortest = std::min(shortest, passed_since(a.since, m.now));
+  for (const AttemptHistory& a : m.send.attempts) {
+    if (a.is_open) shortest = std::min(shortest, elapsed_since(a.since, m.now));
   }
   return shortest;
 }
 
-/// The open attempt with the shortest wait has had its own time.
-bool has_waited(const SendMoment& m) {
+/// The open attempt with the shortest wait has waited for its hedging delay.
+bool has_waited(const Transition& m) {
   const Millis shortest = shortest_wait(m);
-  return std::ranges::any_of(m.send.attempts, [&](const AttemptNotes& a) {
-    return a.is_open && passed_since(a.since, m.now) == shortest && own_time(m.send, a) <= shortest;
+  return std::ranges::any_of(m.send.attempts, [&](const AttemptHistory& a) {
+    return a.is_open && elapsed_since(a.since, m.now) == shortest &&
+           hedging_delay_of(m.send, a) <= shortest;
   });
 }
 
-bool has_reason_to_fail(const SendMoment& m) {
-  const SendNotes& s = m.send;
+bool has_reason_to_fail(const Transition& m) {
+  const SendHistory& s = m.send;
   if (s.time_left(m.now) < 10) return true;
   if (reached_attempts(s) >= allowed_attempts(s) || had_final_error(s)) return true;
   if (m.is_first() && m.brings_no_queues) return true;
@@ -355,8 +364,8 @@ bool has_reason_to_fail(const SendMoment& m) {
 
 // ---- A whole send ----
 
-bool has_usual_settings(const SendMoment& m) {
-  const SendNotes& s = m.send;
+bool has_usual_settings(const Transition& m) {
+  const SendHistory& s = m.send;
   const bool has_attempt_for_each =
       std::ssize(s.first_brokers) <= std::min<std::int64_t>(3, allowed_attempts(s));
   const bool has_time =
@@ -365,60 +374,60 @@ bool has_usual_settings(const SendMoment& m) {
          m.tolerance <= 25;
 }
 
-/// No timer is late, and a request is handed over at once.
-bool is_punctual(const SendMoment& m) {
-  const SendNotes& s = m.send;
+/// No timer is late, and a request is written at once.
+bool is_punctual(const Transition& m) {
+  const SendHistory& s = m.send;
   if (m.now < s.began || (!m.is_first() && m.now > s.timer_due)) return false;
-  return std::ranges::all_of(s.attempts, [&](const AttemptNotes& a) {
+  return std::ranges::all_of(s.attempts, [&](const AttemptHistory& a) {
     return a.time_at_start == s.began + s.request.timeout - a.since;
   });
 }
 
 /// The list keeps the good broker, and gets no new one.
-bool keeps_list(const SendMoment& m, const BrokerNotes& good) {
-  const auto is_new = [&](const BrokerNotes& b) {
+bool keeps_list(const Transition& m, const BrokerHistory& good) {
+  const auto is_new = [&](const BrokerHistory& b) {
     return std::ranges::count(m.send.first_brokers, &b) == 0;
   };
-  return some_broker(m, [&](const BrokerNotes& b) { return &b == &good; }) &&
+  return some_broker(m, [&](const BrokerHistory& b) { return &b == &good; }) &&
          !some_broker(m, is_new);
 }
 
 /// The good broker confirms an attempt of this send within 25 ms.
-bool stores_promptly(const SendMoment& m, const BrokerNotes& good) {
+bool stores_promptly(const Transition& m, const BrokerHistory& good) {
   return store_status(m.send) == 0 ||
-         std::ranges::all_of(m.send.attempts, [&](const AttemptNotes& a) {
+         std::ranges::all_of(m.send.attempts, [&](const AttemptHistory& a) {
            return a.target != &good || (a.is_open && m.now - a.since <= 25);
          });
 }
 
 /// Until the send tries the good broker, the producer has seen nothing that speaks against hedging.
-bool has_seen_no_overload(const SendMoment& m, const BrokerNotes& good) {
+bool has_seen_no_overload(const Transition& m, const BrokerHistory& good) {
   if (m.is_first() || m.send.has_tried(good)) return true;
   const std::optional<Millis> delay = working_delay(m, good);
   const bool responds_fast = delay && *delay <= std::min<Millis>(25, about_as_fast(m));
-  return m.usual_wait <= 100 && (responds_fast || others_are_new(m));
+  return m.last_ack_latency <= 100 && (responds_fast || others_are_new(m));
 }
 
-/// Drops the brokers for which this moment misses a condition of property 10.
-void keep_promising(const SendMoment& m) {
-  if (m.send.promising.empty()) return;
+/// Drops the brokers for which this transition misses a condition of property 10.
+void update_good_brokers(const Transition& m) {
+  if (m.send.good_brokers.empty()) return;
   const bool is_undisturbed = !m.aborts && !had_final_error(m.send) && !m.resent;
-  if (!has_usual_settings(m) || !is_punctual(m) || !is_undisturbed) m.send.promising.clear();
-  std::erase_if(m.send.promising, [&](const BrokerNotes* good) {
+  if (!has_usual_settings(m) || !is_punctual(m) || !is_undisturbed) m.send.good_brokers.clear();
+  std::erase_if(m.send.good_brokers, [&](const BrokerHistory* good) {
     return !keeps_list(m, *good) || !stores_promptly(m, *good) || !has_seen_no_overload(m, *good);
   });
 }
 
-Finding is_accurate(const SendMoment& m, const Finished& end) {
+Finding is_accurate(const Transition& m, const Finished& end) {
   const std::optional<std::int32_t> status = store_status(m.send);
-  if (status && (end.ending != Ending::stored || end.code != *status))
+  if (status && (end.outcome != SendOutcome::stored || end.code != *status))
     return broken_by("a broker has stored the message with the status " + std::to_string(*status) +
                      ", but the send does not say so");
-  if (!status && end.ending == Ending::stored)
+  if (!status && end.outcome == SendOutcome::stored)
     return broken_by("the send reports \"stored\", but no broker has confirmed the message");
-  if (!status && (end.ending == Ending::handed_over) != (m.send.request.oneway && m.is_hand_over))
-    return broken_by(m.is_hand_over ? "the send does not report its hand-over"
-                                    : "the send reports a hand-over that has not happened");
+  if (!status && (end.outcome == SendOutcome::written) != (m.send.request.oneway && m.is_write))
+    return broken_by(m.is_write ? "the send does not report its write"
+                                : "the send reports a write that has not happened");
   return {Finding::holds};
 }
 
@@ -455,14 +464,14 @@ Action with_renamed_brokers(Action action) {
 namespace properties {
 
 // [ST-14]
-Finding isolated_broker_is_never_chosen(const SendMoment& m) {
+Finding isolated_broker_is_never_chosen(const Transition& m) {
   if (!m.chooses()) return {};
-  const auto is_isolated = [&](const BrokerNotes& b) { return m.isolated.contains(b.name); };
-  const BrokerNotes* const untried_available =
-      some_broker(m, [&](const BrokerNotes& b) { return !m.send.has_tried(b) && !is_isolated(b); });
+  const auto is_isolated = [&](const BrokerHistory& b) { return m.isolated.contains(b.name); };
+  const BrokerHistory* const untried_available = some_broker(
+      m, [&](const BrokerHistory& b) { return !m.send.has_tried(b) && !is_isolated(b); });
   // `strict` never isolates all brokers of a list
   if (untried_available == nullptr && !m.is_first()) return {};
-  if (!is_isolated(*m.chosen)) return holds_if_at_stake(some_broker(m, is_isolated) != nullptr);
+  if (!is_isolated(*m.chosen)) return holds_or_vacuous(some_broker(m, is_isolated) != nullptr);
   return broken_by("the attempt goes to the isolated broker " + m.chosen->name +
                    (untried_available ? ", although broker " + untried_available->name +
                                             " is available and untried"
@@ -470,46 +479,47 @@ Finding isolated_broker_is_never_chosen(const SendMoment& m) {
 }
 
 // [ST-9] [ST-10]
-Finding avoidance(const SendMoment& m) {
+Finding avoidance(const Transition& m) {
   if (!m.chooses() || !m.is_first()) return {};
   // of the brokers that work; the fastest one asks for the longest gap
   std::optional<Millis> best;
   for (const ListedBroker& listed : m.send.topic->brokers) {
-    if (const std::optional<Millis> delay = working_delay(m, *listed.notes))
+    if (const std::optional<Millis> delay = working_delay(m, *listed.history))
       best = std::min(*delay, best.value_or(*delay));
   }
   if (!best) return {};
-  const auto needs_gap = [&](const BrokerNotes& b) {
+  const auto needs_gap = [&](const BrokerHistory& b) {
     const Millis late = lateness(m, b), acceptable = 2 * *best + m.tolerance;
     if (has_failed(b) && !has_gap(m, b, kShortGap, 0)) return true;
     const bool is_much_worse = late >= std::max<Millis>(500, 5 * acceptable);
     if (is_much_worse && !has_gap(m, b, kLongGap, kLongGap / 1000)) return true;
-    const Millis growing_gap = std::min(3 * late, kLongestGap);
+    const Millis growing_gap = std::min(3 * late, kMaxGap);
     const bool is_slow = !has_failed(b) && late >= 4 * acceptable;
     return is_slow && !has_gap(m, b, growing_gap, growing_gap / 1000);
   };
-  if (!needs_gap(*m.chosen)) return holds_if_at_stake(some_broker(m, needs_gap) != nullptr);
+  if (!needs_gap(*m.chosen)) return holds_or_vacuous(some_broker(m, needs_gap) != nullptr);
   return broken_by("broker " + m.chosen->name +
                    (has_failed(*m.chosen) ? " has failed" : " is unhealthy") +
-                   ", but gets a first attempt " + in_ms(passed_since(m.chosen->tried_at, m.now)) +
+                   ", but gets a first attempt " + in_ms(elapsed_since(m.chosen->tried_at, m.now)) +
                    " after its last attempt. Another broker responds within " + in_ms(*best));
 }
 
 // [ST-12] [ST-15]
-Finding return_(const SendMoment& m) {
-  return keeps_share(m, Right::recovered, "responds promptly or has had no attempt for 30 s");
+Finding return_(const Transition& m) {
+  return keeps_share(m, ShareReason::recovered, "responds promptly or has had no attempt for 30 s");
 }
-Finding equal_shares(const SendMoment& m) {
-  return keeps_share(m, Right::as_fast, "is about as fast as the fastest");
+Finding equal_shares(const Transition& m) {
+  return keeps_share(m, ShareReason::as_fast, "is about as fast as the fastest");
 }
-Finding outlier_keeps_share(const SendMoment& m) {
-  return keeps_share(m, Right::after_outlier, "has had only one bad message or one slow response");
+Finding outlier_keeps_share(const Transition& m) {
+  return keeps_share(m, ShareReason::after_outlier,
+                     "has had only one bad message or one slow response");
 }
 
 // [ST-14] [ST-23] [ST-34]
-Finding tries_every_broker(const SendMoment& m) {
+Finding tries_every_broker(const Transition& m) {
   if (!m.fits) return {};
-  const SendNotes& s = m.send;
+  const SendHistory& s = m.send;
   const auto* end = m.does<Finished>();
   const bool asks_for_route =
       s.request.queries_routes ? m.does<RouteQuery>() != nullptr : end && end->refresh;
@@ -524,17 +534,18 @@ Finding tries_every_broker(const SendMoment& m) {
   if (m.chooses() && s.has_tried(*m.chosen))
     return broken_by("the retry goes back to broker " + m.chosen->name + " before all are tried");
   if (m.chooses() && !m.is_first() && m.chosen->last.kind != BrokerResult::stored) {
-    if (const BrokerNotes* const better = prompt_broker(m, [](Millis) { return true; }))
+    if (const BrokerHistory* const better = prompt_broker(m, [](Millis) { return true; }))
       return broken_by("the retry goes to broker " + m.chosen->name + ", although only broker " +
                        better->name + " is known to work");
   }
   if (m.chooses() && m.limit > hedging_delay(s, m.is_first(), s.time_left(m.now)))
-    return broken_by("the attempt gets more than its own time, although others are untried");
-  if (m.does<RouteQuery>() && (!doubts_route(s) || 2 * m.limit.value_or(0) > s.time_left(m.now)))
+    return broken_by("the attempt gets more than its hedging delay, although others are untried");
+  if (m.does<RouteQuery>() &&
+      (!suspects_stale_route(s) || 2 * m.limit.value_or(0) > s.time_left(m.now)))
     return broken_by(
         "the send waits for a route without a reason, or for more than half of its time");
   if (m.does<Waiting>()) {
-    const Millis late = 3 * measure_of(m);
+    const Millis late = 3 * effective_timeout(m);
     if (!has_reason_to_wait(m, others_are_new(m) ? late : core::kTimeEnd))
       return broken_by("the send goes on waiting, although it could try another broker");
     const auto is_waited_for_too_long = [&](Millis delay) {
@@ -543,17 +554,17 @@ Finding tries_every_broker(const SendMoment& m) {
       const Millis least = hedges_early ? std::min(attempt_timeout_of(s), late) : late;
       return !has_reason_to_wait(m, std::max(least, 4 * delay + 3 * m.tolerance));
     };
-    if (const BrokerNotes* const better = prompt_broker(m, is_waited_for_too_long))
+    if (const BrokerHistory* const better = prompt_broker(m, is_waited_for_too_long))
       return broken_by("the send goes on waiting, although broker " + better->name +
                        " responds promptly");
   }
-  return holds_if_at_stake(!m.is_first());
+  return holds_or_vacuous(!m.is_first());
 }
 
 // [ST-19] [ST-23] [ST-33]
-Finding attempts_are_bounded(const SendMoment& m) {
+Finding attempts_are_bounded(const Transition& m) {
   if (m.chosen == nullptr || m.is_first()) return {};
-  const SendNotes& s = m.send;
+  const SendHistory& s = m.send;
   if (m.resent && m.chosen != m.resent->target)
     return broken_by("the resend after the code 1500 goes to another broker");
   if (!m.resent && reached_attempts(s) >= allowed_attempts(s))
@@ -563,12 +574,12 @@ Finding attempts_are_bounded(const SendMoment& m) {
   if (store_status(s) == 0) return broken_by("an attempt follows a confirmation");
   if (had_final_error(s)) return broken_by("an attempt follows a final error");
   if (!m.resent && s.has_open_attempt() && !has_waited(m))
-    return broken_by("another attempt starts before the open one has had its own time");
+    return broken_by("another attempt starts before the open one has waited for its hedging delay");
   return {Finding::holds};
 }
 
 // [ST-16] [ST-18] [ST-27]
-Finding one_accurate_result(const SendMoment& m) {
+Finding one_accurate_result(const Transition& m) {
   const bool is_ignored = m.does<NoAction>() != nullptr;
   if (!m.fits)
     return is_ignored ? Finding{}
@@ -578,7 +589,7 @@ Finding one_accurate_result(const SendMoment& m) {
   const Millis left = m.send.time_left(m.now);
   if (*m.limit <= 0 || *m.limit > left)
     return broken_by("the send goes on for " + in_ms(*m.limit) + " with " + in_ms(left) + " left");
-  if (m.aborts || (m.send.request.oneway && m.is_hand_over))
+  if (m.aborts || (m.send.request.oneway && m.is_write))
     return broken_by("the send goes on after the event that ends it");
   const std::optional<std::int32_t> status = store_status(m.send);
   if (status && (*status == 0 || !m.send.request.retry_not_ok))
@@ -586,7 +597,7 @@ Finding one_accurate_result(const SendMoment& m) {
   return {};
 }
 
-Finding chosen_queue_exists(const SendMoment& m) {
+Finding chosen_queue_exists(const Transition& m) {
   if (!m.chooses()) return {};
   const MessageQueue& queue = m.does<Attempt>()->queue;
   const std::vector<MessageQueue>& list = m.send.topic->list.queues;
@@ -595,32 +606,33 @@ Finding chosen_queue_exists(const SendMoment& m) {
 }
 
 // [ST-34]
-Finding fails_for_a_reason(const SendMoment& m) {
+Finding fails_for_a_reason(const Transition& m) {
   if (!m.fits || !fails(m)) return {};
   if (has_reason_to_fail(m)) return {Finding::holds};
   return broken_by("the send fails, although it has time, an attempt and a broker left");
 }
 
 // [ST-15]
-Finding no_double_share(const SendMoment& m) {
+Finding no_double_share(const Transition& m) {
   if (!m.chooses() || !m.is_first() || m.send.topic->previous_round == 0) return {};
-  const TopicNotes& topic = *m.send.topic;
+  const TopicHistory& topic = *m.send.topic;
   // The theorem is about entries of the list, and an attempt does not show which of two it took.
   if (std::ranges::count(topic.list.queues, m.does<Attempt>()->queue) > 1) return {};
   for (const ListedBroker& listed : topic.brokers) {
-    const ListedBroker::QueueNotes& queue = listed.queues.front();
-    const std::int64_t owed_since = listed.owed_since[static_cast<std::size_t>(Right::as_fast)];
-    if (std::max(owed_since, queue.chosen_in) < topic.previous_round)
+    const ListedBroker::QueueHistory& queue = listed.queues.front();
+    const std::int64_t entitled_since =
+        listed.entitled_since[static_cast<std::size_t>(ShareReason::as_fast)];
+    if (std::max(entitled_since, queue.chosen_in) < topic.previous_round)
       return broken_by("queue " + text(m.does<Attempt>()->queue) +
                        " gets a second first attempt before queue " +
-                       text(MessageQueue{listed.notes->name, queue.id}) +
+                       text(MessageQueue{listed.history->name, queue.id}) +
                        " gets one, whose broker is about as fast as the fastest");
   }
   return {Finding::holds};
 }
 
 // [ST-24]
-Finding named_queue_is_kept(const SendMoment& m) {
+Finding named_queue_is_kept(const Transition& m) {
   if (m.chosen == nullptr || !m.send.request.queue) return {};
   const MessageQueue& queue = m.does<Attempt>()->queue;
   const MessageQueue& wanted = m.resent ? m.resent->queue : *m.send.request.queue;
@@ -629,62 +641,63 @@ Finding named_queue_is_kept(const SendMoment& m) {
                    ", not to the named one");
 }
 
-Finding stored_if_one_broker_is_fast(const SendMoment& m) {
+Finding stored_if_one_broker_is_fast(const Transition& m) {
   const auto* end = m.does<Finished>();
-  if (!m.fits || end == nullptr || m.send.promising.empty()) return {};
-  if (end->ending == Ending::stored) return holds_if_at_stake(m.send.attempts.size() > 1);
+  if (!m.fits || end == nullptr || m.send.good_brokers.empty()) return {};
+  if (end->outcome == SendOutcome::stored) return holds_or_vacuous(m.send.attempts.size() > 1);
   return broken_by("the send fails, although nothing speaks against broker " +
-                   m.send.promising.front()->name);
+                   m.send.good_brokers.front()->name);
 }
 
 // [ST-7] [ST-9]
-Finding failed_broker_is_skipped(const SendMoment& m) {
+Finding failed_broker_is_skipped(const Transition& m) {
   if (!m.chooses() || !m.is_first()) return {};
-  const auto may_work = [](const BrokerNotes& b) {
-    return (b.last.kind == BrokerResult::untried || b.last.is_confirmation()) && !b.has_declined();
+  const auto may_work = [](const BrokerHistory& b) {
+    return (b.last.kind == BrokerResult::untried || b.last.is_confirmation()) &&
+           !b.has_message_errors();
   };
-  const auto needs_gap = [&](const BrokerNotes& b) {
+  const auto needs_gap = [&](const BrokerHistory& b) {
     const bool stores_nothing = has_failed(b) || b.last.kind == BrokerResult::busy;
     return stores_nothing && !has_gap(m, b, kShortGap, 0);
   };
-  const BrokerNotes* const better = some_broker(m, may_work);
+  const BrokerHistory* const better = some_broker(m, may_work);
   if (better == nullptr) return {};
-  if (!needs_gap(*m.chosen)) return holds_if_at_stake(some_broker(m, needs_gap) != nullptr);
+  if (!needs_gap(*m.chosen)) return holds_or_vacuous(some_broker(m, needs_gap) != nullptr);
   return broken_by("broker " + m.chosen->name + " stores nothing, but gets a first attempt " +
-                   in_ms(passed_since(m.chosen->tried_at, m.now)) +
+                   in_ms(elapsed_since(m.chosen->tried_at, m.now)) +
                    " after its last attempt. Nothing speaks against broker " + better->name);
 }
 
 // [ST-23]
-Finding any_stored_message_counts(const SendMoment& m) {
+Finding any_stored_message_counts(const Transition& m) {
   if (!m.fits || !m.does<Waiting>() || !can_try_another_broker(m)) return {};
   Millis slowest = 0;
   for (const ListedBroker& listed : m.send.topic->brokers) {
-    const BrokerNotes& b = *listed.notes;
+    const BrokerHistory& b = *listed.history;
     if (m.send.has_tried(b)) continue;
     if (!b.last.is_confirmation()) return {};
-    const Millis penalty = b.last.kind == BrokerResult::unsafe ? 500 : 0;
+    const Millis penalty = b.last.kind == BrokerResult::not_durable ? 500 : 0;
     slowest = std::max({slowest, b.last.most + penalty, b.silence(m.now)});
   }
-  if (has_reason_to_wait(m, std::max(3 * measure_of(m), 2 * slowest + m.tolerance)))
+  if (has_reason_to_wait(m, std::max(3 * effective_timeout(m), 2 * slowest + m.tolerance)))
     return {Finding::holds};
   return broken_by("the send goes on waiting, although each untried broker stores much sooner");
 }
 
 // [ST-23] [ST-36]
-Finding no_needless_hedge(const SendMoment& m) {
+Finding no_needless_hedge(const Transition& m) {
   if (!m.chooses() || !m.send.has_open_attempt()) return {};
   const Millis wait = shortest_wait(m);
-  const BrokerNotes& b = *m.chosen;
+  const BrokerHistory& b = *m.chosen;
   const std::string hedge =
       "after " + in_ms(wait) + " a hedged request goes to broker " + b.name + ", although ";
-  if (wait <= 2 * m.usual_wait + m.tolerance)
-    return broken_by(hedge + "the producer's usual wait is " + in_ms(m.usual_wait));
+  if (wait <= 2 * m.last_ack_latency + m.tolerance)
+    return broken_by(hedge + "the producer's last ack latency is " + in_ms(m.last_ack_latency));
   const Millis needed = std::max(b.last.is_confirmation() ? b.last.least : 0, b.silence(m.now));
   if (needed > 0 && wait <= 2 * needed + m.tolerance)
     return broken_by(hedge + "that broker needs " + in_ms(needed));
-  if (wait >= 3 * measure_of(m)) return {Finding::holds};
-  const bool may_hang = std::ranges::any_of(m.send.attempts, [](const AttemptNotes& a) {
+  if (wait >= 3 * effective_timeout(m)) return {Finding::holds};
+  const bool may_hang = std::ranges::any_of(m.send.attempts, [](const AttemptHistory& a) {
     return a.is_open && !a.target->last.is_confirmation();
   });
   if (b.was_busy(m.now) && !may_hang) return broken_by(hedge + "that broker was busy");
@@ -694,9 +707,9 @@ Finding no_needless_hedge(const SendMoment& m) {
 }
 
 // [ST-19] [ST-33] [ST-37]
-Finding copies_are_bounded(const SendMoment& m) {
+Finding copies_are_bounded(const Transition& m) {
   if (m.chosen == nullptr || m.is_first()) return {};
-  const SendNotes& s = m.send;
+  const SendHistory& s = m.send;
   const std::int64_t copies =
       std::ssize(s.attempts) - std::ranges::count_if(s.ends, leaves_no_copy);
   if (copies < allowed_attempts(s)) return {Finding::holds};
@@ -704,21 +717,21 @@ Finding copies_are_bounded(const SendMoment& m) {
 }
 
 // [ST-37]
-Finding request_rate_is_bounded(const SendMoment& m) {
-  const SendNotes& s = m.send;
+Finding request_rate_is_bounded(const Transition& m) {
+  const SendHistory& s = m.send;
   const bool is_throttled = !s.ends.empty() && throttled_attempts(s) == std::ssize(s.ends);
   if (!m.fits || !is_throttled || s.clock_went_back) return {};
-  const std::int64_t returns = std::ranges::count(s.attempts, true, &AttemptNotes::returns);
+  const std::int64_t returns = std::ranges::count(s.attempts, true, &AttemptHistory::returns);
   const std::int64_t burst = s.time_left(m.now) >= 2000 ? 12 : 36;
-  const Millis elapsed = passed_since(s.began, m.now);
+  const Millis elapsed = elapsed_since(s.began, m.now);
   if (returns <= burst + elapsed / 200) return {Finding::holds};
   return broken_by(
       text("the send has returned to busy brokers ", returns, " times in ", in_ms(elapsed)));
 }
 
 // [ST-32]
-Finding retry_pauses(const SendMoment& m) {
-  const SendNotes& s = m.send;
+Finding retry_pauses(const Transition& m) {
+  const SendHistory& s = m.send;
   // A timer may come early, and the send then waits for the rest of a back-off that began before.
   const bool was_waiting = m.is_timer || s.had_tried_all || s.looks_up_until != core::kNever;
   const bool backs_off = m.does<Waiting>() && !m.is_first() && !s.has_open_attempt();
@@ -726,7 +739,7 @@ Finding retry_pauses(const SendMoment& m) {
     return broken_by("the send backs off for more than half of its time");
   if (m.chosen == nullptr || m.is_first() || m.resent || s.had_two_open || s.has_open_attempt())
     return {};
-  const bool was_only_closed = s.ends.back().what == ObservationKind::closed_reused;
+  const bool was_only_closed = s.ends.back().what == AttemptOutcome::closed_reused;
   if (m.chosen != s.attempts.back().target || was_only_closed) return {};
   // Only a timer ends a back-off. A route query may come between the timer and the attempt.
   if (s.may_have_backed_off) return {Finding::holds};
@@ -734,11 +747,11 @@ Finding retry_pauses(const SendMoment& m) {
 }
 
 // [ST-34]
-Finding hopeless_send_ends(const SendMoment& m) {
-  const SendNotes& s = m.send;
+Finding hopeless_send_ends(const Transition& m) {
+  const SendHistory& s = m.send;
   if (!m.fits || m.resent || s.has_open_attempt()) return {};
   if (reached_attempts(s) < allowed_attempts(s) && !had_final_error(s)) return {};
-  if (m.does<Finished>()) return holds_if_at_stake(fails(m));
+  if (m.does<Finished>()) return holds_or_vacuous(fails(m));
   return broken_by("the send goes on, although no attempt is open and none may start");
 }
 
@@ -756,25 +769,25 @@ Finding names_and_dates_do_not_matter(const History& history) {
     const auto* attempt = std::get_if<Attempt>(&got);
     retries = retries || (attempt && attempt->number > 1);
   }
-  return holds_if_at_stake(retries);
+  return holds_or_vacuous(retries);
 }
 
 }  // namespace properties
 
 void PropertyCheck::step(const Event& event, const Outcome& outcome) {
   ++events_;
-  if (const std::optional<SendMoment> moment = observer_.note_event(event, outcome)) {
-    check(*moment);
-    observer_.note_action(*moment);
+  if (const std::optional<Transition> transition = observer_.observe_event(event, outcome)) {
+    check(*transition);
+    observer_.observe_action(*transition);
   }
   for (const std::string& broker : outcome.forgotten) observer_.forget(broker);
 }
 
-void PropertyCheck::check(const SendMoment& moment) {
-  if (moment.chooses()) count_passed_over(moment);
-  if (moment.fits) keep_promising(moment);
+void PropertyCheck::check(const Transition& transition) {
+  if (transition.chooses()) count_passed_over(transition);
+  if (transition.fits) update_good_brokers(transition);
   for (std::size_t i = 0; i < kProperties.size(); ++i) {
-    Finding finding = kProperties[i].check(moment);
+    Finding finding = kProperties[i].check(transition);
     if (finding.kind <= findings_[i].kind) continue;
     finding.event = events_;
     if (finding.kind == Finding::broken && first_broken_.empty()) {

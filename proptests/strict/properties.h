@@ -16,11 +16,11 @@ struct Finding {
   enum Kind : std::uint8_t {
     /// the condition of the property is not met. For 3, 5 and 6 also: only brokers without any
     /// fault meet it
-    not_at_stake,
+    vacuous,
     holds,
     broken,
   };
-  Kind kind = not_at_stake;
+  Kind kind = vacuous;
   std::string why{};      ///< if broken: what happened
   std::size_t event = 0;  ///< if broken in a history: the number of the event, from 1
 };
@@ -35,58 +35,58 @@ namespace properties {
 
 /// 1. An isolated broker is never chosen while the list has a broker that is neither isolated nor
 /// tried.
-Finding isolated_broker_is_never_chosen(const SendMoment& m);
+Finding isolated_broker_is_never_chosen(const Transition& m);
 /// 2. While another broker works, a broker that has failed has a gap of 0.5 s between first
 /// attempts, and a much worse one 2 s. The gap of a slow broker grows with its delay.
-Finding avoidance(const SendMoment& m);
+Finding avoidance(const Transition& m);
 /// 3. A broker without an attempt for 30 s and 30 selections, or one that responds within the
-/// tolerance, gets its turn.
+/// tolerance, gets its share.
 Finding return_(
-    const SendMoment& m);  // NOLINT(readability-identifier-naming): `return` is a keyword
+    const Transition& m);  // NOLINT(readability-identifier-naming): `return` is a keyword
 /// 4. A send does not give up, go back or keep waiting while it can try another broker. A retry
 /// prefers a broker whose last response was good.
-Finding tries_every_broker(const SendMoment& m);
-/// 5. A broker that is about as fast as the fastest gets its turn, however slow that is.
-Finding equal_shares(const SendMoment& m);
-/// 6. A broker keeps its turn after one slow response, after one rejection, and after errors that
-/// are about a message or a topic.
-Finding outlier_keeps_share(const SendMoment& m);
+Finding tries_every_broker(const Transition& m);
+/// 5. A broker that is about as fast as the fastest gets its share, however slow that is.
+Finding equal_shares(const Transition& m);
+/// 6. A broker keeps its share after one slow response, after one system error, and after errors
+/// that are about a message or a topic.
+Finding outlier_keeps_share(const Transition& m);
 /// 7. At most 1 + retries attempts may reach a broker without being throttled. None follows a
-/// confirmation or a final error, and each has its own time before another one starts.
-Finding attempts_are_bounded(const SendMoment& m);
+/// confirmation or a final error, and each has its hedging delay before another one starts.
+Finding attempts_are_bounded(const Transition& m);
 /// 8. A send ends once and in time. It reports "stored" if and only if a confirmation has arrived.
-Finding one_accurate_result(const SendMoment& m);
+Finding one_accurate_result(const Transition& m);
 /// 9. The chosen queue is in the topic's list.
-Finding chosen_queue_exists(const SendMoment& m);
+Finding chosen_queue_exists(const Transition& m);
 /// 4. A send fails only if it lacks time, an attempt, a route or a broker, or after a final error.
-Finding fails_for_a_reason(const SendMoment& m);
+Finding fails_for_a_reason(const Transition& m);
 /// 5. No queue gets a second first attempt while a queue that is about as fast has had none.
-Finding no_double_share(const SendMoment& m);
+Finding no_double_share(const Transition& m);
 /// 9. Each attempt of a send to a named queue goes to this queue.
-Finding named_queue_is_kept(const SendMoment& m);
+Finding named_queue_is_kept(const Transition& m);
 /// 10. With usual settings and up to three brokers, a send is stored if one broker stores promptly.
-Finding stored_if_one_broker_is_fast(const SendMoment& m);
+Finding stored_if_one_broker_is_fast(const Transition& m);
 /// 2. A broker that has failed or is busy has a gap of 0.5 s between first attempts, given any
 /// broker that is new or stores.
-Finding failed_broker_is_skipped(const SendMoment& m);
+Finding failed_broker_is_skipped(const Transition& m);
 /// 4. A send does not wait on if each untried broker stores much sooner, with whatever status.
-Finding any_stored_message_counts(const SendMoment& m);
+Finding any_stored_message_counts(const Transition& m);
 /// 7. A send hedges only to a broker that may be much faster, and not while all attempts take long.
-Finding no_needless_hedge(const SendMoment& m);
+Finding no_needless_hedge(const Transition& m);
 /// 8. A send ends at once when no attempt is open and none may start.
-Finding hopeless_send_ends(const SendMoment& m);
+Finding hopeless_send_ends(const Transition& m);
 /// 7. At most 1 + retries attempts can store the message.
-Finding copies_are_bounded(const SendMoment& m);
+Finding copies_are_bounded(const Transition& m);
 
 // These three are tested and fuzzed, but not proved.
 
 /// 7. While all its results are throttled, a send returns to brokers at most 5 times a second,
 /// after a burst of 12. In its last 2 s, where back-offs shrink, it may do so 24 more times.
-Finding request_rate_is_bounded(const SendMoment& m);
+Finding request_rate_is_bounded(const Transition& m);
 
 /// 7. A send backs off before it tries again at the broker that has just failed, but for half of
 /// its time at most.
-Finding retry_pauses(const SendMoment& m);
+Finding retry_pauses(const Transition& m);
 
 /// 9. A second run, at a later date and with other broker names in the same order, has the same
 /// actions.
@@ -97,7 +97,7 @@ Finding names_and_dates_do_not_matter(const History& history);
 struct Property {
   int number;
   std::string_view name;
-  Finding (*check)(const SendMoment&);
+  Finding (*check)(const Transition&);
 };
 
 /// The properties of one run.
@@ -123,7 +123,7 @@ inline constexpr std::array<Property, 20> kProperties{
      {7, "retry_pauses", properties::retry_pauses},
      {8, "hopeless_send_ends", properties::hopeless_send_ends}}};
 
-/// This property compares two runs, so it has no check for a single moment.
+/// This property compares two runs, so it has no check for a single transition.
 inline constexpr Property kNamesAndDates{9, "names_and_dates_do_not_matter", nullptr};
 
 /// kProperties and kNamesAndDates, for listing and explaining them.
@@ -140,14 +140,14 @@ class PropertyCheck {
 
   void step(const Event& event, const Outcome& outcome);
 
-  /// For each of kProperties: where it was first broken, or else whether it was ever at stake.
+  /// For each of kProperties: where it was first broken, or else whether its premise was ever met.
   const std::array<Finding, kProperties.size()>& findings() const { return findings_; }
   /// Names the property that was broken first, with the event and what happened. Empty if none is
   /// broken.
   const std::string& first_broken() const { return first_broken_; }
 
  private:
-  void check(const SendMoment& moment);
+  void check(const Transition& transition);
 
   Observer observer_;
   std::size_t events_ = 0;

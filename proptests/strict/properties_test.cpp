@@ -14,7 +14,7 @@ namespace {
 
 /// What the pass has found out about one property.
 struct Tally {
-  std::size_t scenarios = 0, at_stake = 0;
+  std::size_t scenarios = 0, premise_met = 0;
   std::optional<rc::Shrinkable<Scenario>> first_broken;
 };
 
@@ -29,7 +29,7 @@ std::map<std::string, Tally> run_scenarios() {
     for (const auto& [property, finding] : findings_in(history_of(scenario.value()))) {
       Tally& tally = tallies[std::string(property)];
       ++tally.scenarios;
-      if (finding.kind != Finding::not_at_stake) ++tally.at_stake;
+      if (finding.kind != Finding::vacuous) ++tally.premise_met;
       if (finding.kind == Finding::broken && !tally.first_broken) tally.first_broken = scenario;
     }
   }
@@ -41,11 +41,11 @@ void expect_no_counterexample() {
   static const std::map<std::string, Tally> kTallies = run_scenarios();
   const std::string property = testing::UnitTest::GetInstance()->current_test_info()->name();
   const Tally& tally = kTallies.at(property);
-  std::cout << tally.at_stake << " of " << tally.scenarios << " scenarios meet the condition\n";
+  std::cout << tally.premise_met << " of " << tally.scenarios << " scenarios meet the condition\n";
   // Each condition is met in more than 4 % of the scenarios. With 2000 of them, chance gives less
   // than 2 % not once in a million runs.
-  EXPECT_TRUE(tally.scenarios < 2000 || 50 * tally.at_stake >= tally.scenarios)
-      << "only " << tally.at_stake << " of " << tally.scenarios
+  EXPECT_TRUE(tally.scenarios < 2000 || 50 * tally.premise_met >= tally.scenarios)
+      << "only " << tally.premise_met << " of " << tally.scenarios
       << " scenarios meet the condition; change the weights in proptests/strict/search.cpp";
   if (tally.first_broken)
     FAIL() << describe(property, counterexample(property, *tally.first_broken));
@@ -79,12 +79,12 @@ TEST(BackOff, CountsAlsoIfARouteQueryFollowsIt) {
   const std::vector<Event> events = {
       SetRoute{"T", detail::queues_of({{"a", 1}, {"b", 1}})},
       Begin{.topic = "T", .retries = 5, .blocking = false, .queries_routes = true},
-      Report{.what = ObservationKind::broker_error, .code = 14},
-      Report{.what = ObservationKind::connect_refused},
+      Report{.what = AttemptOutcome::broker_error, .code = 14},
+      Report{.what = AttemptOutcome::connect_refused},
       SetRoute{"T", detail::queues_of({{"b", 1}})},
       SetClock{100},
       Timer{},
-      LookedUp{}};
+      RouteQueried{}};
   const Finding finding = finding_of("retry_pauses", {{}, events});
   EXPECT_EQ(finding.kind, Finding::holds) << finding.why;
 }

@@ -42,7 +42,8 @@ Begin random_begin(Random& random, std::int32_t slot) {
   if (random.percent(40))
     begin.timeout = random.of<Millis>({10000, 1000, 100, 30, 29, 10, 9, 0, 60000, kLatestTime});
   if (random.percent(50)) begin.retries = random.of({0, 1, 3, 5, INT32_MAX});
-  if (random.percent(50)) begin.cap = random.of<Millis>({5, 10, 50, 200, 500, 5000, kLatestTime});
+  if (random.percent(50))
+    begin.attempt_timeout = random.of<Millis>({5, 10, 50, 200, 500, 5000, kLatestTime});
   if (random.percent(12))
     begin.queue = {random.percent(30) ? "static" : random.of(kBrokerNames), random.of({0, 1})};
   begin.blocking = random.percent(40);
@@ -59,9 +60,9 @@ SetClock clock_near(Random& random, Millis moment) {
 Event random_event_of_send(Random& random, Millis now, const model::strict::Send& send) {
   const std::int32_t slot = send.begin.slot;
   if (random.percent(send.waits_for_route() ? 60 : 2)) {
-    if (random.percent(60)) return LookedUp{slot};
+    if (random.percent(60)) return RouteQueried{slot};
     using enum RouteQueryFailure;
-    return LookedUp{slot, random.of({unknown_topic, no_name_server, timed_out})};
+    return RouteQueried{slot, random.of({unknown_topic, no_name_server, timed_out})};
   }
   const bool is_open = std::ranges::any_of(send.attempts, &model::strict::AttemptState::open);
   if (random.percent(is_open ? 40 : 90)) {
@@ -71,11 +72,11 @@ Event random_event_of_send(Random& random, Millis now, const model::strict::Send
   const std::int64_t made = std::ssize(send.attempts);
   const std::int64_t attempt = random.percent(70) ? made : random.between(0, made + 1);
   if (send.begin.retry_until_timeout && random.percent(60))
-    return Report{slot, static_cast<std::int32_t>(attempt), ObservationKind::broker_error,
+    return Report{slot, static_cast<std::int32_t>(attempt), AttemptOutcome::broker_error,
                   random.of({2, 2, 14, 215})};
   const auto [what, code] = random_result(random);
   if (random.percent(send.begin.oneway ? 50 : 5))
-    return Report{slot, static_cast<std::int32_t>(attempt), ObservationKind::handed_off};
+    return Report{slot, static_cast<std::int32_t>(attempt), AttemptOutcome::written};
   return Report{slot, static_cast<std::int32_t>(attempt), what, code};
 }
 

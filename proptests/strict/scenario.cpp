@@ -15,44 +15,44 @@ using core::Mode;
 namespace {
 
 using Reply = AttemptEnd;
-constexpr Reply error_reply(std::int32_t code) { return {ObservationKind::broker_error, code}; }
+constexpr Reply error_reply(std::int32_t code) { return {AttemptOutcome::broker_error, code}; }
 
-constexpr Reply kReplies[] = {{ObservationKind::connect_refused},
+constexpr Reply kReplies[] = {{AttemptOutcome::connect_refused},
                               error_reply(1),
                               error_reply(2),
                               error_reply(17),
-                              {ObservationKind::response, 10},
+                              {AttemptOutcome::response, 10},
                               error_reply(14),
-                              {ObservationKind::send_failed},
+                              {AttemptOutcome::send_failed},
                               error_reply(13),
-                              {ObservationKind::closed_reused},
-                              {ObservationKind::closed_fresh},
-                              {ObservationKind::connect_timed_out},
+                              {AttemptOutcome::closed_reused},
+                              {AttemptOutcome::closed_fresh},
+                              {AttemptOutcome::connect_timed_out},
                               error_reply(1500),
-                              {ObservationKind::silent},
-                              {ObservationKind::name_not_resolved},
-                              {ObservationKind::undecodable},
-                              {ObservationKind::no_address},
+                              {AttemptOutcome::timed_out},
+                              {AttemptOutcome::name_not_resolved},
+                              {AttemptOutcome::undecodable},
+                              {AttemptOutcome::no_address},
                               error_reply(16),
                               error_reply(29),
                               error_reply(204),
                               error_reply(205),
                               error_reply(215),
-                              {ObservationKind::no_time},
-                              {ObservationKind::bad_argument},
-                              {ObservationKind::flow_control},
-                              {ObservationKind::interrupted},
-                              {ObservationKind::cancelled},
-                              {ObservationKind::response, 0},
-                              {ObservationKind::handed_off},
+                              {AttemptOutcome::deadline_exceeded},
+                              {AttemptOutcome::bad_argument},
+                              {AttemptOutcome::flow_control},
+                              {AttemptOutcome::interrupted},
+                              {AttemptOutcome::cancelled},
+                              {AttemptOutcome::response, 0},
+                              {AttemptOutcome::written},
                               error_reply(501)};
 // Many times lie at a limit of a property.
 constexpr Millis kDelays[] = {0,   1,   5,   20,   25,   26,   50,   100,    101,
                               300, 500, 600, 1000, 1500, 2500, 5000, 100000, 1200000};
 constexpr Millis kFirstDelays[] = {0, 1, 5, 0, 30, 100, 300, 1500};
 constexpr Millis kGaps[] = {0, 1, 10, 50, 100, 499, 500, 1000, 1999, 2000, 10000, 30000};
-constexpr std::size_t kTurn = 0;  ///< as many sends as the list has queues, and one more
-constexpr std::size_t kSendCounts[] = {1, 2, 3, kTurn, 4, 6, 10, 20, 35};
+constexpr std::size_t kFullRotation = 0;  ///< as many sends as the list has queues, and one more
+constexpr std::size_t kSendCounts[] = {1, 2, 3, kFullRotation, 4, 6, 10, 20, 35};
 constexpr std::size_t kBrokerCounts[] = {2, 3, 2, 3, 4, 3, 5, 4, 2, 3, 1, 8, 16};
 constexpr std::int32_t kFirstQueues[] = {1, 1, 2, 1, 2, 4, 3};
 constexpr std::int32_t kLaterQueues[] = {0, 1, 2,  0, 1, 3, 4, 0, 1,  2,   5,
@@ -67,7 +67,7 @@ constexpr RouteQueryFailure kRouteQueryFailures[] = {RouteQueryFailure::timed_ou
                                                      RouteQueryFailure::no_name_server};
 constexpr Millis kUnixTime = 1'790'000'000'000;
 constexpr std::int32_t kSlots = 4;
-constexpr std::size_t kMostBrokers = ScenarioLimits{}.brokers;
+constexpr std::size_t kMaxBrokers = ScenarioLimits{}.brokers;
 
 template <class T, std::size_t N>
 T entry(const T (&table)[N], std::size_t choice) {
@@ -78,10 +78,10 @@ T entry(const T (&table)[N], std::size_t choice) {
 std::string broker_name(std::size_t number) { return {static_cast<char>('a' + number)}; }
 
 /// Whether the attempt ends before its request has left.
-bool is_unsent(ObservationKind what) {
-  return no_connection(what) || what == ObservationKind::send_failed ||
-         what == ObservationKind::no_address || what == ObservationKind::no_time ||
-         what == ObservationKind::bad_argument || what == ObservationKind::flow_control;
+bool is_unsent(AttemptOutcome what) {
+  return no_connection(what) || what == AttemptOutcome::send_failed ||
+         what == AttemptOutcome::no_address || what == AttemptOutcome::deadline_exceeded ||
+         what == AttemptOutcome::bad_argument || what == AttemptOutcome::flow_control;
 }
 
 /// Acts as the brokers, the name server, the timers and the user of one producer.
@@ -149,7 +149,7 @@ class Environment {
   };
   struct Topic {
     std::string name;
-    std::array<std::int32_t, kMostBrokers> queues{};  ///< by broker, as the name server has them
+    std::array<std::int32_t, kMaxBrokers> queues{};  ///< by broker, as the name server has them
     std::int32_t size() const { return std::accumulate(queues.begin(), queues.end(), 0); }
   };
   struct OpenSend {
@@ -183,7 +183,7 @@ class Environment {
 
   static SetRoute route_of_topic(const Topic& topic) {
     Route route;
-    for (std::size_t b = 0; b < kMostBrokers; ++b) {
+    for (std::size_t b = 0; b < kMaxBrokers; ++b) {
       if (topic.queues[b] > 0) route[broker_name(b)] = topic.queues[b];
     }
     return {topic.name, detail::queues_of(route)};
@@ -209,7 +209,7 @@ class Environment {
     mode_ = mode;
     if (mode != Mode::async) return;
     request_.timeout = 30000;
-    request_.cap = 1000;
+    request_.attempt_timeout = 1000;
     request_.retry_until_timeout = true;
   }
 
@@ -219,7 +219,7 @@ class Environment {
       case 0: set_mode(entry(kModes, value)); break;
       case 1: request_.timeout = entry(kTimeouts, value); break;
       case 2: request_.retries = entry(kRetries, value); break;
-      case 3: request_.cap = entry(kAttemptTimeouts, value); break;
+      case 3: request_.attempt_timeout = entry(kAttemptTimeouts, value); break;
       case 4:
         if (value % 2 == 0)
           request_.retry_not_ok = !request_.retry_not_ok;
@@ -236,7 +236,7 @@ class Environment {
 
   /// `overlap`: the next send does not wait for the end of the previous one.
   void send(std::size_t count, Millis gap, bool overlap) {
-    if (count == kTurn) count = static_cast<std::size_t>(topic().size()) + 1;
+    if (count == kFullRotation) count = static_cast<std::size_t>(topic().size()) + 1;
     for (; count > 0 && events_left_ > 0; --count) {
       const std::int32_t slot = begin(std::nullopt);
       if (!overlap) wait_for(slot);
@@ -284,7 +284,7 @@ class Environment {
   /// A blocking transport abandons its open attempt, and calls timer() only if it has none.
   Action reach_deadline(std::int32_t slot) {
     if (request_.blocking) {
-      const Action action = give(Report{slot, 0, ObservationKind::silent});
+      const Action action = give(Report{slot, 0, AttemptOutcome::timed_out});
       if (!std::holds_alternative<NoAction>(action)) return action;
     }
     return give(Timer{slot});
@@ -294,7 +294,7 @@ class Environment {
     if (due.kind == Due::timer) return react(due.slot, reach_deadline(due.slot));
     if (due.kind == Due::reply)
       return react(due.slot, give(Report{due.slot, due.attempt, due.seen.what, due.seen.code}));
-    LookedUp event{due.slot};
+    RouteQueried event{due.slot};
     if (name_server_.who % 2 == 1)
       event.failure = entry(kRouteQueryFailures, name_server_.what);
     else
@@ -338,7 +338,7 @@ class Environment {
             ? *open.everywhere
             : std::exchange(next_reply_[broker], std::nullopt).value_or(behaviour_[broker]);
     if (open.mode != Mode::sync && !is_unsent(does.reply.what))
-      agenda_.push_back({now_, slot, Due::reply, attempt.number, {ObservationKind::handed_off}});
+      agenda_.push_back({now_, slot, Due::reply, attempt.number, {AttemptOutcome::written}});
     agenda_.push_back({now_ + does.delay, slot, Due::reply, attempt.number, does.reply});
   }
 
@@ -348,8 +348,8 @@ class Environment {
   Millis now_ = 0;
   std::array<Topic, 2> topics_{{{"T"}, {"U"}}};
   bool uses_second_topic_ = false;
-  std::array<Behaviour, kMostBrokers> behaviour_{};
-  std::array<std::optional<Behaviour>, kMostBrokers> next_reply_{};
+  std::array<Behaviour, kMaxBrokers> behaviour_{};
+  std::array<std::optional<Behaviour>, kMaxBrokers> next_reply_{};
   ScenarioStep name_server_;
   Begin request_;
   Mode mode_ = Mode::sync;

@@ -103,19 +103,31 @@ Cases time_limits() {
 
 Cases limits_per_request() {
   return {
-      {"the limit per request spares the last attempt", {"SL-23"}, {timed_out(700)}, {.cap = 700}},
+      {"the limit per request spares the last attempt",
+       {"SL-23"},
+       {timed_out(700)},
+       {.attempt_timeout = 700}},
       {"the limit per request with four attempts",
        {"SL-23"},
        {timed_out(500)},
-       {.retries = 3, .cap = 500}},
-      {"the limit per request without retries", {"SL-23"}, {kOk}, {.retries = 0, .cap = 700}},
+       {.retries = 3, .attempt_timeout = 500}},
+      {"the limit per request without retries",
+       {"SL-23"},
+       {kOk},
+       {.retries = 0, .attempt_timeout = 700}},
       {"less time is left than the limit per request",
        {"SL-23"},
        {timed_out(2000), kOk},
-       {.cap = 2000}},
-      {"the limit per request exceeds the timeout", {"SL-23"}, {kOk}, {.cap = 5000}},
-      {"oneway: the limit per request", {"SL-23"}, {{"written"}}, {.cap = 700, .oneway = true}},
-      {"named queue: the limit per request", {"SL-12"}, {kOk}, {.cap = 700, .queue = {{"a"}}}},
+       {.attempt_timeout = 2000}},
+      {"the limit per request exceeds the timeout", {"SL-23"}, {kOk}, {.attempt_timeout = 5000}},
+      {"oneway: the limit per request",
+       {"SL-23"},
+       {{"written"}},
+       {.attempt_timeout = 700, .oneway = true}},
+      {"named queue: the limit per request",
+       {"SL-12"},
+       {kOk},
+       {.attempt_timeout = 700, .queue = {{"a"}}}},
   };
 }
 

@@ -4,34 +4,34 @@
 #include <map>
 #include <string>
 
-#include "core/common/terms.h"
+#include "core/common/outcomes.h"
 
 namespace sidestep::testing {
 
-inline const std::map<std::string, core::ObservationKind> kOutcomesByName{
-    {"stored", core::ObservationKind::response},
-    {"written", core::ObservationKind::handed_off},
-    {"error_code", core::ObservationKind::broker_error},
-    {"connect_failed", core::ObservationKind::connect_refused},
-    {"request_failed", core::ObservationKind::send_failed},
-    {"timed_out", core::ObservationKind::silent},
-    {"client_error", core::ObservationKind::no_address},
-    {"invalid_response", core::ObservationKind::undecodable},
-    {"interrupted", core::ObservationKind::interrupted}};
+inline const std::map<std::string, core::AttemptOutcome> kOutcomesByName{
+    {"stored", core::AttemptOutcome::response},
+    {"written", core::AttemptOutcome::written},
+    {"error_code", core::AttemptOutcome::broker_error},
+    {"connect_failed", core::AttemptOutcome::connect_refused},
+    {"request_failed", core::AttemptOutcome::send_failed},
+    {"timed_out", core::AttemptOutcome::timed_out},
+    {"client_error", core::AttemptOutcome::no_address},
+    {"invalid_response", core::AttemptOutcome::undecodable},
+    {"interrupted", core::AttemptOutcome::interrupted}};
 
-inline const std::map<core::Ending, std::string> kResultNames{
-    {core::Ending::stored, "stored"},
-    {core::Ending::handed_over, "written"},
-    {core::Ending::client_error, "client_error"},
-    {core::Ending::broker_error, "broker_error"},
-    {core::Ending::remoting_error, "transport_error"},
-    {core::Ending::call_timeout, "call_timeout"},
-    {core::Ending::unchecked, "unchecked_error"},
-    {core::Ending::interrupted, "interrupted"}};
+inline const std::map<core::SendOutcome, std::string> kResultNames{
+    {core::SendOutcome::stored, "stored"},
+    {core::SendOutcome::written, "written"},
+    {core::SendOutcome::client_error, "client_error"},
+    {core::SendOutcome::broker_error, "broker_error"},
+    {core::SendOutcome::remoting_error, "transport_error"},
+    {core::SendOutcome::call_timeout, "call_timeout"},
+    {core::SendOutcome::unchecked, "unchecked_error"},
+    {core::SendOutcome::interrupted, "interrupted"}};
 
 /// Whether Java's result or exception has a code.
-inline bool has_code(core::Ending result) {
-  using enum core::Ending;
+inline bool has_code(core::SendOutcome result) {
+  using enum core::SendOutcome;
   return result == stored || result == client_error || result == broker_error;
 }
 

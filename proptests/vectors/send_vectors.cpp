@@ -76,7 +76,7 @@ class RecordedSend {
                      {"sendMsgTimeout", given.timeout},
                      {"retryTimesWhenSendFailed", given.retries},
                      {"retryAnotherBrokerWhenNotStoreOK", given.retry_not_ok}};
-    if (given.cap) all["sendMsgMaxTimeoutPerRequest"] = *given.cap;
+    if (given.attempt_timeout) all["sendMsgMaxTimeoutPerRequest"] = *given.attempt_timeout;
     return all;
   }
 
@@ -117,13 +117,13 @@ class RecordedSend {
   }
 
   void record_result(model::Send::End end) {
-    result_["kind"] = kResultNames.at(end.ending);
-    using enum core::Ending;
-    if (has_code(end.ending)) result_["code"] = end.code;
-    if (end.ending == unchecked) flags_.insert("InvalidResponseEscapes");
-    if (end.ending != stored && is_stored_) flags_.insert("StoreStatusLost");
+    result_["kind"] = kResultNames.at(end.outcome);
+    using enum core::SendOutcome;
+    if (has_code(end.outcome)) result_["code"] = end.code;
+    if (end.outcome == unchecked) flags_.insert("InvalidResponseEscapes");
+    if (end.outcome != stored && is_stored_) flags_.insert("StoreStatusLost");
     const std::set transient{core::kSystemBusy, core::kFlowControl, core::kGoAway};
-    if (end.ending == broker_error && transient.contains(end.code))
+    if (end.outcome == broker_error && transient.contains(end.code))
       flags_.insert("TransientCodeNotRetried");
   }
 

@@ -46,7 +46,7 @@ class VectorRun {
     expect_same_fault_item();
     ASSERT_TRUE(step_.end);
     const json::value& result = test_.at("expectedResult");
-    EXPECT_EQ(result.at("kind"), kResultNames.at(step_.end->ending).c_str());
+    EXPECT_EQ(result.at("kind"), kResultNames.at(step_.end->outcome).c_str());
     EXPECT_EQ(member_or(result, "code", step_.end->code), step_.end->code);
   }
 

@@ -19,9 +19,8 @@ sidestep_public_headers(core
   core/modern.h
   core/modern_send.h
   core/common/codes.h
-  core/common/endings.h
   core/common/send_events.h
-  core/common/terms.h
+  core/common/outcomes.h
   core/common/types.h
   core/strict/fault_table.h
   core/strict/retry.h
@@ -32,7 +31,7 @@ sidestep_public_headers(core
   detail/mutex.h
   detail/strict_send_state.h
   detail/strict_state.h
-  detail/turn_table.h
+  detail/rotation_table.h
   detail/utf16.h)
 if(SIDESTEP_PRODUCER OR SIDESTEP_TESTS OR SIDESTEP_FUZZING_ENGINE)
   add_subdirectory(support)

@@ -119,7 +119,7 @@ class LatencyFaultTolerance {
       broker =
           state_.with_pick_counter(thread, [&] { return state_.table().pick_one_at_least(time); });
     } else {
-      broker = state_.table().pick_one_at_least(state_.lots());
+      broker = state_.table().pick_one_at_least(state_.tie_breakers());
       state_.shuffle();
     }
     return broker == core::kNoBroker ? std::nullopt : std::optional(state_.names.name(broker));
@@ -252,11 +252,11 @@ struct FaultStrategySettings {
   /// The same seed and the same calls give the same results, with every standard library.
   /// Unset: a random seed, so that producers start at different queues.
   std::optional<std::uint32_t> seed{};
-  /// If set, supplies the start and reset values of the counters in place of the seed. Like `lot`,
-  /// it runs while the strategy is locked and must not call back into it.
+  /// If set, supplies the start and reset values of the counters in place of the seed. Like
+  /// `tie_breaker`, it runs while the strategy is locked and must not call back into it.
   detail::RandomSource random{};
   /// If set, supplies a tie-breaker in place of Java's shuffle; the lowest value wins.
-  detail::LotSource lot{};
+  detail::TieBreakerSource tie_breaker{};
 };
 
 /// `Rule` is Classic or Modern. A call that the rule lacks does not compile.
@@ -268,7 +268,7 @@ class MQFaultStrategy {
   explicit MQFaultStrategy(const FaultStrategySettings& settings = {})
       : state_(std::make_shared<detail::SharedState<Rule>>(
             settings.random ? settings.random : detail::random_source(settings.seed),
-            settings.lot)) {
+            settings.tie_breaker)) {
     set_send_latency_fault_enable(settings.send_latency_fault_enable);
     set_tables(settings.latency_max.value_or(latency_max()),
                settings.not_available_duration.value_or(not_available_duration()),
@@ -432,11 +432,12 @@ class Send {
     progress().retry_times_when_send_failed = options.retries;
     progress().retry_another_broker_when_not_store_ok = options.retry_not_ok;
     progress().oneway = options.oneway;
-    const core::Millis cap = detail::millis(options.attempt_timeout, "attempt_timeout");
+    const core::Millis attempt_timeout = detail::millis(options.attempt_timeout, "attempt_timeout");
     if constexpr (detail::kIsClassic<Rule>)
-      detail::require(cap == 0, "attempt_timeout", "is not supported by Classic; use 0");
-    else if (cap > 0)
-      pure_.send_msg_max_timeout_per_request = cap;
+      detail::require(attempt_timeout == 0, "attempt_timeout",
+                      "is not supported by Classic; use 0");
+    else if (attempt_timeout > 0)
+      pure_.send_msg_max_timeout_per_request = attempt_timeout;
   }
   Send(Send&&) noexcept = default;
   Send& operator=(Send&&) noexcept = default;
@@ -456,16 +457,16 @@ class Send {
 
   /// Reports the outcome of an attempt [SL-50]. `code` is the store status of a `response` (0, 10,
   /// 11 or 12), the response code of a `broker_error`, and otherwise 0. A report is ignored if the
-  /// attempt has already ended, or if it is `handed_off` and the send is not oneway.
-  Step report(std::int32_t attempt, ObservationKind what, std::int32_t code, Time now) {
+  /// attempt has already ended, or if it is `written` and the send is not oneway.
+  Step report(std::int32_t attempt, AttemptOutcome what, std::int32_t code, Time now) {
     detail::check_not_moved(topic_, "send");
     detail::check_report(attempt, attempts(), what, code);
     const core::Millis time = detail::millis(now);
-    const bool goes_on = what == ObservationKind::handed_off && !options_.oneway;
+    const bool goes_on = what == AttemptOutcome::written && !options_.oneway;
     if (end_ || attempt != attempts() || goes_on) return current_step();
     if (options_.queue) {  // [SL-53] Java bypasses the fault strategy for a named queue
       progress().end_only_attempt(what, code);
-      return finish(progress().ending, progress().code);
+      return finish(progress().outcome, progress().code);
     }
     const detail::Lock lock(state().mutex);
     state().prepare_update(state().names.name(progress().mq.broker), time);
@@ -474,15 +475,15 @@ class Send {
     return next_attempt(time);
   }
 
-  /// [SL-25] Reports the attempt as `silent` once its deadline is reached. Safe to call earlier.
+  /// [SL-25] Reports the attempt as `timed_out` once its deadline is reached. Safe to call earlier.
   Step timer(Time now) {
     if (checked_time(now) < deadline_ || end_) return current_step();
-    if (query_ != Query::none) return finish(Ending::call_timeout, 0);
-    return report(attempts(), ObservationKind::silent, 0, now);
+    if (query_ != Query::none) return finish(SendOutcome::call_timeout, 0);
+    return report(attempts(), AttemptOutcome::timed_out, 0, now);
   }
 
   /// Completes Step::query, after set_route() or with a failure. A late call acts as timer().
-  Step looked_up(Time now, std::optional<RouteQueryFailure> failure = {}) {
+  Step on_route(Time now, std::optional<RouteQueryFailure> failure = {}) {
     const core::Millis time = checked_time(now);
     if (end_ || query_ == Query::none || time > deadline_) return timer(now);
     const detail::Lock lock(state().mutex);
@@ -492,7 +493,7 @@ class Send {
   /// Ends the send as `cancelled`, without an update of the fault table.
   Step cancel(Time now) {
     checked_time(now);
-    return end_ ? current_step() : finish(Ending::cancelled, 0);
+    return end_ ? current_step() : finish(SendOutcome::cancelled, 0);
   }
 
  private:
@@ -517,7 +518,7 @@ class Send {
     if (completed == Query::topic && failure == RouteQueryFailure::unknown_topic)
       return query(Query::template_topic);
     const bool has_no_server = failure == RouteQueryFailure::no_name_server;
-    return finish(Ending::client_error,
+    return finish(SendOutcome::client_error,
                   has_no_server ? core::kClientNoNameServer : core::kClientNoRoute);
   }
 
@@ -537,7 +538,7 @@ class Send {
     if (is_retry) prepare_retry(counter);
     if (!info_->with_counter(counter,
                              [&] { return state().with_pick_counter(thread_, call_core); }))
-      return finish(progress().ending, progress().code);
+      return finish(progress().outcome, progress().code);
     counter_ = counter;
     return attempt_at(info_->named(progress().mq));
   }
@@ -565,8 +566,8 @@ class Send {
     step.query = query_ = whose;
     return step;
   }
-  Step finish(Ending ending, std::int32_t code) {
-    end_ = {.ending = ending, .code = code, .attempts = attempts()};
+  Step finish(SendOutcome outcome, std::int32_t code) {
+    end_ = {.outcome = outcome, .code = code, .attempts = attempts()};
     return current_step();
   }
   Step current_step() const { return {.deadline = detail::time_of(deadline_), .end = end_}; }
@@ -582,7 +583,7 @@ class Send {
   bool started_ = false;
   Query query_ = Query::none;  ///< the route that the send waits for
   core::Millis deadline_ = 0;
-  std::optional<core::SendEnd> end_;
+  std::optional<core::SendSummary> end_;
 };
 
 }  // namespace sidestep

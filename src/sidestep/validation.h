@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/common/terms.h"
+#include "core/common/outcomes.h"
 
 namespace sidestep {
 

@@ -54,15 +54,15 @@ const std::map<std::string, Numbers> kInCode{
        return modern::is_retry_response_code(code) && !java::is_always_retried(code);
      })},
     {"ST-1", {kMaxCost}},
-    {"ST-4", {kPenalty, kMostDeclines}},
-    {"ST-7", {much_more_than(1, 0), kBusyMemory}},
+    {"ST-4", {kPenalty, kMaxMessageErrors}},
+    {"ST-7", {outlier_threshold(1, 0), kBusyMemory}},
     {"ST-8", {kMaxCost, kDefaultTolerance}},
     {"ST-9", {kMaxIsolation, kRefusedIsolation}},
     {"ST-10", {kTimePerSelection}},
     {"ST-17", {kClientNoNameServer, kClientNoRoute}},
-    {"ST-18", {kLeastTime}},
-    {"ST-20", {kLeastTime}},
-    {"ST-23", {kLeastTime}},
+    {"ST-18", {kMinRemaining}},
+    {"ST-20", {kMinRemaining}},
+    {"ST-23", {kMinRemaining}},
     {"ST-26", {kLateTimer}},
     {"ST-28", joined({codes([](std::int32_t code) { return is_transient(code, false); }),
                       codes([](std::int32_t code) {
@@ -70,17 +70,17 @@ const std::map<std::string, Numbers> kInCode{
                       })})},
     {"ST-29", codes(refuses_message)},
     {"ST-30", joined({codes([](std::int32_t code) {
-                        return may_mean_stale_route(code) && !mostly_has_other_causes(code);
+                        return may_mean_stale_route(code) && !is_weak_stale_route_hint(code);
                       }),
                       {1},  // "step 1"
-                      codes(mostly_has_other_causes)})},
+                      codes(is_weak_stale_route_hint)})},
     {"ST-31", codes(may_mean_stale_route)},
-    {"ST-32", {kFirstBackOff, kLongestBackOff}},
-    {"ST-33", {kGoAway, kLeastTime}},
+    {"ST-32", {kFirstBackOff, kMaxBackOff}},
+    {"ST-33", {kGoAway, kMinRemaining}},
     {"ST-35", {kClientConnectFailed, kClientTimeout, kClientBrokerNotExist}},
     {"ST-36", {kMaxCost}},
     {"ST-37",
-     codes([](std::int32_t code) { return is_throttling(ObservationKind::broker_error, code); })},
+     codes([](std::int32_t code) { return is_throttling(AttemptOutcome::broker_error, code); })},
 };
 
 /// The numbers of a text, without versions (5.1.4), requirements (ST-18) and reports (#1921).

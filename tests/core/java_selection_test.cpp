@@ -44,7 +44,7 @@ class Selection : public testing::Test {
   MQFaultStrategy<Rule> strategy{
       {.send_latency_fault_enable = true,
        .random = [this] { return random_number; },
-       .lot = [](std::string_view name) { return static_cast<std::uint32_t>(name[0]); }}};
+       .tie_breaker = [](std::string_view name) { return static_cast<std::uint32_t>(name[0]); }}};
   LatencyFaultTolerance<Rule>& table = strategy.latency_fault_tolerance();
   TopicPublishInfo<Rule> topic{strategy, {}};
   Time now{};

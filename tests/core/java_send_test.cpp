@@ -8,19 +8,19 @@ namespace sidestep::java_send_test {
 namespace {
 
 using namespace std::chrono_literals;
-using enum ObservationKind;
+using enum AttemptOutcome;
 
 constexpr Time kStart(1s);
 
 /// The ending, its code and the number of attempts.
-using Result = std::tuple<Ending, int, int>;
+using Result = std::tuple<SendOutcome, int, int>;
 std::optional<Result> result_of(const Step& step) {
   if (!step.end) return std::nullopt;
-  return Result{step.end->ending, step.end->code, step.end->attempts};
+  return Result{step.end->outcome, step.end->code, step.end->attempts};
 }
 
 struct Outcome {
-  ObservationKind what;
+  AttemptOutcome what;
   int code = 0;
   Duration latency = 5ms;
 };
@@ -58,7 +58,7 @@ using ModernSend = JavaSend<Modern>;
 
 // [SL-13]
 TYPED_TEST(JavaSend, UsesACachedRoute) {
-  EXPECT_EQ(this->send({{response}}, {.queries_routes = true}), Result(Ending::stored, 0, 1));
+  EXPECT_EQ(this->send({{response}}, {.queries_routes = true}), Result(SendOutcome::stored, 0, 1));
 }
 
 // [SL-16]
@@ -66,30 +66,30 @@ TYPED_TEST(JavaSend, UsesTheTemplateForAnUnknownTopic) {
   this->topic.set_route({});
   Send send(this->strategy, this->topic, {.queries_routes = true});
   EXPECT_EQ(send.start(kStart).query, Query::topic);
-  EXPECT_EQ(send.looked_up(kStart, RouteQueryFailure::unknown_topic).query, Query::template_topic);
+  EXPECT_EQ(send.on_route(kStart, RouteQueryFailure::unknown_topic).query, Query::template_topic);
   this->topic.set_route({{"d", 1}});
-  EXPECT_EQ(send.looked_up(kStart).queue, (MessageQueue{"d", 0}));
-  EXPECT_FALSE(send.looked_up(kStart).queue);
+  EXPECT_EQ(send.on_route(kStart).queue, (MessageQueue{"d", 0}));
+  EXPECT_FALSE(send.on_route(kStart).queue);
 }
 
 // [SL-18]
 TYPED_TEST(JavaSend, EndsWithoutARoute) {
   this->topic.set_route({});
-  EXPECT_EQ(this->send({}), Result(Ending::client_error, 10005, 0));
+  EXPECT_EQ(this->send({}), Result(SendOutcome::client_error, 10005, 0));
   const auto after = [&](std::optional<RouteQueryFailure> failure) {
     Send send(this->strategy, this->topic, {.queries_routes = true});
     Step step = send.start(kStart);
-    while (step.query != Query::none) step = send.looked_up(kStart, failure);
+    while (step.query != Query::none) step = send.on_route(kStart, failure);
     return result_of(step);
   };
-  EXPECT_EQ(after(std::nullopt), Result(Ending::client_error, 10005, 0));
-  EXPECT_EQ(after(RouteQueryFailure::unknown_topic), Result(Ending::client_error, 10005, 0));
-  EXPECT_EQ(after(RouteQueryFailure::no_name_server), Result(Ending::client_error, 10004, 0));
+  EXPECT_EQ(after(std::nullopt), Result(SendOutcome::client_error, 10005, 0));
+  EXPECT_EQ(after(RouteQueryFailure::unknown_topic), Result(SendOutcome::client_error, 10005, 0));
+  EXPECT_EQ(after(RouteQueryFailure::no_name_server), Result(SendOutcome::client_error, 10004, 0));
 
   Send send(this->strategy, this->topic, {.queries_routes = true});
   EXPECT_EQ(send.start(kStart).deadline, kStart + 3s);
-  EXPECT_EQ(result_of(send.timer(kStart + 3s)), Result(Ending::call_timeout, 0, 0));
-  EXPECT_EQ(result_of(send.looked_up(kStart + 3s)), Result(Ending::call_timeout, 0, 0));
+  EXPECT_EQ(result_of(send.timer(kStart + 3s)), Result(SendOutcome::call_timeout, 0, 0));
+  EXPECT_EQ(result_of(send.on_route(kStart + 3s)), Result(SendOutcome::call_timeout, 0, 0));
 }
 
 // [SL-18]
@@ -98,7 +98,7 @@ TYPED_TEST(JavaSend, MakesNoAttemptIfTheRouteComesAfterTheTimeout) {
   Send send(this->strategy, this->topic, {.queries_routes = true});
   send.start(kStart);
   this->topic.set_route({{"a", 1}});
-  EXPECT_EQ(result_of(send.looked_up(kStart + 4s)), Result(Ending::call_timeout, 0, 0));
+  EXPECT_EQ(result_of(send.on_route(kStart + 4s)), Result(SendOutcome::call_timeout, 0, 0));
 }
 
 // [SL-19]
@@ -135,16 +135,19 @@ TYPED_TEST(JavaSend, ARetrySkipsTriedBrokersOnceAnotherSendHasMovedTheCounter) {
 
 // [SL-20]
 TYPED_TEST(JavaSend, MakesOneAttemptMoreThanItHasRetries) {
-  EXPECT_EQ(this->send({{silent}, {silent}, {silent}}), Result(Ending::client_error, 10002, 3));
-  EXPECT_EQ(this->send({{silent}}, {.retries = 0}), Result(Ending::client_error, 10002, 1));
-  EXPECT_EQ(this->send({{send_failed}}, {.oneway = true}), Result(Ending::client_error, -1, 1));
-  EXPECT_EQ(this->send({{handed_off}}, {.oneway = true}), Result(Ending::handed_over, 0, 1));
-  EXPECT_EQ(this->send({{handed_off}}), std::nullopt);
+  EXPECT_EQ(this->send({{timed_out}, {timed_out}, {timed_out}}),
+            Result(SendOutcome::client_error, 10002, 3));
+  EXPECT_EQ(this->send({{timed_out}}, {.retries = 0}), Result(SendOutcome::client_error, 10002, 1));
+  EXPECT_EQ(this->send({{send_failed}}, {.oneway = true}),
+            Result(SendOutcome::client_error, -1, 1));
+  EXPECT_EQ(this->send({{written}}, {.oneway = true}), Result(SendOutcome::written, 0, 1));
+  EXPECT_EQ(this->send({{written}}), std::nullopt);
 }
 
 // [SL-21]
 TEST_F(ClassicSend, GivesEachAttemptTheWholeTimeout) {
-  EXPECT_EQ(send({{silent, 0, 3s}, {silent, 0, 3s}, {response}}), Result(Ending::stored, 0, 3));
+  EXPECT_EQ(send({{timed_out, 0, 3s}, {timed_out, 0, 3s}, {response}}),
+            Result(SendOutcome::stored, 0, 3));
   EXPECT_EQ(limits, (std::vector<Duration>{3s, 3s, 3s}));
   EXPECT_REFUSED(send({}, {.attempt_timeout = 1s}), "attempt_timeout");
 }
@@ -161,14 +164,14 @@ TEST_F(ModernSend, RefusesToWaitForBusyBrokers) {
 
 // [SL-21] [SL-22]
 TEST_F(ModernSend, GivesAnAttemptTheRemainingTime) {
-  send({{send_failed, 0, 1s}, {silent, 0, 2s}, {no_time, 0, 0s}});
+  send({{send_failed, 0, 1s}, {timed_out, 0, 2s}, {deadline_exceeded, 0, 0s}});
   EXPECT_EQ(limits, (std::vector<Duration>{3s, 2s, 0s}));
-  EXPECT_EQ(send({{silent, 0, 3001ms}}), Result(Ending::call_timeout, 0, 1));
+  EXPECT_EQ(send({{timed_out, 0, 3001ms}}), Result(SendOutcome::call_timeout, 0, 1));
 }
 
 // [SL-23]
 TEST_F(ModernSend, CapsEveryAttemptButTheLast) {
-  send({{silent, 0, 500ms}, {silent, 0, 500ms}, {response}}, {.attempt_timeout = 500ms});
+  send({{timed_out, 0, 500ms}, {timed_out, 0, 500ms}, {response}}, {.attempt_timeout = 500ms});
   EXPECT_EQ(limits, (std::vector<Duration>{500ms, 500ms, 2s}));
 }
 
@@ -180,24 +183,24 @@ TYPED_TEST(JavaSend, GivesUpAnAttemptAtItsDeadline) {
   EXPECT_EQ(send.timer(kStart + 3s).attempt, 2);
   EXPECT_FALSE(send.report(1, response, 0, kStart + 3s).end);
   EXPECT_TRUE(send.report(2, response, 0, kStart + 3s).stored());
-  EXPECT_TRUE(send.report(2, silent, 0, kStart + 3s).stored());
+  EXPECT_TRUE(send.report(2, timed_out, 0, kStart + 3s).stored());
   EXPECT_TRUE(send.cancel(kStart + 3s).stored());
 }
 
 // [SL-28]
 TEST_F(ModernSend, ResetsTheCounterForARetry) {
   topic.set_send_which_queue(0);
-  send({{silent}, {response}});
+  send({{timed_out}, {response}});
   EXPECT_EQ(brokers, "ba");
 }
 
 // [SL-29]
 TYPED_TEST(JavaSend, SomeEndingsMakeNoUpdate) {
-  EXPECT_EQ(this->send({{undecodable}}), Result(Ending::unchecked, 0, 1));
-  EXPECT_EQ(this->send({{cancelled}}), Result(Ending::cancelled, 0, 1));
+  EXPECT_EQ(this->send({{undecodable}}), Result(SendOutcome::unchecked, 0, 1));
+  EXPECT_EQ(this->send({{cancelled}}), Result(SendOutcome::cancelled, 0, 1));
   Send send(this->strategy, this->topic);
   send.start(kStart);
-  EXPECT_EQ(result_of(send.cancel(kStart)), Result(Ending::cancelled, 0, 1));
+  EXPECT_EQ(result_of(send.cancel(kStart)), Result(SendOutcome::cancelled, 0, 1));
   EXPECT_FALSE(this->item("a") || this->item("b") || this->item("c"));
 }
 
@@ -208,31 +211,34 @@ TYPED_TEST(JavaSend, RetriesOnlyCertainCodes) {
   for (int code = 1; code <= 1600; ++code) {
     if (code >= 10 && code <= 12) continue;  // store statuses
     if (retried.contains(code))
-      EXPECT_EQ(this->send({{broker_error, code}, {response}}), Result(Ending::stored, 0, 2));
+      EXPECT_EQ(this->send({{broker_error, code}, {response}}), Result(SendOutcome::stored, 0, 2));
     else
-      EXPECT_EQ(this->send({{broker_error, code}}), Result(Ending::broker_error, code, 1));
+      EXPECT_EQ(this->send({{broker_error, code}}), Result(SendOutcome::broker_error, code, 1));
   }
 }
 
 // [SL-32]
 TYPED_TEST(JavaSend, EndsWithTheCodeOfTheLastError) {
   const std::pair<Outcome, int> cases[] = {
-      {{broker_error, 14}, 14},     {{connect_refused}, 10001}, {{connect_timed_out}, 10001},
-      {{name_not_resolved}, 10001}, {{no_time}, 10002},         {{no_address}, 10003},
-      {{bad_argument}, 10003},      {{closed_reused}, -1},      {{flow_control}, -1}};
+      {{broker_error, 14}, 14},     {{connect_refused}, 10001},   {{connect_timed_out}, 10001},
+      {{name_not_resolved}, 10001}, {{deadline_exceeded}, 10002}, {{no_address}, 10003},
+      {{bad_argument}, 10003},      {{closed_reused}, -1},        {{flow_control}, -1}};
   for (const auto& [last, code] : cases)
-    EXPECT_EQ(this->send({{silent}, last}, {.retries = 1}), Result(Ending::client_error, code, 2));
+    EXPECT_EQ(this->send({{timed_out}, last}, {.retries = 1}),
+              Result(SendOutcome::client_error, code, 2));
 }
 
 // [SL-36]
 TYPED_TEST(JavaSend, KeepsTheLatestStoreStatus) {
-  EXPECT_EQ(this->send({{response, 10}}), Result(Ending::stored, 10, 1));
+  EXPECT_EQ(this->send({{response, 10}}), Result(SendOutcome::stored, 10, 1));
   const SendOptions retry{.retry_not_ok = true};
-  EXPECT_EQ(this->send({{response, 10}, {response}}, retry), Result(Ending::stored, 0, 2));
-  EXPECT_EQ(this->send({{response, 10}, {response, 12}, {silent}}, retry),
-            Result(Ending::stored, 12, 3));
-  EXPECT_EQ(this->send({{response, 11}, {broker_error, 13}}, retry), Result(Ending::stored, 11, 2));
-  EXPECT_EQ(this->send({{response, 11}, {interrupted}}, retry), Result(Ending::interrupted, 0, 2));
+  EXPECT_EQ(this->send({{response, 10}, {response}}, retry), Result(SendOutcome::stored, 0, 2));
+  EXPECT_EQ(this->send({{response, 10}, {response, 12}, {timed_out}}, retry),
+            Result(SendOutcome::stored, 12, 3));
+  EXPECT_EQ(this->send({{response, 11}, {broker_error, 13}}, retry),
+            Result(SendOutcome::stored, 11, 2));
+  EXPECT_EQ(this->send({{response, 11}, {interrupted}}, retry),
+            Result(SendOutcome::interrupted, 0, 2));
 }
 
 template <class Rule>
@@ -261,11 +267,11 @@ TEST_F(ModernSend, IsolatesAfterEachFailureButTheClients) {
 // [SL-12] [SL-53]
 TYPED_TEST(JavaSend, MakesOneAttemptAtANamedQueue) {
   const SendOptions named{.queue = MessageQueue{"z", 7}, .retry_not_ok = true};
-  EXPECT_EQ(this->send({{response, 10}}, named), Result(Ending::stored, 10, 1));
-  EXPECT_EQ(this->send({{broker_error, 1}}, named), Result(Ending::broker_error, 1, 1));
-  EXPECT_EQ(this->send({{silent}}, named), Result(Ending::remoting_error, 10002, 1));
-  EXPECT_EQ(this->send({{no_address}}, named), Result(Ending::client_error, -1, 1));
-  EXPECT_EQ(this->send({{flow_control}}, named), Result(Ending::call_timeout, 0, 1));
+  EXPECT_EQ(this->send({{response, 10}}, named), Result(SendOutcome::stored, 10, 1));
+  EXPECT_EQ(this->send({{broker_error, 1}}, named), Result(SendOutcome::broker_error, 1, 1));
+  EXPECT_EQ(this->send({{timed_out}}, named), Result(SendOutcome::remoting_error, 10002, 1));
+  EXPECT_EQ(this->send({{no_address}}, named), Result(SendOutcome::client_error, -1, 1));
+  EXPECT_EQ(this->send({{flow_control}}, named), Result(SendOutcome::call_timeout, 0, 1));
   EXPECT_EQ(this->brokers, "zzzzz");
   EXPECT_FALSE(this->item("z"));
 }

@@ -12,7 +12,7 @@ namespace sidestep::send_contract_test {
 namespace {
 
 using namespace std::chrono_literals;
-using enum ObservationKind;
+using enum AttemptOutcome;
 
 constexpr Time kStart{};
 const Route kRoute{{"a", 4}, {"b", 4}, {"c", 4}};
@@ -115,8 +115,8 @@ TYPED_TEST(SendContract, BurstsShareTheQueuesEvenlyAlsoAfterAnOutage) {
 TYPED_TEST(SendContract, IgnoresAReportForAnAttemptThatHasEnded) {
   auto send = this->make_send();
   send.start(kStart);
-  const Step retry = send.report(1, silent, 0, kStart + 1s);
-  for (const ObservationKind late : {cancelled, interrupted, response, send_failed, handed_off}) {
+  const Step retry = send.report(1, timed_out, 0, kStart + 1s);
+  for (const AttemptOutcome late : {cancelled, interrupted, response, send_failed, written}) {
     const Step step = send.report(1, late, 0, kStart + 1s);
     EXPECT_FALSE(step.end || step.queue) << late;
     EXPECT_EQ(step.deadline, retry.deadline);
@@ -142,7 +142,7 @@ TYPED_TEST(SendContract, ASendCanBeMoved) {
   EXPECT_REFUSED(send.start(kStart), "send");
   EXPECT_REFUSED(send.report(1, response, 0, kStart), "send");
   EXPECT_REFUSED(send.timer(kStart), "send");
-  EXPECT_REFUSED(send.looked_up(kStart), "send");
+  EXPECT_REFUSED(send.on_route(kStart), "send");
   EXPECT_REFUSED(send.cancel(kStart), "send");
   EXPECT_TRUE(on_response().stored());
 }
@@ -190,7 +190,7 @@ TYPED_TEST(SendContract, HoldsTheLockWhileItSelects) {
       other = std::async(std::launch::async, [&] { client.set_route(kRoute); });
       EXPECT_EQ(other.wait_for(50ms), std::future_status::timeout);
     };
-    EXPECT_TRUE((waits_for_route ? send.looked_up(kStart) : send.start(kStart)).queue);
+    EXPECT_TRUE((waits_for_route ? send.on_route(kStart) : send.start(kStart)).queue);
     EXPECT_TRUE(other.valid());
   }
 }
@@ -222,7 +222,7 @@ TYPED_TEST(SendContract, OutcomesCanBePrinted) {
   auto send = this->make_send();
   send.start(kStart);
   std::ostringstream out;
-  out << response << " " << send.report(1, response, 0, kStart).end.value().ending;
+  out << response << " " << send.report(1, response, 0, kStart).end.value().outcome;
   EXPECT_EQ(out.str(), "response stored");
 }
 

@@ -12,18 +12,18 @@ namespace sidestep::strict {
 namespace {
 
 using namespace std::chrono_literals;
-using enum core::ObservationKind;
+using enum core::AttemptOutcome;
 
 struct Reply {
   Duration took = 2ms;
-  ObservationKind what = response;
+  AttemptOutcome what = response;
   std::int32_t code = 0;
 };
 /// What a broker does with an attempt. The transport gives up after `took`, or at the deadline.
 using Brokers = std::function<Reply(const std::string& broker_name)>;
 
 Reply healthy(const std::string&) { return {}; }
-Reply a_hangs(const std::string& broker) { return broker == "a" ? Reply{5s, silent} : Reply{}; }
+Reply a_hangs(const std::string& broker) { return broker == "a" ? Reply{5s, timed_out} : Reply{}; }
 
 enum class Transport { blocking, ignores_the_deadline, event_loop };
 
@@ -60,7 +60,7 @@ class Sender {
         ++(step.queue->broker_name == "a" ? counts.at_a : counts.at_b);
         Reply reply = brokers(step.queue->broker_name);
         if (transport_ == Transport::blocking && now + reply.took > step.deadline)
-          reply = {step.deadline - now, silent};
+          reply = {step.deadline - now, timed_out};
         due.insert({now + reply.took, {step.attempt, reply}});
       }
       if (due.empty() ||
@@ -93,7 +93,7 @@ TEST_P(EachTransport, OneLostResponseCostsNoShare) {
   Send lost(sender.strategy, "T", {.retries = 0, .blocking = GetParam() != Transport::event_loop});
   lost.start(sender.now);
   sender.traffic(3s, healthy);
-  EXPECT_FALSE(lost.report(1, silent, 0, sender.now).stored());
+  EXPECT_FALSE(lost.report(1, timed_out, 0, sender.now).stored());
   const Counts counts = sender.traffic(3s, healthy);
   EXPECT_EQ(counts.at_a, 150);
   EXPECT_EQ(counts.at_b, 150);
@@ -121,7 +121,7 @@ Counts in_a_row(Transport transport, Reply of_a, Reply of_b) {
 // [ST-4]
 TEST(NoFastBroker, AHungBrokerStaysIsolated) {
   for (const Transport transport : {Transport::blocking, Transport::event_loop})
-    EXPECT_LE(in_a_row(transport, {1h, silent}, {1s}).failed, 15);
+    EXPECT_LE(in_a_row(transport, {1h, timed_out}, {1s}).failed, 15);
 }
 
 // [ST-15]
@@ -186,7 +186,7 @@ TEST(Strict, NoAttemptStartsAfterAnOverrun) {
   Send send(strategy, "T", {.attempt_timeout = 1s});
   const Step first = send.start(Time(0s));
   EXPECT_EQ(first.deadline, Time(1s));
-  const Step second = send.report(1, silent, 0, Time(3s));
+  const Step second = send.report(1, timed_out, 0, Time(3s));
   EXPECT_EQ(second.queue, std::nullopt);
   EXPECT_EQ(second.end.value().code, core::kClientTimeout);
   EXPECT_EQ(strategy.fault_item(first.queue->broker_name).cost, 1000);
@@ -242,11 +242,11 @@ TEST(Strict, QueriesTheRouteOfAnUnknownTopicAndThenOfTheTemplate) {
   Strategy strategy;
   Send send(strategy, "T", {.queries_routes = true});
   EXPECT_EQ(send.start({}).query, Query::topic);
-  EXPECT_EQ(send.looked_up({}, RouteQueryFailure::unknown_topic).query, Query::template_topic);
+  EXPECT_EQ(send.on_route({}, RouteQueryFailure::unknown_topic).query, Query::template_topic);
   strategy.set_route("T", {{"a", 1}});
-  EXPECT_EQ(send.looked_up({}).queue, (MessageQueue{"a", 0}));
-  EXPECT_EQ(send.looked_up({}).queue, std::nullopt) << "a late response changes nothing";
-  EXPECT_EQ(send.cancel({}).end.value().ending, Ending::cancelled);
+  EXPECT_EQ(send.on_route({}).queue, (MessageQueue{"a", 0}));
+  EXPECT_EQ(send.on_route({}).queue, std::nullopt) << "a late response changes nothing";
+  EXPECT_EQ(send.cancel({}).end.value().outcome, SendOutcome::cancelled);
 }
 
 // [QL-16]
@@ -300,10 +300,10 @@ TEST(Strict, ABadArgumentIsNamedAndChangesNothing) {
   EXPECT_REFUSED(send.start({}), "send");
   EXPECT_REFUSED(send.report(0, response, 0, {}), "attempt");
   EXPECT_REFUSED(send.report(2, response, 0, {}), "attempt");
-  EXPECT_REFUSED(send.report(1, static_cast<ObservationKind>(99), 0, {}), "what");
+  EXPECT_REFUSED(send.report(1, static_cast<AttemptOutcome>(99), 0, {}), "what");
   EXPECT_REFUSED(send.report(1, response, 2, {}), "code");
   EXPECT_REFUSED(send.report(1, broker_error, 0, {}), "code");
-  EXPECT_REFUSED(send.report(1, silent, 2, {}), "code");
+  EXPECT_REFUSED(send.report(1, timed_out, 2, {}), "code");
   EXPECT_REFUSED(send.report(1, response, 0, Time(-1ms)), "now");
   EXPECT_TRUE(send.report(1, response, 0, {}).stored());
 }

@@ -29,7 +29,7 @@ bool is_stored(auto& strategy, auto& topic, Time time) {
   Step step = send.start(time);
   while (!step.end) {
     std::this_thread::yield();
-    using enum ObservationKind;
+    using enum AttemptOutcome;
     step = send.report(step.attempt, step.broker == "c" ? response : connect_refused, 0, time);
   }
   return step.stored();

@@ -12,7 +12,7 @@ namespace sidestep::harm {
 namespace {
 
 using namespace std::chrono_literals;
-using enum ObservationKind;
+using enum AttemptOutcome;
 
 constexpr std::size_t kThreads = 8;
 
@@ -35,7 +35,7 @@ struct Event {
   Kind kind;
   Message* message;
   int number = 0;  ///< of the attempt or the timer
-  ObservationKind what = ObservationKind::response;
+  AttemptOutcome what = AttemptOutcome::response;
   int order = 0;  ///< among the events of one moment
 
   bool operator>(const Event& other) const {
@@ -137,7 +137,7 @@ class Run {
                       kind == Broker::busy ? broker_error : response);
   }
 
-  void respond(Message& message, int attempt, ObservationKind what) {
+  void respond(Message& message, int attempt, AttemptOutcome what) {
     const bool is_given_up = attempt != message.attempts || !message.awaits_response;
     if (is_blocking() && is_given_up) return;
     message.awaits_response = false;
@@ -154,13 +154,13 @@ class Run {
     if (!is_blocking() || !message.awaits_response)
       return follow(message, message.strict_send->timer(now_));
     if (message.java_send) close_connection(message.broker);
-    respond(message, message.attempts, silent);
+    respond(message, message.attempts, timed_out);
   }
 
   /// Java does this when a sync attempt times out, which ends the other attempts at the broker.
   void close_connection(const std::string& broker) {
     for (Message* const other : in_flight_)
-      if (other->broker == broker) schedule_response(*other, 0ms, silent);
+      if (other->broker == broker) schedule_response(*other, 0ms, timed_out);
   }
 
   // ---- Java's async sends, which Send<Modern> does not cover ----
@@ -174,7 +174,7 @@ class Run {
   }
 
   /// An error code of a broker is not retried. A response after the timeout is no success.
-  void respond_async(Message& message, ObservationKind what) {
+  void respond_async(Message& message, AttemptOutcome what) {
     java_.update_fault_item(message.broker, now_ - message.attempted, what != response, true, now_);
     const bool has_response = what == response || what == broker_error;
     if (!has_response && message.attempts < 3 && now_ < deadline_of(message))
@@ -188,7 +188,7 @@ class Run {
     event.order = ++scheduled_;
     events_.push(event);
   }
-  void schedule_response(Message& message, milliseconds delay, ObservationKind what) {
+  void schedule_response(Message& message, milliseconds delay, AttemptOutcome what) {
     schedule({now_ + delay, Event::response, &message, message.attempts, what});
   }
   void set_timer(Message& message, Time at) {

@@ -9,7 +9,7 @@
 namespace sidestep::test {
 namespace {
 
-using core::ObservationKind;
+using core::AttemptOutcome;
 using producer::SendErrorKind;
 using producer::SendResult;
 using test_cluster::Reaction;
@@ -66,7 +66,7 @@ TEST(ConnectionFailures, Report_10289_DoesNotBlameABrokerThatClosesAnIdleConnect
     const SendResult result = fixture.send();
     EXPECT_TRUE(result.ok());
     for (const auto& attempt : result.attempts)
-      lost += attempt.observation == ObservationKind::closed_reused ? 1 : 0;
+      lost += attempt.outcome == AttemptOutcome::closed_reused ? 1 : 0;
   }
   EXPECT_EQ(lost, 1);
   EXPECT_TRUE(fixture.fault_table.avoided().empty());

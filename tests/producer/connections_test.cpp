@@ -341,7 +341,7 @@ TEST(Connections, DoesNotConfuseItsResponsesWithRequestsOfTheSameId) {
   EXPECT_GT(written, began + 1500) << "only after the second write";
 }
 
-TEST(Connections, ReportsTheHandOverBeforeAnEarlyResponse) {
+TEST(Connections, ReportsTheWriteBeforeAnEarlyResponse) {
   ConnectionsFixture fixture;
   fixture.sim.environment.delay_written(50);
   std::string order;

@@ -38,7 +38,7 @@ class DirectClient {
     instance_.shut_down([] {});
   }
   /// The sends, requests and probes that have not ended.
-  std::size_t pending() const { return queue_.counters().in_flight + instance_.open_requests(); }
+  std::size_t pending() const { return queue_.counters().pending + instance_.open_requests(); }
 
  private:
   producer::Environment* environment_;

@@ -42,9 +42,9 @@ struct EachRule : testing::TestWithParam<producer::RuleChoice>, WatchedCluster {
         sim.environment.after(50, [this] { sim.producer->async_shutdown(0s, [] {}); });
     return send();
   }
-  static void expect_failure(const SendResult& result, ObservationKind what, SendErrorKind kind) {
+  static void expect_failure(const SendResult& result, AttemptOutcome what, SendErrorKind kind) {
     SCOPED_TRACE(producer::text(what));
-    EXPECT_EQ(result.attempts.at(0).observation, what);
+    EXPECT_EQ(result.attempts.at(0).outcome, what);
     EXPECT_EQ(result.error.value().kind, kind);
     EXPECT_NE(result.error->text, "");
   }
@@ -57,10 +57,10 @@ TEST_P(EachRule, TheBrokerResponds) {
   const SendResult stored = send_with({.status = protocol::ResponseCode::flush_disk_timeout});
   EXPECT_TRUE(stored.ok());
   EXPECT_EQ(stored.status, producer::SendStatus::flush_disk_timeout);
-  EXPECT_EQ(stored.attempts.at(0).observation, ObservationKind::response);
+  EXPECT_EQ(stored.attempts.at(0).outcome, AttemptOutcome::response);
   for (const std::int32_t code : {kMessageIllegal, kServiceNotAvailable}) {
     const SendResult refused = send_with({.kind = Reaction::Kind::refuse, .code = code});
-    expect_failure(refused, ObservationKind::broker_error, SendErrorKind::broker_error);
+    expect_failure(refused, AttemptOutcome::broker_error, SendErrorKind::broker_error);
     EXPECT_EQ(refused.error->code, code);
   }
 }
@@ -68,45 +68,44 @@ TEST_P(EachRule, TheBrokerResponds) {
 TEST_P(EachRule, ConnectingFails) {
   using Kind = IoFault::Kind;
   for (const auto& [step, fault, what] :
-       {std::tuple(IoStep::resolve, Kind::not_resolved, ObservationKind::name_not_resolved),
-        std::tuple(IoStep::connect, Kind::refused, ObservationKind::connect_refused),
-        std::tuple(IoStep::connect, Kind::silence, ObservationKind::connect_timed_out),
-        std::tuple(IoStep::connect, Kind::failed, ObservationKind::bad_argument)})
+       {std::tuple(IoStep::resolve, Kind::not_resolved, AttemptOutcome::name_not_resolved),
+        std::tuple(IoStep::connect, Kind::refused, AttemptOutcome::connect_refused),
+        std::tuple(IoStep::connect, Kind::silence, AttemptOutcome::connect_timed_out),
+        std::tuple(IoStep::connect, Kind::failed, AttemptOutcome::bad_argument)})
     expect_failure(send_with(step, fault), what, SendErrorKind::connect_failed);
 }
 
 TEST_P(EachRule, TheConnectionIsLost) {
   const auto lost = SendErrorKind::connection_lost;
-  expect_failure(send_with({Reaction::Kind::close}), ObservationKind::closed_fresh, lost);
+  expect_failure(send_with({Reaction::Kind::close}), AttemptOutcome::closed_fresh, lost);
   ASSERT_TRUE(send_with({}).ok());
-  expect_failure(send_with({Reaction::Kind::close}), ObservationKind::closed_reused, lost);
+  expect_failure(send_with({Reaction::Kind::close}), AttemptOutcome::closed_reused, lost);
   const bool is_strict = std::holds_alternative<producer::StrictRule>(GetParam());
   expect_failure(send_with({Reaction::Kind::garbage}),  // [SL-60]
-                 is_strict ? ObservationKind::undecodable : ObservationKind::closed_fresh, lost);
-  expect_failure(send_with(IoStep::write, IoFault::Kind::failed), ObservationKind::send_failed,
+                 is_strict ? AttemptOutcome::undecodable : AttemptOutcome::closed_fresh, lost);
+  expect_failure(send_with(IoStep::write, IoFault::Kind::failed), AttemptOutcome::send_failed,
                  lost);
 }
 
 TEST_P(EachRule, TheBrokerIsUnresponsive) {
   const SendResult result = send_with({Reaction::Kind::silence});
-  expect_failure(result, ObservationKind::silent, SendErrorKind::no_response);
+  expect_failure(result, AttemptOutcome::timed_out, SendErrorKind::no_response);
   EXPECT_EQ(result.time.total, 3s);
-  expect_failure(send_during_shutdown(), ObservationKind::cancelled, SendErrorKind::cancelled);
+  expect_failure(send_during_shutdown(), AttemptOutcome::cancelled, SendErrorKind::cancelled);
 }
 
 TEST_P(EachRule, TheBrokerHasNoAddress) {
   expect_failure(sim.send({.topic = "T", .body = "x"}, {.queue = {{"nobody", 0}}}),
-                 ObservationKind::no_address, SendErrorKind::no_address);
+                 AttemptOutcome::no_address, SendErrorKind::no_address);
 }
 
-TEST_P(EachRule, AOnewayMessageIsHandedOver) {
+TEST_P(EachRule, AOnewayMessageIsWritten) {
   const SendResult result = sim.send_oneway();
   EXPECT_TRUE(result.ok());
-  EXPECT_EQ(result.attempts.at(0).observation, ObservationKind::handed_off);
+  EXPECT_EQ(result.attempts.at(0).outcome, AttemptOutcome::written);
   broker(0).stop();
   sim.environment.run_for(10);
-  expect_failure(sim.send_oneway(), ObservationKind::connect_refused,
-                 SendErrorKind::connect_failed);
+  expect_failure(sim.send_oneway(), AttemptOutcome::connect_refused, SendErrorKind::connect_failed);
 }
 
 // [RT-1] apache/rocketmq#504, #1415 and #3179: each cause has its own error.

@@ -96,8 +96,8 @@ TEST(Restarts, TheWaitEndsWithItsCauseAndAMistypedTopicDoesNotWait) {
 // [PR-72]
 TEST(Restarts, AnUnwritableTopicHarmsNeitherOtherTopicsNorTheNameServer) {
   for (const producer::Settings& settings :
-       {producer::Settings{.max_in_flight = 100, .window = 8},
-        producer::Settings{.max_bytes_in_flight = 1000, .linger = 5ms}}) {
+       {producer::Settings{.max_pending = 100, .window = 8},
+        producer::Settings{.max_pending_bytes = 1000, .linger = 5ms}}) {
     for (const producer::Selector& selector : {producer::Selector(), producer::by_key("k")}) {
       OneBroker sim(settings);
       sim.name_server.set_route("U", sim.route_with_only_a_slave());
@@ -115,26 +115,26 @@ TEST(Restarts, AnUnwritableTopicHarmsNeitherOtherTopicsNorTheNameServer) {
 
 // [PR-72]
 TEST(Restarts, TheOnlyTopicMayFillTheSendQueue) {
-  OneBroker sim({.max_in_flight = 420});
+  OneBroker sim({.max_pending = 420});
   sim.restart_with_route(sim.route_with_only_a_slave());
   EXPECT_EQ(sim.stored_of_500(), 500U);
 }
 
 // [PR-72]
-TEST(Restarts, NoRoomIsKeptForAnIdleTopicOfTheSameMasterOrWithWaitForRoom) {
-  for (const bool wait_for_room : {false, true}) {
-    OneBroker sim({.max_in_flight = 420, .wait_for_room = wait_for_room});
+TEST(Restarts, NoRoomIsKeptForAnIdleTopicOfTheSameMasterOrWithBlockWhenFull) {
+  for (const bool block_when_full : {false, true}) {
+    OneBroker sim({.max_pending = 420, .block_when_full = block_when_full});
     sim.publish("U", 2);
     ASSERT_TRUE(sim.send({.topic = "U", .body = "x"}).ok());
-    if (!wait_for_room) sim.name_server.set_route("U", sim.route_with_only_a_slave());
+    if (!block_when_full) sim.name_server.set_route("U", sim.route_with_only_a_slave());
     sim.restart_with_route(sim.route_with_only_a_slave());
-    EXPECT_EQ(sim.stored_of_500(), 500U) << wait_for_room;
+    EXPECT_EQ(sim.stored_of_500(), 500U) << block_when_full;
   }
 }
 
 /// The producer has used the topic U, which is read-only now. The broker refuses all messages.
 struct ReadOnlyTopic : OneBroker {
-  ReadOnlyTopic() : OneBroker({.max_in_flight = 100}) {
+  ReadOnlyTopic() : OneBroker({.max_pending = 100}) {
     publish("U", 2);
     EXPECT_TRUE(send({.topic = "U", .body = "x"}).ok());
     environment.run_for(2000);

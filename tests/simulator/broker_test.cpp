@@ -11,7 +11,7 @@
 namespace sidestep::simulator {
 namespace {
 
-using core::ObservationKind;
+using core::AttemptOutcome;
 
 constexpr Time kRoundTrip = 500;
 
@@ -36,9 +36,9 @@ TEST(SimulatedBroker, StoresOneMessageAfterTheOther) {
 
 TEST(SimulatedBroker, RespondsBusyToMessagesThatWaitedTooLong) {
   BrokerFixture fixture;
-  for (int i = 0; i <= 100; ++i) EXPECT_EQ(fixture.send(0).what, ObservationKind::response) << i;
+  for (int i = 0; i <= 100; ++i) EXPECT_EQ(fixture.send(0).what, AttemptOutcome::response) << i;
   const BrokerReply refused = fixture.send(0);
-  EXPECT_EQ(refused.what, ObservationKind::broker_error);
+  EXPECT_EQ(refused.what, AttemptOutcome::broker_error);
   EXPECT_EQ(refused.code, core::kSystemBusy);
   EXPECT_EQ(refused.at, 200 * kMillisecond + kRoundTrip);
 }
@@ -51,18 +51,18 @@ TEST(SimulatedBroker, ReadsNothingDuringAPause) {
 TEST(SimulatedBroker, LosesQueuedMessagesInACrash) {
   BrokerFixture fixture({{.kind = FaultKind::down, .from = 1000, .to = 3000}});
   const BrokerReply lost = fixture.send(kSecond - 1000);
-  EXPECT_EQ(lost.what, ObservationKind::closed_reused);
-  EXPECT_EQ(fixture.send(2 * kSecond).what, ObservationKind::connect_refused);
+  EXPECT_EQ(lost.what, AttemptOutcome::closed_reused);
+  EXPECT_EQ(fixture.send(2 * kSecond).what, AttemptOutcome::connect_refused);
   EXPECT_FALSE(fixture.broker.registered(2 * kSecond));
-  EXPECT_EQ(fixture.send(3 * kSecond).what, ObservationKind::response);
+  EXPECT_EQ(fixture.send(3 * kSecond).what, AttemptOutcome::response);
 }
 
 TEST(SimulatedBroker, ANewMasterHasAnotherAddress) {
   BrokerFixture fixture({{.kind = FaultKind::new_master, .from = 1000, .to = 3000}});
   EXPECT_EQ(fixture.broker.address(0), 0);
   EXPECT_EQ(fixture.broker.address(3 * kSecond), 1);
-  EXPECT_EQ(fixture.broker.send(3 * kSecond, 0, {}).what, ObservationKind::connect_refused);
-  EXPECT_EQ(fixture.broker.send(3 * kSecond, 1, {}).what, ObservationKind::response);
+  EXPECT_EQ(fixture.broker.send(3 * kSecond, 0, {}).what, AttemptOutcome::connect_refused);
+  EXPECT_EQ(fixture.broker.send(3 * kSecond, 1, {}).what, AttemptOutcome::response);
 }
 
 TEST(SimulatedBroker, RespondsOnlyToHeartbeatsWhileGrey) {
@@ -76,7 +76,7 @@ TEST(SimulatedBroker, RefusesWhatItCannotStore) {
   EXPECT_EQ(busy.send(0).code, core::kSystemBusy);
   EXPECT_EQ(read_only.send(0).code, core::kNoPermission);
   EXPECT_EQ(shrunk.send(0, 2).code, core::kSystemError);
-  EXPECT_EQ(shrunk.send(0, 1).what, ObservationKind::response);
+  EXPECT_EQ(shrunk.send(0, 1).what, AttemptOutcome::response);
   EXPECT_EQ(BrokerFixture().send(0, 0, core::kMessageIllegal).code, core::kMessageIllegal);
 }
 
@@ -123,8 +123,8 @@ TEST(SimulatedBroker, AFlappingFaultComesBackInEachPeriod) {
     EXPECT_FALSE(fixture.broker.registered(ms * kMillisecond)) << ms;
   for (const Time ms : {999, 1500, 3999, 10000})
     EXPECT_TRUE(fixture.broker.registered(ms * kMillisecond)) << ms;
-  EXPECT_EQ(fixture.send(4 * kSecond - 1000).what, ObservationKind::closed_reused);
-  EXPECT_EQ(fixture.send(10 * kSecond - 1000).what, ObservationKind::response);
+  EXPECT_EQ(fixture.send(4 * kSecond - 1000).what, AttemptOutcome::closed_reused);
+  EXPECT_EQ(fixture.send(10 * kSecond - 1000).what, AttemptOutcome::response);
 }
 
 TEST(SimulatedBroker, PausesThatFillEachOthersGapsEndWithTheScenario) {
@@ -155,7 +155,7 @@ TEST(SimulatedBroker, HasOnlyItsOwnTopics) {
   const Scenario scenario{.topics = {{.brokers = {"b"}}, {.queues = 8}}};
   SimulatedBroker broker(scenario, "a", 1);
   EXPECT_EQ(broker.send(0, 0, {.topic = 0}).code, core::kTopicNotExist);
-  EXPECT_EQ(broker.send(0, 0, {.topic = 1, .queue = 7}).what, ObservationKind::response);
+  EXPECT_EQ(broker.send(0, 0, {.topic = 1, .queue = 7}).what, AttemptOutcome::response);
 }
 
 TEST(SimulatedBroker, ForecastsWhenItConfirmsAMessage) {

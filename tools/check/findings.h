@@ -1,4 +1,4 @@
-// What the judge measures in a record: forevery send of every case, and for the steps that send.
+// What the judge measures in a record: for every send of every case, and for the steps that send.
 #pragma once
 
 #include <functional>

@@ -36,7 +36,7 @@ const char* requirement_for(State state) {
   }
 }
 
-/// A send must succeed if one broker is unhealthy. With more, only the requirements forevery send
+/// A send must succeed if one broker is unhealthy. With more, only the requirements for every send
 /// hold.
 Episodes random_episodes(support::Random& random, const std::vector<State>& faults) {
   Episodes episodes(static_cast<std::size_t>(random.between(2, 6)));

@@ -1,4 +1,4 @@
-// The requirements forevery send. Spec: spec/check.md, "In every case".
+// The requirements for every send. Spec: spec/check.md, "In every case".
 #include "check/findings.h"
 
 namespace sidestep::check {

@@ -139,7 +139,7 @@ void send_async(producer::Producer& producer, const SendArguments& arguments,
                         [&results](const producer::SendResult& result) { results.add(result); });
     progress.print([&results] { return results.tally.line(); });
   }
-  producer.flush(producer::kLongest);
+  producer.flush(producer::kMaxDuration);
 }
 
 int run_send(SendArguments& arguments) {
@@ -147,7 +147,7 @@ int run_send(SendArguments& arguments) {
   arguments.settings.rule = arguments.rule.choice();
   arguments.settings.timeout =
       arguments.settings.async_timeout.value_or(arguments.settings.timeout);
-  arguments.settings.wait_for_room = true;
+  arguments.settings.block_when_full = true;
   producer::check(arguments.settings);  // before the file is created
   SendResults results(arguments.results);
   if (arguments.size > 0) arguments.message.body.assign(arguments.size, 'x');
@@ -174,7 +174,7 @@ CLI::Option* add_duration(CLI::App& command, const char* name, auto& value,
                           const char* description) {
   const auto set = [&value](std::int64_t ms) { value = milliseconds(ms); };
   return command.add_option_function<std::int64_t>(name, set, description)
-      ->check(within<std::int64_t>(0, producer::in_ms(producer::kLongest), "a number of ms"))
+      ->check(within<std::int64_t>(0, producer::in_ms(producer::kMaxDuration), "a number of ms"))
       ->type_name("MS");
 }
 

@@ -11,14 +11,14 @@ namespace sidestep::cli {
 namespace {
 
 bool is_success(const producer::AttemptRecord& attempt) {
-  return attempt.observation == core::ObservationKind::response ||
-         attempt.observation == core::ObservationKind::handed_off;
+  return attempt.outcome == core::AttemptOutcome::response ||
+         attempt.outcome == core::AttemptOutcome::written;
 }
 
 std::string describe_attempt(const producer::AttemptRecord& attempt) {
-  return attempt.observation == core::ObservationKind::broker_error
+  return attempt.outcome == core::AttemptOutcome::broker_error
              ? "broker_error " + std::to_string(attempt.code)
-             : producer::text(attempt.observation);
+             : producer::text(attempt.outcome);
 }
 
 std::string kind_of(const producer::SendError& error) {

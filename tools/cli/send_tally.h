@@ -26,7 +26,7 @@ class SendTally {
  private:
   struct BrokerCounts {
     std::size_t stored = 0;
-    std::map<std::string, std::size_t> failed;  ///< attempts, by observation
+    std::map<std::string, std::size_t> failed;  ///< attempts, by outcome
   };
 
   /// The broker of a queue. After the first 100 brokers, all others count as one.

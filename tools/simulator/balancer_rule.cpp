@@ -12,7 +12,7 @@ BalancerRule::BalancerRule(const SimulationContext& context, std::uint32_t produ
       balancer_(make_balancer(context.client.rule, {context.scenario, context.cluster, random_})),
       items_(static_cast<std::size_t>(context.cluster.size())) {}
 
-Step BalancerRule::report(Time now, std::int32_t slot, std::int32_t attempt, ObservationKind what,
+Step BalancerRule::report(Time now, std::int32_t slot, std::int32_t attempt, AttemptOutcome what,
                           std::int32_t code) {
   return drive(now, send_of(slot), core::send_observed(what, code, attempt));
 }
@@ -21,12 +21,12 @@ Step BalancerRule::timer(Time now, std::int32_t slot) {
   return drive(now, send_of(slot), core::send_timer());
 }
 
-Step BalancerRule::looked_up(Time now, std::int32_t slot,
-                             std::optional<RouteQueryFailure> failure) {
+Step BalancerRule::on_route(Time now, std::int32_t slot, std::optional<RouteQueryFailure> failure) {
   Send& send = send_of(slot);
   if (failure) return drive(now, send, core::send_route_query_failed(*failure));
-  return drive(now, send,
-               core::send_looked_up(std::ranges::any_of(send.route->brokers, &Queues::count)));
+  return drive(
+      now, send,
+      core::send_route_query_succeeded(std::ranges::any_of(send.route->brokers, &Queues::count)));
 }
 
 BalancerRule::Send& BalancerRule::send_of(std::int32_t slot) {
@@ -63,7 +63,7 @@ Step BalancerRule::start(Time now, std::int32_t slot, std::int32_t topic,
   request.timeout = detail::millis(options.timeout, "timeout");
   request.retries = options.retries;
   request.retry_until_timeout = options.retry_until_timeout;
-  request.cap = detail::millis(options.attempt_timeout, "attempt_timeout");
+  request.attempt_timeout = detail::millis(options.attempt_timeout, "attempt_timeout");
   request.cached = std::ranges::any_of(send.route->brokers, &Queues::count) ? core::Cached::queues
                                                                             : core::Cached::empty;
   return drive(now, send, core::send_begin(request));
@@ -89,15 +89,15 @@ Step BalancerRule::drive(Time now, Send& send, const core::SendEvent& event) {
 }
 
 core::SendAction BalancerRule::step_loop(Time now, Send& send, const core::SendEvent& event) {
-  core::FaultTable table{.items = items_.data(), .usual_wait = usual_wait_};
+  core::FaultTable table{.items = items_.data(), .last_ack_latency = last_ack_latency_};
   send.attempts.emplace_back();
   const core::SendAction action =
       core::StrictSend{send.state, send.attempts.data(), table, now / kMillisecond}.step(event);
-  usual_wait_ = table.usual_wait;
+  last_ack_latency_ = table.last_ack_latency;
   send.attempts.resize(static_cast<std::size_t>(send.state.attempts));
   for (std::size_t i = 0; i < send.awaited_since.size(); ++i) {
     if (send.attempts[i].open || send.awaited_since[i] == kNever) continue;
-    const bool stored = event.what == core::ObservationKind::response &&
+    const bool stored = event.what == core::AttemptOutcome::response &&
                         static_cast<std::size_t>(event.attempt) == i + 1;
     balancer_->attempt_ended(now, static_cast<std::int32_t>(send.attempts[i].queue.broker), stored,
                              now - send.awaited_since[i]);
@@ -121,7 +121,7 @@ core::SendAction BalancerRule::select_and_step(Time now, Send& send) {
   Queues& queues = send.route->brokers[broker];
   const core::Queue queue{broker, queues.next % queues.count};
   const core::SendAction action =
-      step_loop(now, send, core::send_selected(queue, marks_[broker].tried));
+      step_loop(now, send, core::send_selected(queue, broker_attempts_[broker].tried));
   if (action.kind == core::SendActionKind::attempt) {  // [ST-15] only an attempt advances
     send.route->next_broker = broker + 1;
     queues.next = queue.id + 1;
@@ -134,17 +134,17 @@ core::SendAction BalancerRule::select_and_step(Time now, Send& send) {
 void BalancerRule::find_candidates(const Send& send) {
   const Rotation& route = *send.route;
   const std::size_t size = route.brokers.size();
-  marks_.assign(size, {});
+  broker_attempts_.assign(size, {});
   std::int32_t number = 0, oldest = INT32_MAX;
   for (const core::AttemptState& attempt : send.attempts)
-    marks_[attempt.queue.broker] = core::mark_after(attempt, ++number);
+    broker_attempts_[attempt.queue.broker] = core::broker_attempts_after(attempt, ++number);
   candidates_.clear();
   for (std::size_t i = route.next_broker; i < route.next_broker + size; ++i) {
     const std::size_t broker = i < size ? i : i - size;
-    const core::Mark& mark = marks_[broker];
-    if (route.brokers[broker].count == 0 || mark.excluded || mark.tried > oldest) continue;
-    if (mark.tried < oldest) candidates_.clear();
-    oldest = mark.tried;
+    const core::BrokerAttempts& attempts = broker_attempts_[broker];
+    if (route.brokers[broker].count == 0 || attempts.excluded || attempts.tried > oldest) continue;
+    if (attempts.tried < oldest) candidates_.clear();
+    oldest = attempts.tried;
     candidates_.push_back(static_cast<std::int32_t>(broker));
   }
 }
@@ -155,7 +155,7 @@ void BalancerRule::trust_forecast(Time now, Send& send, std::size_t broker, Time
   items_[broker] = {.last = core::AttemptResult::stored,
                     .latest = std::min(forecast / kMillisecond, core::kMaxCost),
                     .attempted_at = now / kMillisecond};
-  usual_wait_ = 0;
+  last_ack_latency_ = 0;
   // a forecast is only an average
   if (forecast != kNever)
     send.state.attempt_timeout = std::max(send.state.attempt_timeout, 3 * forecast / kMillisecond);

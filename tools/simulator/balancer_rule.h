@@ -22,10 +22,10 @@ class BalancerRule final : public SimulatedRule {
 
   void set_route(std::int32_t topic, const Route& route) override;
   Step start(Time now, std::int32_t slot, std::int32_t topic, const SendOptions& options) override;
-  Step report(Time now, std::int32_t slot, std::int32_t attempt, ObservationKind what,
+  Step report(Time now, std::int32_t slot, std::int32_t attempt, AttemptOutcome what,
               std::int32_t code) override;
   Step timer(Time now, std::int32_t slot) override;
-  Step looked_up(Time now, std::int32_t slot, std::optional<RouteQueryFailure> failure) override;
+  Step on_route(Time now, std::int32_t slot, std::optional<RouteQueryFailure> failure) override;
 
  private:
   /// What a topic has on one broker.
@@ -52,7 +52,7 @@ class BalancerRule final : public SimulatedRule {
   /// Steps the send loop once, and shows the balancer the attempts that begin and end.
   core::SendAction step_loop(Time now, Send& send, const core::SendEvent& event);
   core::SendAction select_and_step(Time now, Send& send);
-  /// Fills `marks_` and `candidates_`.
+  /// Fills `broker_attempts_` and `candidates_`.
   void find_candidates(const Send& send);
   void trust_forecast(Time now, Send& send, std::size_t broker, Time forecast);
 
@@ -62,8 +62,8 @@ class BalancerRule final : public SimulatedRule {
   std::map<std::int32_t, Rotation> routes_;  ///< by topic
   std::vector<Send> sends_;                  ///< by caller slot
   std::vector<core::FaultItem> items_;       ///< by broker
-  core::Millis usual_wait_ = 0;              ///< [ST-36] the latest latency at any broker
-  std::vector<core::Mark> marks_;            ///< by broker: a buffer for a selection
+  core::Millis last_ack_latency_ = 0;        ///< [ST-36] the latest latency at any broker
+  std::vector<core::BrokerAttempts> broker_attempts_;            ///< by broker: a buffer for a selection
   Candidates candidates_;                    ///< another one
 };
 

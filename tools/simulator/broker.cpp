@@ -40,7 +40,7 @@ Time SimulatedBroker::service_time(Time now) const {
 BrokerReply SimulatedBroker::send(Time now, std::int32_t address, const BrokerRequest& request) {
   const Time arrived = now + network_delay();
   if (!registered(arrived) || address != this->address(arrived))
-    return {arrived + network_delay(), core::ObservationKind::connect_refused};
+    return {arrived + network_delay(), core::AttemptOutcome::connect_refused};
   BrokerReply reply = process(arrived, request);
   if (has(FaultKind::mute, arrived)) reply.at = kNever;
   return deliver(arrived, reply);
@@ -65,12 +65,12 @@ BrokerReply SimulatedBroker::process(Time arrived, const BrokerRequest& request)
   const Time read = resumes_at(arrived);
   if (read == kNever) return {};
   const auto busy = [&] {
-    return BrokerReply{resumes_at(read + max_wait()), core::ObservationKind::broker_error,
+    return BrokerReply{resumes_at(read + max_wait()), core::AttemptOutcome::broker_error,
                        core::kSystemBusy};
   };
   if (has(FaultKind::busy, read)) return busy();
   if (const std::int32_t code = error_code(read, request))
-    return {read, core::ObservationKind::broker_error, code};
+    return {read, core::AttemptOutcome::broker_error, code};
   const Time start = resumes_at(std::max(idle_at_, read));
   if (start - read <= max_wait()) return store(start);
   if (start != kNever) idle_at_ += service_time(read) * scenario_->busy_cost / 100;
@@ -104,7 +104,7 @@ BrokerReply SimulatedBroker::deliver(Time arrived, BrokerReply reply) const {
   const Time crash = std::min(faults_.next_start(FaultKind::down, arrived),
                               faults_.next_start(FaultKind::new_master, arrived));
   if (crash < reply.at)
-    return {crash + network_delay(), core::ObservationKind::closed_reused, 0,
+    return {crash + network_delay(), core::AttemptOutcome::closed_reused, 0,
             reply.stored_at <= crash ? reply.stored_at : kNever};
   if (reply.at != kNever) reply.at += network_delay();
   return reply;

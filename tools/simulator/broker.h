@@ -22,7 +22,7 @@ struct BrokerRequest {
 /// What a producer sees of a request, and when. `at` is kNever if no response comes.
 struct BrokerReply {
   Time at = kNever;
-  core::ObservationKind what = core::ObservationKind::response;
+  core::AttemptOutcome what = core::AttemptOutcome::response;
   std::int32_t code = 0;
   Time stored_at = kNever;  ///< when the broker stores the message, whatever the producer sees
 };

@@ -17,13 +17,13 @@ class PublicRule : public SimulatedRule {
  public:
   explicit PublicRule(const auto& settings) : strategy(settings) {}
 
-  Step report(Time now, std::int32_t slot, std::int32_t attempt, ObservationKind what,
+  Step report(Time now, std::int32_t slot, std::int32_t attempt, AttemptOutcome what,
               std::int32_t code) final {
     return send_of(slot)->report(attempt, what, code, rule_time(now));
   }
   Step timer(Time now, std::int32_t slot) final { return send_of(slot)->timer(rule_time(now)); }
-  Step looked_up(Time now, std::int32_t slot, std::optional<RouteQueryFailure> failure) final {
-    return send_of(slot)->looked_up(rule_time(now), failure);
+  Step on_route(Time now, std::int32_t slot, std::optional<RouteQueryFailure> failure) final {
+    return send_of(slot)->on_route(rule_time(now), failure);
   }
 
  protected:

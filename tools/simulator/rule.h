@@ -17,10 +17,10 @@ class SimulatedRule {
   virtual void set_route(std::int32_t topic, const Route& route) = 0;
   virtual Step start(Time now, std::int32_t slot, std::int32_t topic,
                      const SendOptions& options) = 0;
-  virtual Step report(Time now, std::int32_t slot, std::int32_t attempt, ObservationKind what,
+  virtual Step report(Time now, std::int32_t slot, std::int32_t attempt, AttemptOutcome what,
                       std::int32_t code) = 0;
   virtual Step timer(Time now, std::int32_t slot) = 0;
-  virtual Step looked_up(Time now, std::int32_t slot, std::optional<RouteQueryFailure> failure) = 0;
+  virtual Step on_route(Time now, std::int32_t slot, std::optional<RouteQueryFailure> failure) = 0;
 };
 
 /// A moment as the rules see it, in whole ms.

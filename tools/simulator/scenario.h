@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/common/terms.h"
+#include "core/common/outcomes.h"
 
 namespace sidestep::simulator {
 

@@ -95,7 +95,7 @@ void SimulatedSends::close_connection(Time now, std::int32_t broker) {
     at(slot).connection.reset();
     ++at(slot).responses;
     ++at(slot).timers;
-    add_response(slot, at(slot).attempt, {now, core::ObservationKind::send_failed});
+    add_response(slot, at(slot).attempt, {now, core::AttemptOutcome::send_failed});
   }
 }
 
@@ -117,22 +117,22 @@ void SimulatedSends::advance(Time now, std::int32_t slot, Step step) {
 }
 
 std::optional<Step> SimulatedSends::attempt(Time now, std::int32_t slot, const Step& step) {
-  const auto ends_with = [&](ObservationKind what) {
+  const auto ends_with = [&](AttemptOutcome what) {
     return rule_->report(now, slot, step.attempt, what, 0);
   };
   const Time deadline = deadline_of(step, now);
   // [SL-22] With no time left, the attempt fails before anything reaches the broker.
-  if (deadline <= now) return ends_with(ObservationKind::no_time);
+  if (deadline <= now) return ends_with(AttemptOutcome::deadline_exceeded);
   const std::int32_t broker = broker_number(step.broker);
   Send& send = at(slot);
   send.attempt = step.attempt;
   if (send.message.refusal == 0) context_->statistics.attempt(now, broker);
   const std::optional<std::int32_t> address = routes_->address(broker);
-  if (!address) return ends_with(ObservationKind::no_address);
+  if (!address) return ends_with(AttemptOutcome::no_address);
   const BrokerReply reply =
       as_noticed(transmit(now, send, broker, *address, step.queue->queue_id), send.oneway);
-  if (reply.what != ObservationKind::connect_refused) {
-    if (send.oneway) return ends_with(ObservationKind::handed_off);
+  if (reply.what != AttemptOutcome::connect_refused) {
+    if (send.oneway) return ends_with(AttemptOutcome::written);
     if (java_) send.connection = broker;
   }
   const bool in_time = reply.at < deadline;
@@ -144,9 +144,9 @@ std::optional<Step> SimulatedSends::attempt(Time now, std::int32_t slot, const S
 
 BrokerReply SimulatedSends::as_noticed(BrokerReply reply, bool oneway) const {
   // Java 4.2.0 misses that a connection was closed, and waits for the timeout.
-  if (java_ && !modern_ && reply.what == ObservationKind::closed_reused) reply.at = kNever;
+  if (java_ && !modern_ && reply.what == AttemptOutcome::closed_reused) reply.at = kNever;
   // Java 5.5.1 connects in the background, so a oneway send misses a refused connection.
-  if (modern_ && oneway) reply.what = ObservationKind::handed_off;
+  if (modern_ && oneway) reply.what = AttemptOutcome::written;
   return reply;
 }
 
@@ -163,8 +163,8 @@ BrokerReply SimulatedSends::transmit(Time now, Send& send, std::int32_t broker,
 /// The name server responds at once. It has no route that could stand in for the topic's.
 Step SimulatedSends::query_route(Time now, std::int32_t slot, Query query) {
   if (query == Query::topic && routes_->query_route(now, at(slot).message.topic))
-    return rule_->looked_up(now, slot, std::nullopt);
-  return rule_->looked_up(now, slot, RouteQueryFailure::unknown_topic);
+    return rule_->on_route(now, slot, std::nullopt);
+  return rule_->on_route(now, slot, RouteQueryFailure::unknown_topic);
 }
 
 /// The caller of a oneway send learns nothing, so the results count what the broker does with the

@@ -5,7 +5,7 @@
 #include <queue>
 #include <vector>
 
-#include "core/common/terms.h"
+#include "core/common/outcomes.h"
 
 namespace sidestep::simulator {
 
@@ -20,8 +20,8 @@ enum class TaskKind : std::uint8_t { message, refused_message, response, timer, 
 /// the member.
 struct Task {
   TaskKind kind = TaskKind::message;
-  core::ObservationKind what = core::ObservationKind::response;  ///< response
-  std::int32_t code = 0;                                         ///< response
+  core::AttemptOutcome what = core::AttemptOutcome::response;  ///< response
+  std::int32_t code = 0;                                       ///< response
   std::int32_t attempt = 0;  ///< response: the number of the attempt; 0: the last one
   std::uint32_t producer = 0;
   /// refused_message: the fault; response, timer: the caller slot; query_route: the topic

@@ -18,7 +18,7 @@ void print(const classic::ThreadLocalIndex& index) {
 template <>
 void print(const classic::LatencyFaultTolerance& table) {
   print_struct(std::span(table.fault_item_table, table.brokers),
-               std::span(table.lots, table.brokers), table.brokers, table.which_item_worst);
+               std::span(table.tie_breakers, table.brokers), table.brokers, table.which_item_worst);
 }
 
 template <>

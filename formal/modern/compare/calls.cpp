@@ -82,11 +82,11 @@ void print_update(modern::MQFaultStrategy& strategy, Millis now, Random& random)
 }
 
 void print_pick_and_removal(modern::LatencyFaultTolerance table, Random& random) {
-  std::vector<std::uint32_t> lots(table.brokers);
-  for (std::uint32_t& lot : lots) lot = any_broker(random, table.brokers);
+  std::vector<std::uint32_t> tie_breakers(table.brokers);
+  for (std::uint32_t& tie_breaker : tie_breakers) tie_breaker = any_broker(random, table.brokers);
   std::cout << "pick_one_at_least";
-  print_struct(table, lots);
-  print(table.pick_one_at_least(lots.data()));
+  print_struct(table, tie_breakers);
+  print(table.pick_one_at_least(tie_breakers.data()));
   const BrokerId broker = any_broker(random, table.brokers);
   std::cout << "\nremove";
   print_struct(table, broker);

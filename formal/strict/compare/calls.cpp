@@ -1,4 +1,4 @@
-// Runs `strict` on random sequences of events, and on one fixed scenario forevery ten of them. The
+// Runs `strict` on random sequences of events, and on one fixed scenario for every ten of them. The
 // driver of this program prints its calls of the rule (record.h).
 // usage: sidestep_calls SEQUENCES SEED
 #include <iostream>

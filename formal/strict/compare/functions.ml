@@ -1,13 +1,13 @@
 (* The translated functions, by the names that record.h prints. *)
 open Rule
 
-(* The proofs assume `is_turn`. *)
-let select_in_turn view cursor =
-  let turn = view.SelectionView.turn in
-  if not (is_turn view.SelectionView.table.size_of turn) then
-    failwith "the core has built a turn that is_turn refuses";
+(* The proofs assume `is_rotation`. *)
+let select_in_rotation view cursor =
+  let rotation = view.SelectionView.rotation in
+  if not (is_rotation view.SelectionView.table.size_of rotation) then
+    failwith "the core has built a rotation that is_rotation refuses";
   select_strict view cursor
 
 let functions =
-  Obj.[ ("step", repr strictSend_step); ("select_strict", repr select_in_turn); ("seat_of", repr seat_of); ("place_of", repr place_of);
-        ("mark_after", repr mark_after); ("is_isolated", repr is_isolated) ]
+  Obj.[ ("step", repr strictSend_step); ("select_strict", repr select_in_rotation); ("broker_slot_of", repr broker_slot_of); ("position_of", repr position_of);
+        ("broker_attempts_after", repr broker_attempts_after); ("is_isolated", repr is_isolated) ]

@@ -1,5 +1,5 @@
-(* Reads scenarios with the verdicts of the properties in C++ (proptests/wrong_rules/verdicts.cpp), and asks the
-   properties in Coq about the same moments. Fails at the first difference. The lines are:
+(* Reads scenarios with the verdicts of the properties in C++ (proptests/mutants/verdicts.cpp), and asks the
+   properties in Coq about the same transitions. Fails at the first difference. The lines are:
 
      scenario TOLERANCE           a new producer
      cursor VALUE                 of the next list; only refute.py reads it
@@ -18,8 +18,8 @@ let number word =
   let n = int_of_string word in
   if n = 0 then Z0 else if n > 0 then Zpos (positive n) else Zneg (positive (-n))
 
-(* Each property gets the moments of one send, the latest first. *)
-let at_latest property moments = property (List.hd moments)
+(* Each property gets the transitions of one send, the latest first. *)
+let at_latest property transitions = property (List.hd transitions)
 let properties = [
   ("isolated_broker_is_never_chosen", at_latest isolated_broker_is_never_chosen);
   ("avoidance", at_latest avoidance);
@@ -39,11 +39,11 @@ let properties = [
   ("copies_are_bounded", at_latest copies_are_bounded);
   ("hopeless_send_ends", at_latest hopeless_send_ends);
   ("stored_if_one_broker_is_fast",
-   fun moments -> stored_if_one_broker_is_fast (List.rev (List.filter (fun m -> m.fits) moments))) ]
+   fun transitions -> stored_if_one_broker_is_fast (List.rev (List.filter (fun m -> m.fits) transitions))) ]
 
 let world = ref (start Z0)
 let latest = Hashtbl.create 8  (* by the first word of a line: the other words *)
-let moments = Hashtbl.create 64  (* by send *)
+let transitions = Hashtbl.create 64  (* by send *)
 let broken = Hashtbl.create 8  (* the properties that this scenario has broken before *)
 let breaks = List.map (fun (name, _) -> (name, ref 0)) properties
 let scenarios = ref 0
@@ -51,8 +51,8 @@ let events = ref 0
 
 let take_list topic owners =
   let brokers = List.sort_uniq compare owners in
-  let seat owner = number (string_of_int (List.length (List.filter (fun b -> b < owner) brokers))) in
-  world := set_list !world topic (List.map number brokers) (List.map seat owners)
+  let slot owner = number (string_of_int (List.length (List.filter (fun b -> b < owner) brokers))) in
+  world := set_list !world topic (List.map number brokers) (List.map slot owners)
 
 let latest_request () =
   let n = Array.of_list (List.map number (Hashtbl.find latest "request")) in
@@ -66,10 +66,10 @@ let latest_reply () =
 let judge line words =
   let n = Array.of_list (List.map number words) in
   let event = event_of (latest_request ()) n.(3) n.(4) n.(5) n.(6) n.(7) in
-  let next, moment = after_reply !world n.(0) n.(1) n.(2) event (latest_reply ()) in
-  let of_send = moment @ Option.value (Hashtbl.find_opt moments n.(0)) ~default:[] in
+  let next, transition = after_reply !world n.(0) n.(1) n.(2) event (latest_reply ()) in
+  let of_send = transition @ Option.value (Hashtbl.find_opt transitions n.(0)) ~default:[] in
   world := next;
-  Hashtbl.replace moments n.(0) of_send;
+  Hashtbl.replace transitions n.(0) of_send;
   incr events;
   List.iter (fun (name, holds) ->
     let is_broken = List.mem name (Hashtbl.find latest "broken") in
@@ -84,7 +84,7 @@ let take line =
   match String.split_on_char ' ' line with
   | [ "scenario"; tolerance ] ->
     world := start (number tolerance);
-    Hashtbl.reset moments;
+    Hashtbl.reset transitions;
     Hashtbl.reset broken;
     incr scenarios
   | [ "forget"; broker ] -> world := forget !world (number broker)

@@ -48,8 +48,9 @@ struct FaultItem {
 /// The fault table, which all topics share. A broker's `name` is a number, 0 .. brokers-1.
 struct LatencyFaultTolerance {
   FaultItem* fault_item_table = nullptr;  ///< by broker
-  /// [FT-22] By broker, in place of Java's shuffle: among equal items the lower lot comes first.
-  const std::uint32_t* lots = nullptr;
+  /// [FT-22] By broker, in place of Java's shuffle: among equal items the lower tie-breaker comes
+  /// first.
+  const std::uint32_t* tie_breakers = nullptr;
   BrokerId brokers = 0;
   ThreadLocalIndex which_item_worst;
 
@@ -78,7 +79,7 @@ struct LatencyFaultTolerance {
       return one.current_latency < other.current_latency;
     if (one.start_timestamp != other.start_timestamp)
       return one.start_timestamp < other.start_timestamp;
-    return lots[a] != lots[b] ? lots[a] < lots[b] : a < b;
+    return tie_breakers[a] != tie_breakers[b] ? tie_breakers[a] < tie_breakers[b] : a < b;
   }
 
   /// Where Java's sort puts the item. Counting needs no memory, unlike sorting.

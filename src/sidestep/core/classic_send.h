@@ -26,7 +26,7 @@ struct Send {
   }
 
   /// [SL-50] Call it once after each attempt. `code`: the store status or the response code.
-  constexpr void report(ObservationKind what, std::int32_t code, Millis now) {
+  constexpr void report(AttemptOutcome what, std::int32_t code, Millis now) {
     if (!java::is_uncaught(what)) {
       // Defect: a failure isolates the broker even if the message or the client has caused it.
       strategy.update_fault_item(progress.mq.broker, now - progress.begin_timestamp_prev,

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "common/codes.h"
-#include "common/terms.h"
+#include "common/outcomes.h"
 
 namespace sidestep::core::java {
 
@@ -11,19 +11,19 @@ namespace sidestep::core::java {
 inline constexpr std::int32_t kNoCode = -1;
 
 /// Whether sendKernelImpl throws MQClientException.
-constexpr bool is_client_exception(ObservationKind what) {
-  return what == ObservationKind::no_address || what == ObservationKind::bad_argument;
+constexpr bool is_client_exception(AttemptOutcome what) {
+  return what == AttemptOutcome::no_address || what == AttemptOutcome::bad_argument;
 }
 
 /// [SL-29] Whether the send ends at once and without an update of the fault table.
-constexpr bool is_uncaught(ObservationKind what) {
-  return what == ObservationKind::undecodable || what == ObservationKind::cancelled;
+constexpr bool is_uncaught(AttemptOutcome what) {
+  return what == AttemptOutcome::undecodable || what == AttemptOutcome::cancelled;
 }
 
 /// Whether sendKernelImpl throws RemotingException, MQClientException or MQBrokerException.
-constexpr bool is_failure(ObservationKind what) {
-  return what != ObservationKind::response && what != ObservationKind::handed_off &&
-         what != ObservationKind::interrupted && !is_uncaught(what);
+constexpr bool is_failure(AttemptOutcome what) {
+  return what != AttemptOutcome::response && what != AttemptOutcome::written &&
+         what != AttemptOutcome::interrupted && !is_uncaught(what);
 }
 
 /// [SL-30] The response codes after which both rules retry.
@@ -33,20 +33,21 @@ constexpr bool is_always_retried(std::int32_t code) {
 }
 
 /// [SL-32] The code that the caller gets for a failure.
-constexpr std::int32_t error_code(ObservationKind what, std::int32_t response_code) {
-  if (what == ObservationKind::broker_error) return response_code;
+constexpr std::int32_t error_code(AttemptOutcome what, std::int32_t response_code) {
+  if (what == AttemptOutcome::broker_error) return response_code;
   if (connect_failed(what)) return kClientConnectFailed;
-  if (what == ObservationKind::silent || what == ObservationKind::no_time) return kClientTimeout;
+  if (what == AttemptOutcome::timed_out || what == AttemptOutcome::deadline_exceeded)
+    return kClientTimeout;
   return is_client_exception(what) ? kClientBrokerNotExist : kNoCode;
 }
 
 /// How a send ends if an attempt has neither failed nor brought a store status.
-constexpr Ending ending_without_response(ObservationKind what) {
+constexpr SendOutcome outcome_without_response(AttemptOutcome what) {
   switch (what) {
-    case ObservationKind::handed_off: return Ending::handed_over;
-    case ObservationKind::interrupted: return Ending::interrupted;
-    case ObservationKind::cancelled: return Ending::cancelled;
-    default: return Ending::unchecked;
+    case AttemptOutcome::written: return SendOutcome::written;
+    case AttemptOutcome::interrupted: return SendOutcome::interrupted;
+    case AttemptOutcome::cancelled: return SendOutcome::cancelled;
+    default: return SendOutcome::unchecked;
   }
 }
 
@@ -65,7 +66,7 @@ struct SendLoop {
   Millis attempt_timeout = 0;  ///< in ms from begin_timestamp_prev
 
   // What the caller gets if no other attempt follows.
-  Ending ending = Ending::client_error;
+  SendOutcome outcome = SendOutcome::client_error;
   std::int32_t code = kNoCode;
   bool is_final = false;  ///< no attempt follows, even if retries are left
 
@@ -83,40 +84,40 @@ struct SendLoop {
   }
 
   /// [SL-30] [SL-36] `retryable`: whether the rule retries after a broker error with this code.
-  constexpr void end_attempt(ObservationKind what, std::int32_t response_code, bool retryable) {
-    if (what == ObservationKind::response)
-      set_result(Ending::stored, response_code,
+  constexpr void end_attempt(AttemptOutcome what, std::int32_t response_code, bool retryable) {
+    if (what == AttemptOutcome::response)
+      set_result(SendOutcome::stored, response_code,
                  response_code == kSuccess || !retry_another_broker_when_not_store_ok);
     else if (!is_failure(what))
-      set_result(ending_without_response(what), 0, true);
-    else if (what == ObservationKind::broker_error && !retryable)
-      set_error(Ending::broker_error, response_code, true);
+      set_result(outcome_without_response(what), 0, true);
+    else if (what == AttemptOutcome::broker_error && !retryable)
+      set_error(SendOutcome::broker_error, response_code, true);
     else
-      set_error(Ending::client_error, error_code(what, response_code), false);
+      set_error(SendOutcome::client_error, error_code(what, response_code), false);
   }
 
   /// [SL-12] A send to a named queue bypasses the loop, so its caller gets the error unwrapped.
-  constexpr void end_only_attempt(ObservationKind what, std::int32_t response_code) {
-    if (what == ObservationKind::flow_control)
-      set_result(Ending::call_timeout, 0, true);
+  constexpr void end_only_attempt(AttemptOutcome what, std::int32_t response_code) {
+    if (what == AttemptOutcome::flow_control)
+      set_result(SendOutcome::call_timeout, 0, true);
     else if (is_client_exception(what))
-      set_result(Ending::client_error, kNoCode, true);
-    else if (is_failure(what) && what != ObservationKind::broker_error)
-      set_result(Ending::remoting_error, error_code(what, response_code), true);
+      set_result(SendOutcome::client_error, kNoCode, true);
+    else if (is_failure(what) && what != AttemptOutcome::broker_error)
+      set_result(SendOutcome::remoting_error, error_code(what, response_code), true);
     else
       end_attempt(what, response_code, false);
     is_final = true;
   }
 
-  constexpr void set_result(Ending new_ending, std::int32_t new_code, bool ends_send) {
-    ending = new_ending;
+  constexpr void set_result(SendOutcome new_outcome, std::int32_t new_code, bool ends_send) {
+    outcome = new_outcome;
     code = new_code;
     is_final = ends_send;
   }
 
   /// [SL-36] An error does not replace a store status, because a broker has the message.
-  constexpr void set_error(Ending new_ending, std::int32_t new_code, bool ends_send) {
-    if (ending != Ending::stored) set_result(new_ending, new_code, ends_send);
+  constexpr void set_error(SendOutcome new_outcome, std::int32_t new_code, bool ends_send) {
+    if (outcome != SendOutcome::stored) set_result(new_outcome, new_code, ends_send);
     is_final = ends_send;
   }
 };

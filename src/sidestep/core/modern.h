@@ -63,7 +63,7 @@ struct LatencyFaultTolerance {
                                    Millis not_available_duration, bool reachable, Millis now) {
     Millis start = fault_item_table[name].start_timestamp;
     // An isolation only grows, so a fast response to an older attempt cannot end it.
-    if (not_available_duration > 0) start = max(start, now + not_available_duration);
+    if (not_available_duration > 0) start = max_ms(start, now + not_available_duration);
     fault_item_table[name] = FaultItem{true, current_latency, start, reachable};
   }
 
@@ -79,13 +79,14 @@ struct LatencyFaultTolerance {
 
   constexpr void remove(BrokerId name) { fault_item_table[name] = FaultItem{}; }
 
-  /// [FT-25] The reachable broker with a fault item and the lowest lot, or kNoBroker. `lots`: a
-  /// random number by broker, in place of Java's shuffle. No selection calls this method.
-  constexpr BrokerId pick_one_at_least(const std::uint32_t* lots) const {
+  /// [FT-25] The reachable broker with a fault item and the lowest tie-breaker, or kNoBroker.
+  /// `tie_breakers`: a random number by broker, in place of Java's shuffle. No selection calls this
+  /// method.
+  constexpr BrokerId pick_one_at_least(const std::uint32_t* tie_breakers) const {
     BrokerId picked = kNoBroker;
     for (BrokerId b = 0; b < brokers; ++b) {
       if (!fault_item_table[b].present || !is_reachable(b)) continue;
-      if (picked == kNoBroker || lots[b] < lots[picked]) picked = b;
+      if (picked == kNoBroker || tie_breakers[b] < tie_breakers[picked]) picked = b;
     }
     return picked;
   }

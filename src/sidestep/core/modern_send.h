@@ -35,24 +35,24 @@ struct Send {
     Millis limit = progress.timeout - (now - progress.begin_timestamp_first);
     // [SL-22] Defect: with 0 ms left the attempt is made, and its timeout isolates the next broker.
     if (limit < 0) {
-      progress.set_error(Ending::call_timeout, 0, true);
+      progress.set_error(SendOutcome::call_timeout, 0, true);
       return false;
     }
     // [SL-23] The cap saves time for a retry, so the last attempt needs none.
     const bool can_retry_again = progress.times + 1 < progress.times_total();
     if (send_msg_max_timeout_per_request >= 0 && can_retry_again)
-      limit = min(limit, send_msg_max_timeout_per_request);
+      limit = min_ms(limit, send_msg_max_timeout_per_request);
 
     progress.begin_attempt(strategy.tp_info.message_queue_list[pos], limit, now);
     return true;
   }
 
   /// [SL-50] Call it once after each attempt. `code`: the store status or the response code.
-  constexpr void report(ObservationKind what, std::int32_t code, Millis now) {
+  constexpr void report(AttemptOutcome what, std::int32_t code, Millis now) {
     if (!java::is_uncaught(what)) {
       const bool isolation = java::is_failure(what) && !java::is_client_exception(what);
       // Defect: a broker that responds with an error is unreachable, but one that is down is not.
-      const bool reachable = what != ObservationKind::broker_error;
+      const bool reachable = what != AttemptOutcome::broker_error;
       strategy.update_fault_item(progress.mq.broker, now - progress.begin_timestamp_prev, isolation,
                                  reachable, now);
     }

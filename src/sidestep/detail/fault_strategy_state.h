@@ -20,7 +20,7 @@ template <class Rule>
 inline constexpr bool kIsClassic =
     std::same_as<typename Rule::Pure, core::classic::MQFaultStrategy>;
 
-using LotSource = std::function<std::uint32_t(std::string_view broker_name)>;
+using TieBreakerSource = std::function<std::uint32_t(std::string_view broker_name)>;
 
 /// Unlike other durations, a latency may be negative.
 inline core::Millis latency_millis(Duration latency) {
@@ -34,8 +34,8 @@ inline core::Millis latency_millis(Duration latency) {
 template <class Rule>
 class SharedState {
  public:
-  SharedState(RandomSource random_source, LotSource lot)
-      : random(std::move(random_source)), lot_(std::move(lot)) {}
+  SharedState(RandomSource random_source, TieBreakerSource tie_breaker)
+      : random(std::move(random_source)), tie_breaker_(std::move(tie_breaker)) {}
 
   Mutex mutex;
   RandomSource random;
@@ -59,11 +59,12 @@ class SharedState {
     release_removed_items();
     const core::BrokerId broker = names.hold(name);
     items_.resize(names.size());
-    lots_.resize(names.size());
+    tie_breakers_.resize(names.size());
     table().fault_item_table = items_.data();
     table().brokers = static_cast<core::BrokerId>(items_.size());
-    if constexpr (kIsClassic<Rule>) table().lots = lots_.data();
-    lots_[broker] = draw_lot(broker);  // last, because the user's function may throw
+    if constexpr (kIsClassic<Rule>) table().tie_breakers = tie_breakers_.data();
+    tie_breakers_[broker] =
+        draw_tie_breaker(broker);  // last, because the user's function may throw
     return broker;
   }
 
@@ -104,15 +105,16 @@ class SharedState {
     }
   }
 
-  const std::uint32_t* lots() const { return lots_.data(); }
-  /// Java shuffles before each pick. Few selections pick, so the lots are drawn after a pick.
+  const std::uint32_t* tie_breakers() const { return tie_breakers_.data(); }
+  /// Java shuffles before each pick. Few selections pick, so the tie-breakers are drawn after a
+  /// pick.
   void shuffle() {
-    for (const core::BrokerId broker : updated_) lots_[broker] = draw_lot(broker);
+    for (const core::BrokerId broker : updated_) tie_breakers_[broker] = draw_tie_breaker(broker);
   }
 
  private:
-  std::uint32_t draw_lot(core::BrokerId broker) {
-    return lot_ ? lot_(names.name(broker)) : static_cast<std::uint32_t>(random());
+  std::uint32_t draw_tie_breaker(core::BrokerId broker) {
+    return tie_breaker_ ? tie_breaker_(names.name(broker)) : static_cast<std::uint32_t>(random());
   }
 
   /// A selection of Classic removes items without telling us, so we look for them here.
@@ -124,11 +126,11 @@ class SharedState {
     });
   }
 
-  LotSource lot_;
+  TieBreakerSource tie_breaker_;
   std::vector<core::Millis> latency_max_, durations_;
-  std::vector<typename Rule::Item> items_;  ///< by broker
-  std::vector<std::uint32_t> lots_;         ///< by broker
-  std::set<core::BrokerId> updated_;        ///< the brokers that may have a fault item
+  std::vector<typename Rule::Item> items_;   ///< by broker
+  std::vector<std::uint32_t> tie_breakers_;  ///< by broker
+  std::set<core::BrokerId> updated_;         ///< the brokers that may have a fault item
   ThreadCounters which_item_worst_;
   core::Millis latest_update_ = 0;
   ThreadKey updater_;  ///< the thread that made the latest update

@@ -27,9 +27,9 @@ class StrictSendState {
     core::SendRequest& request = state_.request;
     request.retries = options.retries;
     request.timeout = millis(options.timeout, "timeout");
-    request.cap = millis(options.attempt_timeout, "attempt_timeout");
+    request.attempt_timeout = millis(options.attempt_timeout, "attempt_timeout");
     // [ST-51] A blocking transport abandons an attempt at its deadline.
-    if (blocking_ && request.cap == 0) request.cap = request.timeout;
+    if (blocking_ && request.attempt_timeout == 0) request.attempt_timeout = request.timeout;
     request.mode = options.oneway ? core::Mode::oneway : core::Mode::sync;
     request.retry_not_ok = options.retry_not_ok;
     request.retry_until_timeout = options.retry_until_timeout;
@@ -45,7 +45,7 @@ class StrictSendState {
   /// Cancels an open send. Otherwise its attempts would count as the brokers' silence forever.
   ~StrictSendState() {
     const Lock lock(mutex());
-    if (!end_) step_rule(core::send_observed(ObservationKind::cancelled, 0));
+    if (!end_) step_rule(core::send_observed(AttemptOutcome::cancelled, 0));
     for (const core::AttemptState& attempt : made()) strategy_->release(attempt.queue.broker);
     if (named_) strategy_->release(state_.request.queue.broker);
     --entry().sends;
@@ -63,12 +63,12 @@ class StrictSendState {
     return drive(core::send_begin(request), now);
   }
 
-  Step report(std::int32_t attempt, ObservationKind what, std::int32_t code, core::Millis now) {
+  Step report(std::int32_t attempt, AttemptOutcome what, std::int32_t code, core::Millis now) {
     check_report(attempt, state_.attempts, what, code);
     // [ST-50] The loop would take `cancelled` from an aborted socket for the end of the whole send.
     if (!made()[static_cast<std::size_t>(attempt - 1)].open) return current_step();
     const core::SendEvent event = core::send_observed(what, code, attempt);
-    const bool has_waited = what == ObservationKind::response || what == ObservationKind::silent;
+    const bool has_waited = what == AttemptOutcome::response || what == AttemptOutcome::timed_out;
     const bool is_overrun =
         blocking_ && state_.open == 1 && now - state_.started >= state_.request.timeout;
     return has_waited && is_overrun ? end_after_overrun(event, now) : drive(event, now);
@@ -79,16 +79,16 @@ class StrictSendState {
     return drive(core::send_timer(), now);
   }
 
-  Step looked_up(core::Millis now, std::optional<RouteQueryFailure> failure = {}) {
+  Step on_route(core::Millis now, std::optional<RouteQueryFailure> failure = {}) {
     if (!core::waits_for_route(state_)) return timer(now);
     return drive(failure ? core::send_route_query_failed(*failure)
-                         : core::send_looked_up(!entry().list.empty()),
+                         : core::send_route_query_succeeded(!entry().list.empty()),
                  now);
   }
 
   Step cancel(core::Millis now) {
     require_started();
-    return drive(core::send_observed(ObservationKind::cancelled, 0), now);
+    return drive(core::send_observed(AttemptOutcome::cancelled, 0), now);
   }
 
   const core::SendState& state() const { return state_; }
@@ -116,7 +116,7 @@ class StrictSendState {
   /// [ST-52] The loop would take an overrun for a stall of the client, and never isolate a broker
   /// that hangs. So it gets the event at the deadline, and then learns that the time is up.
   Step end_after_overrun(const core::SendEvent& event, core::Millis now) {
-    now_ = core::min(now, state_.timer_at);
+    now_ = core::min_ms(now, state_.timer_at);
     const core::SendAction action = step_rule(event);
     Step step = drive(core::send_timer(), now);
     step.refresh_route |= action.refresh;
@@ -156,26 +156,26 @@ class StrictSendState {
   }
 
   core::SendAction select_and_step() {
-    const core::Turn turn = entry().turn->view();
-    if (turn.size == 0) return step_rule(core::send_none_selected());
-    std::vector<core::Mark>& marks = strategy_->marks;
+    const core::Rotation rotation = entry().rotation->view();
+    if (rotation.size == 0) return step_rule(core::send_none_selected());
+    std::vector<core::BrokerAttempts>& broker_attempts = strategy_->broker_attempts;
     for (std::int32_t number = 0; const core::AttemptState& attempt : made())
-      marks[attempt.queue.broker] = core::mark_after(attempt, ++number);
+      broker_attempts[attempt.queue.broker] = core::broker_attempts_after(attempt, ++number);
     const std::int32_t cursor = strategy_->cursor_of(entry());
-    core::SelectionView view = strategy_->view_of(turn, !made().empty(), now_);
+    core::SelectionView view = strategy_->view_of(rotation, !made().empty(), now_);
     if (state_.request.retry_until_timeout) view.rested = state_.backed_off_after;  // [ST-37]
-    const core::Choice choice = core::select_strict(view, core::place_of(cursor, turn.size));
+    const core::Choice choice = core::select_strict(view, core::position_of(cursor, rotation.size));
     core::SendEvent event = core::send_none_selected();
-    if (choice.place != core::kNoPosition) {
-      const core::Queue queue = entry().list[turn.entries[choice.place].position];
-      event = core::send_selected(queue, marks[queue.broker].tried);
+    if (choice.position != core::kNoPosition) {
+      const core::Queue queue = entry().list[rotation.entries[choice.position].list_position];
+      event = core::send_selected(queue, broker_attempts[queue.broker].tried);
     }
-    for (const core::AttemptState& attempt : made()) marks[attempt.queue.broker] = {};
+    for (const core::AttemptState& attempt : made()) broker_attempts[attempt.queue.broker] = {};
     const core::SendAction action = step_rule(event);
     if (action.kind == core::SendActionKind::attempt) {
       // [ST-15] The cursor moves only now, so a send that waits instead does not skip a queue.
       entry().cursor = static_cast<std::int32_t>(choice.next_cursor);
-      queues_.push_back(entry().route.queues[turn.entries[choice.place].position]);
+      queues_.push_back(entry().route.queues[rotation.entries[choice.position].list_position]);
     }
     return action;
   }
@@ -195,7 +195,7 @@ class StrictSendState {
   core::SendState state_;
   std::vector<core::AttemptState> attempts_;
   core::Millis now_ = 0;  ///< of the latest event
-  std::optional<core::SendEnd> end_;
+  std::optional<core::SendSummary> end_;
 };
 
 }  // namespace sidestep::detail

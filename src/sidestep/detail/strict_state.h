@@ -9,14 +9,14 @@
 #include "../strategy_types.h"
 #include "broker_names.h"
 #include "mutex.h"
-#include "turn_table.h"
+#include "rotation_table.h"
 
 namespace sidestep::detail {
 
 struct StrictTopic {
   QueueList route;
   std::vector<core::Queue> list;  ///< the route's queues, each with the number of its owner
-  std::optional<TurnTable> turn{std::in_place};
+  std::optional<RotationTable> rotation{std::in_place};
   mutable std::optional<std::int32_t> cursor;  ///< see StrictState::cursor_of()
   std::int32_t sends = 0;                      ///< they keep a topic without a route alive
   bool has_route = false;
@@ -58,15 +58,15 @@ struct StrictState {
       if (--routes_with[broker] == 0) items[broker] = {};  // [ST-6] no topic uses it
       release(broker);
     }
-    topic.turn.emplace().build(list);
+    topic.rotation.emplace().build(list);
     topic.list = std::move(list);
     topic.route = std::move(route);
   }
 
   /// [ST-13] The first use with a queue draws the cursor.
   std::int32_t cursor_of(const StrictTopic& topic) const {
-    if (const std::uint32_t size = topic.turn->view().size; size > 0 && !topic.cursor)
-      topic.cursor = static_cast<std::int32_t>(core::place_of(random(), size));
+    if (const std::uint32_t size = topic.rotation->view().size; size > 0 && !topic.cursor)
+      topic.cursor = static_cast<std::int32_t>(core::position_of(random(), size));
     return topic.cursor.value_or(0);
   }
 
@@ -74,7 +74,7 @@ struct StrictState {
   core::BrokerId hold(std::string_view name) {
     const core::BrokerId broker = names.hold(name);
     items.resize(names.size());
-    marks.resize(names.size());
+    broker_attempts.resize(names.size());
     routes_with.resize(names.size());
     table.items = items.data();
     return broker;
@@ -83,16 +83,17 @@ struct StrictState {
     if (names.release(broker)) items[broker] = {};
   }
 
-  core::SelectionView view_of(core::Turn turn, bool is_retry, core::Millis now) const {
-    return {turn, items.data(), marks.data(), is_retry, {now, table.selections}, table.tolerance};
+  core::SelectionView view_of(core::Rotation rotation, bool is_retry, core::Millis now) const {
+    return {rotation,       items.data(), broker_attempts.data(), is_retry, {now, table.selections},
+            table.tolerance};
   }
 
   /// [ST-10] The brokers that are isolated for this topic.
   std::set<std::string> isolated(const StrictTopic& topic, core::Millis now) const {
-    const core::SelectionView view = view_of(topic.turn->view(), false, now);
+    const core::SelectionView view = view_of(topic.rotation->view(), false, now);
     const core::Millis threshold = core::threshold_of(view);
     std::set<std::string> brokers;
-    for (const core::TurnBroker& broker : topic.turn->brokers()) {
+    for (const core::RotationBroker& broker : topic.rotation->brokers()) {
       if (core::is_isolated(items[broker.id], threshold, view.now))
         brokers.insert(names.name(broker.id));
     }
@@ -101,9 +102,9 @@ struct StrictState {
 
   Mutex mutex;
   BrokerNames names;
-  std::vector<core::FaultItem> items;     ///< by broker
-  std::vector<core::Mark> marks;          ///< by broker; set only during a selection
-  std::vector<std::int32_t> routes_with;  ///< by broker: how many routes have it
+  std::vector<core::FaultItem> items;                 ///< by broker
+  std::vector<core::BrokerAttempts> broker_attempts;  ///< by broker; set only during a selection
+  std::vector<std::int32_t> routes_with;              ///< by broker: how many routes have it
   core::FaultTable table;
   Topics topics;
   RandomSource random;

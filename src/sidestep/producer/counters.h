@@ -63,9 +63,9 @@ struct Counters {
   /// Failed sends, by kind of error.
   std::map<SendErrorKind, std::uint64_t> failed{};
   /// Pending sends.
-  std::size_t in_flight = 0;
+  std::size_t pending = 0;
   /// Successful sends that took at most kBounds[i] ms.
-  std::array<std::uint64_t, kBounds.size()> took{};
+  std::array<std::uint64_t, kBounds.size()> latency_buckets{};
   /// The total duration of all successful sends.
   milliseconds total_time{};
   /// By name, each broker that has had an attempt, until it leaves all routes. With `linger`, sends

@@ -13,7 +13,7 @@ using std::chrono::milliseconds;
 
 /// The longest timeout or interval: about 34 years. Use it for "no limit", because
 /// milliseconds::max() overflows a Duration.
-inline constexpr Duration kLongest = milliseconds(std::int64_t{1} << 40);
+inline constexpr Duration kMaxDuration = milliseconds(std::int64_t{1} << 40);
 
 /// Rounds up, because 0 often turns a feature off.
 constexpr Millis in_ms(Duration duration) {

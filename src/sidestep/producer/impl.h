@@ -19,7 +19,8 @@ inline constexpr const char* kForkedMessage =
 /// destructor waits as long again; after that they are no longer called.
 inline constexpr std::chrono::milliseconds kCallbackGrace{1000};
 
-inline constexpr std::size_t kSendsPerTurn = 256;  ///< about as many as one read brings responses
+inline constexpr std::size_t kSendsPerIteration =
+    256;  ///< about as many as one read brings responses
 
 /// Everything that still runs for the producer shares this object, which may therefore outlive the
 /// Producer.
@@ -79,10 +80,10 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     send->caller.callback = std::move(done);
     send->called_at = environment_.now();
     send->timeout = in_ms(std::clamp(send->options.timeout.value_or(timeout_of(settings_, blocks)),
-                                     -kLongest, kLongest));
+                                     -kMaxDuration, kMaxDuration));
     if (blocks) send->caller.thread = ThreadKey::current();
     send->caller.is_producer_thread = environment_.running_in_this_thread();
-    send->caller.blocks_when_full = settings_.wait_for_room && !send->caller.is_producer_thread;
+    send->caller.blocks_when_full = settings_.block_when_full && !send->caller.is_producer_thread;
     // The user's context may have stopped.
     if (blocks && was_shut_down_ && external_context() != nullptr)
       return queue_->refuse(*send, shut_down_error());
@@ -101,7 +102,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     environment_.post([self = shared_from_this(), limit, done = std::move(done)] {
       self->dispatch_queued(SendQueue::kAll);
       self->client_->dispatcher().flush_up_to(SendQueue::kAll);
-      self->drain(in_ms(std::min(limit, kLongest)), done);
+      self->drain(in_ms(std::min(limit, kMaxDuration)), done);
     });
   }
 
@@ -166,7 +167,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     return !is_in_child() && environment_.running_in_this_thread();
   }
   /// In a child process, another thread may have held the queue's mutex during the fork.
-  std::size_t pending() const { return is_in_child() ? 0 : queue_->counters().in_flight; }
+  std::size_t pending() const { return is_in_child() ? 0 : queue_->counters().pending; }
   Counters counters() const {
     if (is_in_child()) return {};
     Counters all = queue_->counters();
@@ -192,19 +193,19 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   /// leave a reference cycle.
   void wake() {
     environment_.post([weak = weak_from_this(), queue = queue_] {
-      if (const auto self = weak.lock()) return void(self->dispatch_queued(kSendsPerTurn));
+      if (const auto self = weak.lock()) return void(self->dispatch_queued(kSendsPerIteration));
       for (const SharedSend& send : queue->take(SendQueue::kAll)) {
         send->result.error = shut_down_error();
         queue->complete(*send);
       }
     });
   }
-  /// [PR-20] The environment reads the responses of brokers between two turns. Returns the number
+  /// [PR-20] The environment reads the responses of brokers between two calls. Returns the number
   /// of sends that it has taken.
   std::size_t dispatch_queued(std::size_t most) {
     const std::vector<SharedSend> taken = queue_->take(most);
     for (const SharedSend& send : taken) {
-      // This turn may have overtaken start().
+      // This call may have overtaken start().
       if (send->service() == ServiceState::running && !client_->is_started()) set_up_client();
       client_->dispatcher().dispatch(*send);
     }

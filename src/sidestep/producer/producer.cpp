@@ -31,7 +31,7 @@ boost::asio::io_context& context_of(const Producer::executor_type& executor) {
 }
 
 bool is_ready_within(const std::future<void>& future, Duration limit) {
-  return future.wait_for(std::clamp(limit, Duration::zero(), kLongest)) ==
+  return future.wait_for(std::clamp(limit, Duration::zero(), kMaxDuration)) ==
          std::future_status::ready;
 }
 
@@ -64,7 +64,7 @@ Producer::~Producer() {
   }
   if (!impl_->has_ended()) {
     if (!impl_->has_own_thread() || impl_->running_in_this_thread())
-      begin_shutdown(kLongest, [] {});
+      begin_shutdown(kMaxDuration, [] {});
     else
       shutdown();
   }

@@ -68,7 +68,7 @@ class Producer {
   /// with `cancelled`; SendResult::may_be_stored tells what became of the message. If your context
   /// has stopped, the call returns at `limit`, and the shutdown continues when the context runs
   /// again.
-  void shutdown(SaturatedDuration limit = kLongest);
+  void shutdown(SaturatedDuration limit = kMaxDuration);
   /// Waits until every send that has begun by now has ended, but at most `limit`. Returns
   /// whether they all have.
   bool flush(SaturatedDuration limit);
@@ -91,8 +91,8 @@ class Producer {
   /// The default token is `deferred`, so `co_await producer.async_send(message)` works. It needs
   /// Boost 1.80, and adapters such as `cancel_after` need 1.86 [PR-116].
   ///
-  /// If the queue is full, the send ends with `too_much_in_flight`, and its function runs on your
-  /// thread, inside async_send() [PR-20]. With Settings::wait_for_room, async_send() first waits
+  /// If the queue is full, the send ends with `queue_full`, and its function runs on your
+  /// thread, inside async_send() [PR-20]. With Settings::block_when_full, async_send() first waits
   /// [PR-62]. After any error, SendResult::messages has the message.
   ///
   /// Asio's cancellation ends the send with `cancelled`: `co_await (producer.async_send(…) ||
@@ -157,7 +157,7 @@ class Producer {
   /// shutdown() without blocking. `token` is a completion token for void(). A cancellation acts
   /// like the end of `limit`.
   template <class Token = completion::DefaultToken>
-  auto async_shutdown(SaturatedDuration limit = kLongest, Token&& token = {}) {
+  auto async_shutdown(SaturatedDuration limit = kMaxDuration, Token&& token = {}) {
     const auto start = [this, limit](auto handler) {
       completion::on_cancellation(handler, [&] { return make_shutdown_canceller(); });
       begin_shutdown(limit, completion::once<void()>(std::move(handler)));
@@ -166,7 +166,7 @@ class Producer {
   }
   template <IsToken Token>
   auto async_shutdown(Token&& token) {
-    return async_shutdown(kLongest, std::forward<Token>(token));
+    return async_shutdown(kMaxDuration, std::forward<Token>(token));
   }
   /// flush() without blocking. `token` is a completion token for void(). A cancellation ends only
   /// the wait; see pending().

@@ -6,12 +6,12 @@
 #include <string>
 #include <vector>
 
-#include "../core/common/terms.h"
+#include "../core/common/outcomes.h"
 #include "message.h"
 
 namespace sidestep::producer {
 
-using core::ObservationKind;
+using core::AttemptOutcome;
 
 /// How safely the message is stored; the numbers are the broker's codes.
 enum class SendStatus : std::int32_t {
@@ -24,13 +24,13 @@ enum class SendStatus : std::int32_t {
 enum class SendErrorKind : std::uint8_t {
   not_started,
   shut_down,
-  invalid_message,     ///< the message or an option is invalid: the text begins with `part`
-  refused_by_hook,     ///< Settings::validate refused the message
-  too_much_in_flight,  ///< the queue was full, and the message was not sent
-  no_name_server,      ///< no name server is set, or none gave a usable response
-  no_route,            ///< the topic is unknown, or has no writable message queue
-  bad_route,           ///< the name server's route data is invalid: see `part`
-  broker_error,        ///< the broker responded with an error: see `code`
+  invalid_message,  ///< the message or an option is invalid: the text begins with `part`
+  refused_by_hook,  ///< Settings::validate refused the message
+  queue_full,       ///< the queue was full, and the message was not sent
+  no_name_server,   ///< no name server is set, or none gave a usable response
+  no_route,         ///< the topic is unknown, or has no writable message queue
+  bad_route,        ///< the name server's route data is invalid: see `part`
+  broker_error,     ///< the broker responded with an error: see `code`
   connect_failed,
   no_response,      ///< no broker responded within the timeout
   connection_lost,  ///< the connection was closed, or the response was invalid
@@ -43,8 +43,8 @@ enum class SendErrorKind : std::uint8_t {
 /// The name of a kind: `no_route`.
 const char* text(SendErrorKind kind);
 
-/// Says how an attempt ended: AttemptRecord::observation.
-const char* text(ObservationKind observation);
+/// Says how an attempt ended: AttemptRecord::outcome.
+const char* text(AttemptOutcome outcome);
 
 struct SendError {
   SendErrorKind kind = SendErrorKind::cancelled;
@@ -60,8 +60,8 @@ struct AttemptRecord {
   std::optional<milliseconds> connected{};  ///< absent if there was no connection
   std::optional<milliseconds> sent{};  ///< when the socket took the request; absent if it never did
   milliseconds ended{};
-  /// How the attempt ended. If the send ended first: `silent`, or `cancelled` before the limit.
-  ObservationKind observation = ObservationKind::silent;
+  /// How the attempt ended. If the send ended first: `timed_out`, or `cancelled` before the limit.
+  AttemptOutcome outcome = AttemptOutcome::timed_out;
   std::int32_t code = 0;  ///< the broker's response code
 };
 

@@ -37,12 +37,12 @@ class StrictRetryLoop final : public RetryLoop {
       : environment_(environment), strategy_(strategy), send_(strategy, topic, options) {}
 
   Step start(Time now) override { return notify_environment(send_.start(now)); }
-  Step report(std::int32_t attempt, ObservationKind what, std::int32_t code, Time now) override {
+  Step report(std::int32_t attempt, AttemptOutcome what, std::int32_t code, Time now) override {
     return notify_environment(send_.report(attempt, what, code, now));
   }
   Step timer(Time now) override { return notify_environment(send_.timer(now)); }
   Step on_route(Time now, std::optional<RouteQueryFailure> failure) override {
-    return notify_environment(send_.looked_up(now, failure));
+    return notify_environment(send_.on_route(now, failure));
   }
   Step cancel(Time now) override { return notify_environment(send_.cancel(now)); }
 
@@ -122,36 +122,37 @@ class JavaRetryLoop final : public RetryLoop {
   }
 
   Step start(Time now) override { return adapt(send_.start(now), now); }
-  Step report(std::int32_t attempt, ObservationKind what, std::int32_t code, Time now) override {
+  Step report(std::int32_t attempt, AttemptOutcome what, std::int32_t code, Time now) override {
     record_outcome(attempt, what, code);
     return adapt(send_.report(attempt, what, code, now), now);
   }
   Step timer(Time now) override { return adapt(send_.timer(now), now); }
   Step on_route(Time now, std::optional<RouteQueryFailure> failure) override {
-    return adapt(send_.looked_up(now, failure), now);
+    return adapt(send_.on_route(now, failure), now);
   }
   Step cancel(Time now) override {
-    record_outcome(0, ObservationKind::cancelled, 0);
+    record_outcome(0, AttemptOutcome::cancelled, 0);
     return adapt(send_.cancel(now), now);
   }
 
  private:
   /// [PR-59] Java wraps the cause of a failure, and may hide that a broker has stored the message.
   /// So the result is derived from the outcomes of the attempts.
-  void record_outcome(std::int32_t attempt, ObservationKind what, std::int32_t code) {
-    if (what == ObservationKind::response) result_ = {Ending::stored, code, attempt};
-    if (result_ && result_->ending == Ending::stored) return;
-    if (what == ObservationKind::handed_off || what == ObservationKind::cancelled)
+  void record_outcome(std::int32_t attempt, AttemptOutcome what, std::int32_t code) {
+    if (what == AttemptOutcome::response) result_ = {SendOutcome::stored, code, attempt};
+    if (result_ && result_->outcome == SendOutcome::stored) return;
+    if (what == AttemptOutcome::written || what == AttemptOutcome::cancelled)
       result_.reset();  // the loop's own result is right
-    else if (what == ObservationKind::broker_error)
-      result_ = {Ending::broker_error, code, attempt};
+    else if (what == AttemptOutcome::broker_error)
+      result_ = {SendOutcome::broker_error, code, attempt};
     else
-      result_ = {Ending::client_error, core::java::error_code(what, code), attempt};
+      result_ = {SendOutcome::client_error, core::java::error_code(what, code), attempt};
   }
 
   /// [PR-58] An attempt without time could only isolate a healthy broker, so the send ends instead.
   Step adapt(Step step, Time now) const {
-    if (step.queue && step.deadline <= now) step = {.end = core::SendEnd{Ending::call_timeout}};
+    if (step.queue && step.deadline <= now)
+      step = {.end = core::SendSummary{SendOutcome::call_timeout}};
     if (step.end && result_) step.end = result_;
     return step;
   }
@@ -159,7 +160,7 @@ class JavaRetryLoop final : public RetryLoop {
   JavaTopics<Algorithm>& topics_;
   typename JavaTopics<Algorithm>::Entry topic_;
   sidestep::Send<Algorithm> send_;
-  std::optional<core::SendEnd> result_;  ///< if no other attempt follows
+  std::optional<core::SendSummary> result_;  ///< if no other attempt follows
 };
 
 template <class Algorithm>

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <utility>
 
-#include "core/common/terms.h"
+#include "core/common/outcomes.h"
 
 namespace sidestep {
 

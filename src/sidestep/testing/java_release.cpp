@@ -46,7 +46,7 @@ class JavaStrategy {
         strategy_{behaviour, send_latency_fault_enable,
                   [&random] { return static_cast<std::int32_t>(random.below(1U << 30U)); },
                   [this](const std::string& broker) {
-                    return lots_.try_emplace(broker, strategy_.random()).first->second;
+                    return tie_breakers_.try_emplace(broker, strategy_.random()).first->second;
                   }} {}
 
   void operator()(const SetRoute& route) {
@@ -65,7 +65,7 @@ class JavaStrategy {
 
   /// As in Java's synchronous send, a retry resets the counter.
   void operator()(const Select& select) {
-    lots_.clear();
+    tie_breakers_.clear();
     const bool resets = !select.last.empty();
     answers.push_back(name_of(strategy_.select(topics_.at(select.topic), select.last, resets)));
   }
@@ -74,7 +74,7 @@ class JavaStrategy {
 
  private:
   const IsolationRule& rule_;
-  std::map<std::string, std::uint32_t> lots_;  ///< the shuffle of the current selection
+  std::map<std::string, std::uint32_t> tie_breakers_;  ///< the shuffle of the current selection
   model::Strategy strategy_;
   std::map<std::string, model::Topic> topics_;
 };

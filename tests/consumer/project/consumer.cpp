@@ -76,7 +76,7 @@ int main() {
   strategy.set_cursor(own_topic(), 0);
   sidestep::strict::Send send(strategy, own_topic());
   send.start({});
-  const auto chosen = send.report(1, sidestep::ObservationKind::connect_refused, 0, {}).queue;
+  const auto chosen = send.report(1, sidestep::AttemptOutcome::connect_refused, 0, {}).queue;
   if (chosen != MessageQueue{"b", 0}) {
     std::cerr << "expected queue 0 of broker b\n";
     return 1;

@@ -103,7 +103,7 @@ TEST_F(StrictFaultTable, AllTopicsShareIt) {
 
 // [ST-2] [ST-4]
 TEST_F(StrictFaultTable, EachOutcomeHasItsCost) {
-  const auto expect = [&](ObservationKind what, int code, const char* once, const char* twice) {
+  const auto expect = [&](AttemptOutcome what, int code, const char* once, const char* twice) {
     SCOPED_TRACE(testing::Message() << "kind " << static_cast<int>(what) << ", code " << code);
     restart();
     took("a", 100, what, code);
@@ -122,9 +122,9 @@ TEST_F(StrictFaultTable, EachOutcomeHasItsCost) {
   for (const auto what : {connect_refused, connect_timed_out, name_not_resolved, send_failed,
                           undecodable, closed_fresh})
     expect(what, 0, failing, failing);
-  for (const auto what : {silent, interrupted, cancelled})
+  for (const auto what : {timed_out, interrupted, cancelled})
     expect(what, 0, "available 100", "isolated 200");
-  for (const auto what : {closed_reused, no_address, no_time, bad_argument, flow_control})
+  for (const auto what : {closed_reused, no_address, deadline_exceeded, bad_argument, flow_control})
     expect(what, 0, "unknown", "unknown");
 }
 
@@ -195,9 +195,9 @@ TEST_F(StrictFaultTable, ANeutralResultEndsOnlyTheSilence) {
 // [ST-4]
 TEST_F(StrictFaultTable, UnansweredAttemptsAddUpUntilAResponseComes) {
   costs("a", 600);
-  took("a", 100, silent);
+  took("a", 100, timed_out);
   EXPECT_EQ(health("a"), "isolated 700");
-  took("a", 800, silent);
+  took("a", 800, timed_out);
   took("a", 1600);
   EXPECT_EQ(health("a"), "isolated 1500");
   waits("a", 2000);
@@ -226,7 +226,7 @@ TEST_F(StrictFaultTable, AnUnansweredAttemptCountsOnlyIfTheBrokerWasSilentThroug
   for (const auto& [silence, cost] : {std::pair{199, "249"}, {200, "200"}, {201, "201"}}) {
     restart();
     waits("a", silence);
-    took("a", 200, silent);
+    took("a", 200, timed_out);
     now += 50;
     EXPECT_EQ(health("a"), std::string("isolated ") + cost);
   }
@@ -259,7 +259,7 @@ TEST_F(StrictFaultTable, AResultAfterTheRouteChangeHasNoStartTime) {
   strategy->set_route("T", brokers(2));
   EXPECT_EQ(health("a"), "available and failing 500");
   begin({.queue = MessageQueue{"a", 0}, .oneway = true});
-  report(handed_off);
+  report(written);
   EXPECT_EQ(health("a"), "unknown");
 }
 
@@ -439,7 +439,7 @@ TEST_F(StrictFaultTable, AOnewayMessageClearsOnlyAnOldFailureToConnect) {
       took("a", 0, failure);
       now += age;
       begin({.queue = MessageQueue{"a", 0}, .oneway = true});
-      report(handed_off);
+      report(written);
       EXPECT_EQ(health("a"),
                 age == 30000 && failure != closed_fresh ? "unknown" : "isolated and failing 500");
     }

@@ -10,7 +10,7 @@ namespace sidestep::strict {
 
 using namespace std::chrono_literals;
 using core::Millis;
-using enum core::ObservationKind;
+using enum core::AttemptOutcome;
 
 /// The brokers a, b, c and so on.
 inline Route brokers(int count, int queues = 1) {
@@ -40,7 +40,7 @@ class Fixture : public testing::Test {
     item = core::record_attempt(item, {now - age, state().table.selections});
   }
   /// Records an attempt that ends now.
-  void took(const std::string& broker, Millis latency, ObservationKind what = response,
+  void took(const std::string& broker, Millis latency, AttemptOutcome what = response,
             int code = 0) {
     waits(broker, latency);
     core::FaultItem& item = item_of(broker);
@@ -63,18 +63,18 @@ class Fixture : public testing::Test {
   /// The queue for a send that has tried these brokers in this order, or "none".
   std::string select(std::string_view tried = "", std::string_view refused = "",
                      std::string_view topic_name = "T") {
-    for (int number = 0; const char broker : tried) mark_of(broker).tried = ++number;
-    for (const char broker : refused) mark_of(broker).excluded = true;
+    for (int number = 0; const char broker : tried) attempts_at(broker).tried = ++number;
+    for (const char broker : refused) attempts_at(broker).excluded = true;
     const detail::StrictTopic& topic = state().known(topic_name);
-    const core::Turn turn = topic.turn->view();
+    const core::Rotation rotation = topic.rotation->view();
     const core::Choice choice =
-        core::select_strict(state().view_of(turn, !tried.empty(), now),
-                            core::place_of(state().cursor_of(topic), turn.size));
-    std::ranges::fill(state().marks, core::Mark{});
-    if (choice.place == core::kNoPosition) return "none";
+        core::select_strict(state().view_of(rotation, !tried.empty(), now),
+                            core::position_of(state().cursor_of(topic), rotation.size));
+    std::ranges::fill(state().broker_attempts, core::BrokerAttempts{});
+    if (choice.position == core::kNoPosition) return "none";
     ++state().table.selections;
     topic.cursor = choice.next_cursor;
-    return name_of(topic.route.queues[turn.entries[choice.place].position]);
+    return name_of(topic.route.queues[rotation.entries[choice.position].list_position]);
   }
   /// The queues of so many first attempts: "a0 b0 a1".
   std::string selections(int count) {
@@ -91,10 +91,10 @@ class Fixture : public testing::Test {
     options.queries_routes = true;
     return describe(send_.emplace(*strategy, "T", options).start(time()));
   }
-  std::string report_attempt(int number, ObservationKind what, int code = 0) {
+  std::string report_attempt(int number, AttemptOutcome what, int code = 0) {
     return describe(send_->report(number, what, code, time()));
   }
-  std::string report(ObservationKind what, int code = 0) {
+  std::string report(AttemptOutcome what, int code = 0) {
     return report_attempt(latest_, what, code);
   }
   std::string report_code(int code) { return report(broker_error, code); }
@@ -109,9 +109,9 @@ class Fixture : public testing::Test {
   }
   std::string found(const Route& route) {
     strategy->set_route("T", route);
-    return describe(send_->looked_up(time()));
+    return describe(send_->on_route(time()));
   }
-  std::string not_found(RouteQueryFailure why) { return describe(send_->looked_up(time(), why)); }
+  std::string not_found(RouteQueryFailure why) { return describe(send_->on_route(time(), why)); }
   std::string cancel() { return describe(send_->cancel(time())); }
 
   Time time() const { return detail::time_of(now); }
@@ -124,7 +124,9 @@ class Fixture : public testing::Test {
   core::FaultItem& item_of(const std::string& broker) {
     return state().items[state().hold(broker)];
   }
-  core::Mark& mark_of(char broker) { return state().marks[state().hold({&broker, 1})]; }
+  core::BrokerAttempts& attempts_at(char broker) {
+    return state().broker_attempts[state().hold({&broker, 1})];
+  }
   static std::string name_of(const MessageQueue& queue) {
     return queue.broker_name + std::to_string(queue.queue_id);
   }
@@ -132,15 +134,16 @@ class Fixture : public testing::Test {
   std::string describe(const Step& step) {
     const std::string refresh = step.refresh_route ? ", refresh" : "";
     if (step.end) {
-      static const std::map<Ending, std::string> names{{Ending::stored, "stored"},
-                                                       {Ending::handed_over, "handed over"},
-                                                       {Ending::client_error, "client error"},
-                                                       {Ending::broker_error, "broker error"},
-                                                       {Ending::call_timeout, "timeout"},
-                                                       {Ending::interrupted, "interrupted"},
-                                                       {Ending::cancelled, "cancelled"}};
+      static const std::map<SendOutcome, std::string> names{
+          {SendOutcome::stored, "stored"},
+          {SendOutcome::written, "written"},
+          {SendOutcome::client_error, "client error"},
+          {SendOutcome::broker_error, "broker error"},
+          {SendOutcome::call_timeout, "timeout"},
+          {SendOutcome::interrupted, "interrupted"},
+          {SendOutcome::cancelled, "cancelled"}};
       const std::string code = step.end->code == 0 ? "" : " " + std::to_string(step.end->code);
-      return names.at(step.end->ending) + code + refresh;
+      return names.at(step.end->outcome) + code + refresh;
     }
     std::string action = "wait";
     if (step.query != Query::none) action = step.query == Query::topic ? "query" : "query template";

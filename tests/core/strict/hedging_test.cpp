@@ -60,12 +60,12 @@ TEST_F(StrictHedging, LaterAttemptsLeaveTimeForAThirdBroker) {
 }
 
 // [ST-22]
-TEST_F(StrictHedging, EachHandOverRestartsTheWait) {
+TEST_F(StrictHedging, EachWriteRestartsTheWait) {
   one_open();
   EXPECT_EQ(timer(9000), "wait 1000");
   for (const Millis at : {10400, 10900}) {
     now = at;
-    EXPECT_EQ(report(handed_off), "wait 1000");
+    EXPECT_EQ(report(written), "wait 1000");
   }
 
   EXPECT_EQ(wait_until(11900), "try b0 825, refresh");
@@ -75,9 +75,9 @@ TEST_F(StrictHedging, EachHandOverRestartsTheWait) {
 TEST_F(StrictHedging, TheAttemptWithTheShortestWaitCounts) {
   one_open();
   EXPECT_EQ(timer(11800), "try b0 900, refresh");
-  EXPECT_EQ(report_attempt(1, handed_off), "wait 900");
+  EXPECT_EQ(report_attempt(1, written), "wait 900");
   ++now;
-  EXPECT_EQ(report_attempt(1, handed_off), "wait 1000");
+  EXPECT_EQ(report_attempt(1, written), "wait 1000");
   EXPECT_EQ(report_attempt(1, closed_reused), "wait 899");
 }
 
@@ -98,7 +98,7 @@ TEST_F(StrictHedging, NeedsAMuchFasterBroker) {
 
 // [ST-23]
 TEST_F(StrictHedging, WaitsForADueResponseUntilTheWaitIsLong) {
-  const auto delay_after = [&](Millis latency, ObservationKind what, Duration timeout = 3s) {
+  const auto delay_after = [&](Millis latency, AttemptOutcome what, Duration timeout = 3s) {
     reset(brokers(2));
     took("a", latency, what);
     took("b", 450);
@@ -108,7 +108,7 @@ TEST_F(StrictHedging, WaitsForADueResponseUntilTheWaitIsLong) {
   EXPECT_EQ(delay_after(550, response), 1001);
   EXPECT_EQ(delay_after(1450, response), 1901);
   EXPECT_EQ(delay_after(1451, response), 1000);
-  EXPECT_EQ(delay_after(900, silent), 1000);
+  EXPECT_EQ(delay_after(900, timed_out), 1000);
   EXPECT_EQ(delay_after(1450, response, 2s), 1500);
 }
 
@@ -142,7 +142,7 @@ TEST_F(StrictHedging, TriesAnUnknownBrokerLate) {
   reset(brokers(2));
   EXPECT_EQ(hedging_delay(), 2250);
   reset(brokers(2));
-  took("b", 3000, silent);
+  took("b", 3000, timed_out);
   EXPECT_EQ(hedging_delay(), 2250);
 }
 
@@ -153,7 +153,7 @@ TEST_F(StrictHedging, ABrokerThatWasAskedMeanwhileIsNotUnknown) {
     reset(brokers(2));
     begin();
     now = 12250;
-    took("b", age, silent);
+    took("b", age, timed_out);
     EXPECT_EQ(timer(now), next);
   }
 
@@ -199,7 +199,7 @@ TEST_F(StrictHedging, ARecentlyBusyBrokerGetsALateHedge) {
 
 // [ST-23]
 TEST_F(StrictHedging, ARecentlyBusyBrokerGetsAnEarlyHedgeIfTheOtherHangs) {
-  const auto after = [&](Millis latency, ObservationKind what) {
+  const auto after = [&](Millis latency, AttemptOutcome what) {
     reset(brokers(2));
     begin();
     took("a", 0, closed_reused);
@@ -208,16 +208,17 @@ TEST_F(StrictHedging, ARecentlyBusyBrokerGetsAnEarlyHedgeIfTheOtherHangs) {
     took("b", 5);
     return timer(11000);
   };
-  EXPECT_EQ(after(2000, silent), "try b0 1000, refresh");
-  EXPECT_EQ(after(1999, silent), "wait 100, refresh");
+  EXPECT_EQ(after(2000, timed_out), "try b0 1000, refresh");
+  EXPECT_EQ(after(1999, timed_out), "wait 100, refresh");
   EXPECT_EQ(after(2000, response), "wait 100, refresh");
 }
 
 // [ST-23]
 TEST_F(StrictHedging, WithoutACandidateItSelectsAgainSoon) {
-  for (const auto& [cap, again] : {std::pair{99, 10}, {109, 10}, {110, 11}, {1000, 100}}) {
-    one_open({.attempt_timeout = 1ms * cap}, 1);
-    EXPECT_EQ(timer(10000 + cap), "wait " + std::to_string(again) + ", refresh");
+  for (const auto& [attempt_timeout, again] :
+       {std::pair{99, 10}, {109, 10}, {110, 11}, {1000, 100}}) {
+    one_open({.attempt_timeout = 1ms * attempt_timeout}, 1);
+    EXPECT_EQ(timer(10000 + attempt_timeout), "wait " + std::to_string(again) + ", refresh");
   }
 
   strategy->set_route("T", brokers(2));
@@ -273,7 +274,7 @@ TEST_F(StrictHedging, TheFirstConfirmationEndsTheSend) {
 // [SL-1]
 TEST_F(StrictHedging, IgnoresAnAttemptThatHasEnded) {
   two_open();
-  EXPECT_EQ(report_attempt(1, silent), "wait 1000");
+  EXPECT_EQ(report_attempt(1, timed_out), "wait 1000");
   EXPECT_EQ(report_attempt(1, response), "wait 1000");
   EXPECT_EQ(report_attempt(1, cancelled), "wait 1000");
   EXPECT_EQ(report_attempt(2, interrupted), "interrupted");
@@ -316,7 +317,7 @@ TEST_F(StrictHedging, AnAttemptStaysOpenDuringARouteQuery) {
 // [ST-32]
 TEST_F(StrictHedging, ABackOffGoesOnWhenAnOpenAttemptFails) {
   two_open({}, 2);
-  EXPECT_EQ(report(silent), "wait 100");
+  EXPECT_EQ(report(timed_out), "wait 100");
   now = 11030;
   EXPECT_EQ(report_attempt(1, closed_reused), "wait 70");
   EXPECT_EQ(timer(11100), "try a0 1000");
@@ -332,7 +333,7 @@ TEST_F(StrictHedging, WaitsForAnOpenAttemptUntilTheTimeout) {
 
 // [ST-36]
 TEST_F(StrictHedging, TheWaitMustBeUnusualForTheProducer) {
-  const auto delay_after = [&](ObservationKind what, int code) {
+  const auto delay_after = [&](AttemptOutcome what, int code) {
     reset(brokers(2));
     begin({.queue = kElsewhere});
     now += 600;
@@ -352,7 +353,7 @@ TEST_F(StrictHedging, TheWaitMustBeUnusualForTheProducer) {
 }
 
 // [ST-36]
-TEST_F(StrictHedging, ATimeoutCountsAsTheUsualWait) {
+TEST_F(StrictHedging, ATimeoutCountsAsTheLastAckLatency) {
   begin({.timeout = 700ms, .queue = kElsewhere});
   timer(10700);
   took("b", 5);
@@ -364,7 +365,7 @@ TEST_F(StrictHedging, ATimeoutCountsAsTheUsualWait) {
 }
 
 // [ST-36]
-TEST_F(StrictHedging, TheUsualWaitIs1000SecondsAtMost) {
+TEST_F(StrictHedging, TheLastAckLatencyIs1000SecondsAtMost) {
   for (const bool is_confirmed : {false, true}) {
     reset(brokers(2));
     begin({.timeout = 1500s, .retries = 0, .queue = kElsewhere});

@@ -21,15 +21,15 @@ TEST_F(StrictSelection, TheExampleOfTheSpecification) {
 // [ST-11]
 TEST_F(StrictSelection, TheHalvesOfTheListAlternateFromFourBrokersOn) {
   int count = 0;
-  for (const char* turn : {"a0", "a0 b0", "a0 b0 c0", "a0 c0 b0 d0", "a0 d0 b0 e0 c0",
-                           "a0 d0 b0 e0 c0 f0", "a0 e0 b0 f0 c0 g0 d0"}) {
+  for (const char* rotation : {"a0", "a0 b0", "a0 b0 c0", "a0 c0 b0 d0", "a0 d0 b0 e0 c0",
+                               "a0 d0 b0 e0 c0 f0", "a0 e0 b0 f0 c0 g0 d0"}) {
     reset(brokers(++count, 2));
-    EXPECT_EQ(selections(count + 1), std::string(turn) + " a1");
+    EXPECT_EQ(selections(count + 1), std::string(rotation) + " a1");
   }
 }
 
 // [ST-11]
-TEST_F(StrictSelection, TheSeatsFollowTheListRatherThanTheNames) {
+TEST_F(StrictSelection, TheSlotsFollowTheListRatherThanTheNames) {
   strategy->set_queues("T", {.queues = {{"d", 0}, {"a", 0}, {"d", 0}, {"c", 0}, {"b", 0}}});
   EXPECT_EQ(selections(6), "d0 c0 d0 a0 b0 d0");
 }
@@ -215,32 +215,38 @@ std::vector<core::Queue> list_of(unsigned code) {
 
 TEST_F(StrictSelection, FindsTheSameQueueOfABrokerAsASearch) {  // [ST-12] [ST-14]
   for (unsigned code = 1; code < 6 * 6 * 6 * 6 * 6; ++code) {
-    detail::TurnTable table;
+    detail::RotationTable table;
     table.build(list_of(code));
-    const core::Turn turn = table.view();
-    for (std::uint32_t cursor = 0; cursor < turn.size; ++cursor) {
-      for (std::uint32_t seat = 0; seat < turn.seats; ++seat) {
+    const core::Rotation rotation = table.view();
+    for (std::uint32_t cursor = 0; cursor < rotation.size; ++cursor) {
+      for (std::uint32_t slot = 0; slot < rotation.slots; ++slot) {
         std::uint32_t steps = 0;
-        while (turn.entries[(cursor + steps) % turn.size].seat != seat) ++steps;
-        ASSERT_EQ(distance_to(turn, cursor, turn.brokers[seat]), steps)
-            << code << " " << cursor << " " << seat;
+        while (rotation.entries[(cursor + steps) % rotation.size].slot != slot) ++steps;
+        ASSERT_EQ(distance_to(rotation, cursor, rotation.brokers[slot]), steps)
+            << code << " " << cursor << " " << slot;
       }
     }
   }
 }
 
 TEST_F(StrictSelection, IsAConstantExpression) {
-  constexpr std::uint32_t place = [] {
-    const core::TurnEntry entries[] = {{0, 0, 0}, {1, 0, 1}};
-    const std::uint32_t places[] = {0, 1};
-    const core::TurnBroker brokers[] = {{0, 1, &places[0]}, {1, 1, &places[1]}};
-    const core::FaultItem items[] = {record_result({}, core::AttemptResult::refused, 0, 0), {}};
-    const core::Mark marks[2];
-    return core::select_strict(
-               {{entries, 2, brokers, 2}, items, marks, false, {}, core::kDefaultTolerance}, 0)
-        .place;
+  constexpr std::uint32_t position = [] {
+    const core::RotationEntry entries[] = {{0, 0, 0}, {1, 0, 1}};
+    const std::uint32_t positions[] = {0, 1};
+    const core::RotationBroker brokers[] = {{0, 1, &positions[0]}, {1, 1, &positions[1]}};
+    const core::FaultItem items[] = {record_result({}, core::AttemptResult::connect_refused, 0, 0),
+                                     {}};
+    const core::BrokerAttempts broker_attempts[2];
+    return core::select_strict({{entries, 2, brokers, 2},
+                                items,
+                                broker_attempts,
+                                false,
+                                {},
+                                core::kDefaultTolerance},
+                               0)
+        .position;
   }();
-  static_assert(place == 1);
+  static_assert(position == 1);
 }
 
 // [ST-13]

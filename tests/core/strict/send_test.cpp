@@ -56,12 +56,12 @@ TEST_F(StrictSend, MakesOneAttemptMoreThanItHasRetries) {
 TEST_F(StrictSend, AnAttemptThatReachedNoBrokerUsesNoRetry) {
   for (const bool oneway : {false, true}) {
     for (const auto what :
-         {no_address, connect_refused, connect_timed_out, name_not_resolved, no_time}) {
+         {no_address, connect_refused, connect_timed_out, name_not_resolved, deadline_exceeded}) {
       reset(brokers(4));
       EXPECT_EQ(begin({.oneway = oneway}), oneway ? "try a0 3000" : "try a0 1000");
       const std::string limit = oneway ? " 2250" : " 1000";
       for (const char* next : {"try c0", "try b0", "try d0"})
-        EXPECT_EQ(report(what), next + limit + (what == no_time ? "" : ", refresh"));
+        EXPECT_EQ(report(what), next + limit + (what == deadline_exceeded ? "" : ", refresh"));
     }
   }
 }
@@ -150,8 +150,8 @@ TEST_F(StrictSend, AOnewayAttemptIsRecordedOnlyIfItFails) {
   begin({.oneway = true});
   now += 900;
   EXPECT_EQ(health("a"), "unknown");
-  EXPECT_EQ(report(handed_off), "handed over");
-  for (const auto what : {handed_off, closed_reused, send_failed}) {
+  EXPECT_EQ(report(written), "written");
+  for (const auto what : {written, closed_reused, send_failed}) {
     begin({.queue = kB0, .oneway = true});
     report(what);
     EXPECT_EQ(strategy->fault_item("b").attempted_at, what == send_failed ? now : core::kNever);
@@ -272,7 +272,7 @@ TEST_F(StrictSend, GoesOnWithTheOldRouteAfterHalfOfItsTime) {
 
 // [ST-31]
 TEST_F(StrictSend, TheLastAttemptWaitsIfTheRouteMayBeStale) {
-  const auto after = [&](int first_code, ObservationKind what, int code) {
+  const auto after = [&](int first_code, AttemptOutcome what, int code) {
     reset(brokers(3));
     begin();
     report_code(first_code);
@@ -347,16 +347,16 @@ TEST_F(StrictSend, AResendNeeds10Ms) {
 
 // [ST-35]
 TEST_F(StrictSend, EndsWithItsLastError) {
-  const auto after = [&](ObservationKind what, int code) {
+  const auto after = [&](AttemptOutcome what, int code) {
     reset(brokers(2));
     begin();
     report(closed_fresh);
     now = 12995;
     return report(what, code);
   };
-  EXPECT_EQ(after(no_time, 0), "timeout");
+  EXPECT_EQ(after(deadline_exceeded, 0), "timeout");
   EXPECT_EQ(after(connect_refused, 0), "client error 10001, refresh");
-  EXPECT_EQ(after(silent, 0), "client error 10002");
+  EXPECT_EQ(after(timed_out, 0), "client error 10002");
   EXPECT_EQ(after(no_address, 0), "client error 10003, refresh");
   EXPECT_EQ(after(broker_error, 14), "broker error 14, refresh");
 }

@@ -13,7 +13,7 @@ class StrictThrottling : public Fixture {
   struct Trace {
     std::string steps;  ///< the broker of each attempt and the length of each back-off: "ab 100 a"
     Millis duration = 0;
-    core::SendEnd end;
+    core::SendSummary end;
   };
 
   /// Runs a send to brokers that are all busy, except that a returns `code_of_a`.

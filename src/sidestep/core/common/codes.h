@@ -1,4 +1,4 @@
-// Names for the codes in observations and results. Spec: spec/vocabulary.md.
+// Names for the codes in outcomes and results. Spec: spec/vocabulary.md.
 #pragma once
 
 #include <cstdint>

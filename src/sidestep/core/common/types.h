@@ -1,6 +1,6 @@
-// The values that the rule works on: moments, brokers and queues. Spec: spec/vocabulary.md.
+// The values that the rule works on: time points, brokers and queues. Spec: spec/vocabulary.md.
 //
-// This folder has what all rules share. Read its headers in this order: types, endings, terms,
+// This folder has what all rules share. Read its headers in this order: types, outcomes,
 // codes, send_events. Those of ../strict follow: fault_table, select, retry, send. A struct with a
 // pointer does not own the memory.
 //
@@ -13,15 +13,15 @@
 
 namespace sidestep::core {
 
-/// A moment or a span, in ms. A moment t is 0 <= t < 2^61. A latency is negative if the clock was
-/// set back meanwhile.
+/// A time point or a duration, in ms. A time point t is 0 <= t < 2^61. A latency is negative if the
+/// clock was set back meanwhile.
 using Millis = std::int64_t;
 /// The number of a broker, 0 .. brokers-1. The caller of the rule numbers the broker names.
 using BrokerId = std::uint32_t;
 
-/// The end of time: every moment is earlier.
+/// The end of time: every time point is earlier.
 inline constexpr Millis kTimeEnd = Millis{1} << 61;
-/// Earlier than every moment.
+/// Earlier than every time point.
 inline constexpr Millis kNever = -1;
 inline constexpr BrokerId kNoBroker = 0xFFFFFFFFU;
 inline constexpr std::uint32_t kNoPosition = 0xFFFFFFFFU;
@@ -33,9 +33,18 @@ struct Queue {
   constexpr bool operator==(const Queue&) const = default;
 };
 
-constexpr Millis min(Millis a, Millis b) { return a < b ? a : b; }
-constexpr Millis max(Millis a, Millis b) { return a < b ? b : a; }
-/// [ST-1] The time since a moment. It is not negative if the clock was set back.
-constexpr Millis elapsed(Millis since, Millis now) { return max(now - since, 0); }
+enum class Mode : std::uint8_t { sync, async, oneway };
+
+/// [ST-8] A smaller difference between two brokers means nothing, in ms.
+inline constexpr Millis kDefaultTolerance = 25;
+
+/// [ST-17] The template topic: its route is used for an unknown topic.
+inline constexpr const char* kTemplateTopic = "TBW102";
+
+// Not named min and max, which <windows.h> defines as macros.
+constexpr Millis min_ms(Millis a, Millis b) { return a < b ? a : b; }
+constexpr Millis max_ms(Millis a, Millis b) { return a < b ? b : a; }
+/// [ST-1] The time since a time point. It is not negative if the clock was set back.
+constexpr Millis elapsed(Millis since, Millis now) { return max_ms(now - since, 0); }
 
 }  // namespace sidestep::core

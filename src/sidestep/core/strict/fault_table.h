@@ -3,7 +3,7 @@
 #pragma once
 
 #include "../common/codes.h"
-#include "../common/terms.h"
+#include "../common/outcomes.h"
 
 namespace sidestep::core {
 
@@ -11,27 +11,27 @@ namespace sidestep::core {
 enum class AttemptResult : std::uint8_t {
   none,
   stored,
-  unsafe,
-  rejected,
-  busy,
-  refused,
-  unreached,
-  failed,
+  not_durable,   ///< stored, but not flushed or replicated in time
+  system_error,  ///< code 1
+  busy,          ///< code 2
+  connect_refused,
+  unreachable,  ///< connecting or writing failed in another way
+  failed,       ///< code 14, an invalid response, or a new connection was closed
   unanswered,
-  declined,
-  neutral
+  message_error,  ///< any other error code: probably caused by the message or its topic
+  neutral         ///< says nothing about the broker
 };
 
 /// [ST-1] What the producer knows about one broker. Times are in ms.
 struct FaultItem {
   AttemptResult last = AttemptResult::none;
-  std::int32_t declines = 0;     ///< messages declined since the last stored one; at most 8
-  Millis latest = 0;             ///< what the latest attempt cost
-  Millis cost = 0;               ///< what counts against the broker; at most `latest`
-  Millis attempted_at = kNever;  ///< the start of the latest attempt
-  std::int64_t selections = 0;   ///< how many selections the producer had counted then
-  Millis silent_since = kNever;  ///< the start of the first attempt after the latest result
-  Millis busy_at = kNever;       ///< the latest response "system busy"
+  std::int32_t message_errors = 0;  ///< since the last stored message; at most 8
+  Millis latest = 0;                ///< what the latest attempt cost
+  Millis cost = 0;                  ///< what counts against the broker; at most `latest`
+  Millis attempted_at = kNever;     ///< the start of the latest attempt
+  std::int64_t selections = 0;      ///< how many selections the producer had counted then
+  Millis silent_since = kNever;     ///< the start of the first attempt after the latest result
+  Millis busy_at = kNever;          ///< the latest response "system busy"
 };
 
 /// An isolation lasts for a time, and for a number of selections [ST-10].
@@ -43,7 +43,7 @@ struct Now {
 inline constexpr Millis kMaxCost = 1000000;  ///< [ST-1] keeps the products below from overflowing
 inline constexpr Millis kPenalty = 500;      ///< [ST-4] what an error costs in addition to its time
 /// [ST-4] Bad messages seldom come to one broker so often in a row.
-inline constexpr std::int32_t kMostDeclines = 8;
+inline constexpr std::int32_t kMaxMessageErrors = 8;
 inline constexpr Millis kBusyMemory = 10000;       ///< [ST-7] how long "system busy" is remembered
 inline constexpr Millis kMaxIsolation = 30000;     ///< [ST-9] bounds the time to notice a recovery
 inline constexpr Millis kRefusedIsolation = 2000;  ///< [ST-9] a refused connect is cheap to retry
@@ -51,62 +51,62 @@ inline constexpr Millis kTimePerSelection = 1000;  ///< [ST-10] for producers th
 inline constexpr Millis kNoThreshold = kTimeEnd;   ///< [ST-7] no broker is a baseline
 
 /// [ST-2] `code`: the store status or the error code.
-constexpr AttemptResult result_of(ObservationKind what, std::int32_t code) {
+constexpr AttemptResult result_of(AttemptOutcome what, std::int32_t code) {
   switch (what) {
-    case ObservationKind::response:
-      return code == kSuccess ? AttemptResult::stored : AttemptResult::unsafe;
-    case ObservationKind::broker_error:
-      if (code == kSystemError) return AttemptResult::rejected;
+    case AttemptOutcome::response:
+      return code == kSuccess ? AttemptResult::stored : AttemptResult::not_durable;
+    case AttemptOutcome::broker_error:
+      if (code == kSystemError) return AttemptResult::system_error;
       if (code == kSystemBusy) return AttemptResult::busy;
-      return code == kServiceNotAvailable ? AttemptResult::failed : AttemptResult::declined;
-    case ObservationKind::connect_refused: return AttemptResult::refused;
-    case ObservationKind::connect_timed_out:
-    case ObservationKind::name_not_resolved:
-    case ObservationKind::send_failed: return AttemptResult::unreached;
-    case ObservationKind::undecodable:
-    case ObservationKind::closed_fresh: return AttemptResult::failed;
-    case ObservationKind::silent:
-    case ObservationKind::interrupted:
-    case ObservationKind::cancelled: return AttemptResult::unanswered;
+      return code == kServiceNotAvailable ? AttemptResult::failed : AttemptResult::message_error;
+    case AttemptOutcome::connect_refused: return AttemptResult::connect_refused;
+    case AttemptOutcome::connect_timed_out:
+    case AttemptOutcome::name_not_resolved:
+    case AttemptOutcome::send_failed: return AttemptResult::unreachable;
+    case AttemptOutcome::undecodable:
+    case AttemptOutcome::closed_fresh: return AttemptResult::failed;
+    case AttemptOutcome::timed_out:
+    case AttemptOutcome::interrupted:
+    case AttemptOutcome::cancelled: return AttemptResult::unanswered;
     default: return AttemptResult::neutral;
   }
 }
 
 constexpr bool is_confirmation(AttemptResult result) {
-  return result == AttemptResult::stored || result == AttemptResult::unsafe;
+  return result == AttemptResult::stored || result == AttemptResult::not_durable;
 }
-constexpr bool is_cut_off(const FaultItem& item) {
-  return item.last == AttemptResult::refused || item.last == AttemptResult::unreached;
+constexpr bool is_unreachable(const FaultItem& item) {
+  return item.last == AttemptResult::connect_refused || item.last == AttemptResult::unreachable;
 }
 constexpr bool is_failing(const FaultItem& item) {
-  return is_cut_off(item) || item.last == AttemptResult::failed;
+  return is_unreachable(item) || item.last == AttemptResult::failed;
 }
 /// [ST-9] Such a broker stores nothing, so it is worse than the slowest broker that stores.
 constexpr bool is_failing_or_busy(const FaultItem& item) {
   return is_failing(item) || item.last == AttemptResult::busy;
 }
-/// [ST-7] A broker without room has some room a moment later, but not for all messages.
+/// [ST-7] A busy broker accepts some messages a moment later, but not all of them.
 constexpr bool was_busy(const FaultItem& item, Millis now) {
   return item.busy_at != kNever && now - item.busy_at < kBusyMemory;
 }
 
 /// How long the broker has been unresponsive. A broker that hangs gives no other sign.
 constexpr Millis silence(const FaultItem& item, Millis now) {
-  return item.silent_since == kNever ? 0 : min(elapsed(item.silent_since, now), kMaxCost);
+  return item.silent_since == kNever ? 0 : min_ms(elapsed(item.silent_since, now), kMaxCost);
 }
 /// What counts against the broker now. One slow response does not.
 constexpr Millis current_cost(const FaultItem& item, Millis now) {
-  return max(item.cost, silence(item, now));
+  return max_ms(item.cost, silence(item, now));
 }
 /// What the next attempt will probably cost. One slow response counts here.
 constexpr Millis expected_cost(const FaultItem& item, Millis now) {
-  return max(item.latest, silence(item, now));
+  return max_ms(item.latest, silence(item, now));
 }
 
 /// [ST-3] Returns the fault item after the start of an attempt.
 constexpr FaultItem record_attempt(FaultItem item, Now start) {
   // A oneway attempt is recorded at its end, so a later attempt may have been recorded first.
-  item.attempted_at = max(item.attempted_at, start.time);
+  item.attempted_at = max_ms(item.attempted_at, start.time);
   item.selections = start.selections;
   if (item.silent_since == kNever) item.silent_since = start.time;
   return item;
@@ -115,44 +115,44 @@ constexpr FaultItem record_attempt(FaultItem item, Now start) {
 /// [ST-4] Returns the fault item after the result of an attempt. `wait`: its latency in ms, at
 /// least 0. Java: updateFaultItem.
 constexpr FaultItem record_result(FaultItem item, AttemptResult result, Millis wait, Millis now) {
-  const Millis latency = min(wait, kMaxCost);
+  const Millis latency = min_ms(wait, kMaxCost);
   const Millis silent_for = silence(item, now);
   // [ST-5] A broker that has responded to others meanwhile has only lost this one response.
   if (result == AttemptResult::unanswered && silent_for < latency) return item;
   item.silent_since = kNever;
   if (result == AttemptResult::neutral) return item;
-  if (result == AttemptResult::declined) {
-    // The cause probably lies in the message, unless the broker declines every message.
-    if (item.declines < kMostDeclines) ++item.declines;
-    if (item.declines < kMostDeclines) return item;
-    result = AttemptResult::refused;
+  if (result == AttemptResult::message_error) {
+    // The cause probably lies in the message, unless the broker refuses every message.
+    if (item.message_errors < kMaxMessageErrors) ++item.message_errors;
+    if (item.message_errors < kMaxMessageErrors) return item;
+    result = AttemptResult::connect_refused;
   }
-  if (is_confirmation(result)) item.declines = 0;
+  if (is_confirmation(result)) item.message_errors = 0;
   // The code 1 may be about the message, too. So it counts only after another failure.
-  const bool had_error = item.last == AttemptResult::rejected || is_failing(item);
-  if (result == AttemptResult::rejected && had_error) result = AttemptResult::failed;
+  const bool had_error = item.last == AttemptResult::system_error || is_failing(item);
+  if (result == AttemptResult::system_error && had_error) result = AttemptResult::failed;
   item.last = result;
   if (result == AttemptResult::busy) item.busy_at = now;
   if (result == AttemptResult::unanswered) {
     // The sender has ended this wait, not the broker. So the waits add up until a response comes.
-    item.cost = min(item.cost + silent_for, kMaxCost);
-    item.latest = max(item.latest, item.cost);
-  } else if (result != AttemptResult::rejected) {
+    item.cost = min_ms(item.cost + silent_for, kMaxCost);
+    item.latest = max_ms(item.latest, item.cost);
+  } else if (result != AttemptResult::system_error) {
     const Millis cost = result == AttemptResult::stored ? latency : latency + kPenalty;
     // One slow response may be chance, so the lower of the last two costs counts.
-    item.cost = is_confirmation(result) ? min(cost, item.latest) : cost;
+    item.cost = is_confirmation(result) ? min_ms(cost, item.latest) : cost;
     item.latest = cost;
   }
   return item;
 }
 
-/// [ST-25] Returns the fault item after the hand-over of a oneway message. That shows only that the
+/// [ST-25] Returns the fault item after the write of a oneway message. That shows only that the
 /// connection works, so it cuts no isolation short. But a producer that never gets a response must
 /// not regard a broker as failing forever.
-constexpr FaultItem record_hand_over(FaultItem item, Millis now) {
+constexpr FaultItem record_write(FaultItem item, Millis now) {
   const bool may_be_isolated =
       item.attempted_at != kNever && now - item.attempted_at < kMaxIsolation;
-  if (!is_cut_off(item) || may_be_isolated) return item;
+  if (!is_unreachable(item) || may_be_isolated) return item;
   item.last = AttemptResult::none;
   item.latest = 0;
   item.cost = 0;
@@ -160,20 +160,21 @@ constexpr FaultItem record_hand_over(FaultItem item, Millis now) {
 }
 
 /// [ST-7] A cost above this one is much worse than `cost`. `tolerance`: 1 .. kMaxCost ms [ST-8].
-constexpr Millis much_more_than(Millis cost, Millis tolerance) { return 2 * cost + tolerance; }
+constexpr Millis outlier_threshold(Millis cost, Millis tolerance) { return 2 * cost + tolerance; }
 
 /// [ST-7] The highest cost that is acceptable with this broker as the baseline.
 constexpr Millis threshold_from(const FaultItem& item, Millis now, Millis tolerance) {
-  // IsFast errors must not isolate the brokers that work.
-  if (is_failing_or_busy(item) || item.declines > 0) return kNoThreshold;
+  // Fast errors must not isolate the brokers that work.
+  if (is_failing_or_busy(item) || item.message_errors > 0) return kNoThreshold;
   const Millis least = was_busy(item, now) ? kPenalty : 0;
-  return much_more_than(max(expected_cost(item, now), least), tolerance);
+  return outlier_threshold(max_ms(expected_cost(item, now), least), tolerance);
 }
 
-/// [ST-7] Whether the broker has room, and stores messages at its usual speed, however slow.
+/// [ST-7] Whether the broker is not busy, and stores messages at its usual speed, however slow.
 constexpr bool is_steady(const FaultItem& item, Millis now, Millis tolerance) {
-  const bool stores = is_confirmation(item.last) && item.declines == 0 && !was_busy(item, now);
-  return stores && silence(item, now) <= much_more_than(item.latest, tolerance);
+  const bool stores =
+      is_confirmation(item.last) && item.message_errors == 0 && !was_busy(item, now);
+  return stores && silence(item, now) <= outlier_threshold(item.latest, tolerance);
 }
 
 /// [ST-9] The duration of the isolation in ms, 0 .. kMaxIsolation.
@@ -183,10 +184,11 @@ constexpr Millis isolation(const FaultItem& item, Millis threshold, Millis now) 
   const Millis excess = current_cost(item, now) - (is_failing_or_busy(item) ? 0 : threshold);
   if (excess <= 0) return 0;
   // A refusal costs a send almost no time, so the broker may be tried again soon.
-  const bool refuses_at_once = item.last == AttemptResult::refused && item.silent_since == kNever;
+  const bool refuses_at_once =
+      item.last == AttemptResult::connect_refused && item.silent_since == kNever;
   // The duration grows from zero. A jump would move a loaded cluster's traffic back and forth.
-  return min((threshold + excess) * excess / threshold,
-             refuses_at_once ? kRefusedIsolation : kMaxIsolation);
+  return min_ms((threshold + excess) * excess / threshold,
+                refuses_at_once ? kRefusedIsolation : kMaxIsolation);
 }
 
 /// [ST-10] Each attempt starts the isolation anew, so a broker that stays bad gets one message at a

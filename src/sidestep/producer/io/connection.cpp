@@ -17,7 +17,7 @@ constexpr std::size_t kMaxUnreadBytes = 33554432;  ///< … and so do more bytes
 constexpr std::size_t kWriteSize = 262144;  ///< bytes after which a write takes no further request
 constexpr std::size_t kMaxCopiedBody = 8192;  ///< a larger body is written from its own buffer
 constexpr std::size_t kMaxExpected = 65536;   ///< a server may never respond
-constexpr Millis kProgressInterval = 100;     ///< between repeated hand-over reports [PR-28]
+constexpr Millis kProgressInterval = 100;     ///< between repeated write reports [PR-28]
 
 }  // namespace
 
@@ -50,7 +50,7 @@ void Connection::send(Head head, Bytes body, RequestCallbacks request) {
   last_used_ = environment_.now();
   Outgoing outgoing{head.opaque, request.done != nullptr, head.oneway, std::move(*head.bytes),
                     std::move(body)};
-  if (request.leaving && !progress_timer_) watch_progress();
+  if (request.progress && !progress_timer_) watch_progress();
   if (outgoing.has_callback) pending_.insert_or_assign(head.opaque, Pending{std::move(request)});
   if (!outgoing.has_callback && callbacks_.is_producer) expect_response(head.opaque);
   enqueue(std::move(outgoing));
@@ -112,7 +112,7 @@ void Connection::report_timeout(Millis queued_at) {
   drain();
 }
 
-void Connection::give_up() {
+void Connection::abandon() {
   close_reason_ = "no response came in time";
   return has_wrong_ids_ || stream_->socket_queue().unacknowledged > 0 ? close() : drain();
 }
@@ -134,11 +134,11 @@ void Connection::report_progress() {
   if (progress_ <= before) return;
   std::vector<std::int32_t> unsent;  // a callback may cancel other requests
   for (const auto& [opaque, pending] : pending_) {
-    if (pending.request.leaving && pending.end > progress_) unsent.push_back(opaque);
+    if (pending.request.progress && pending.end > progress_) unsent.push_back(opaque);
   }
   for (const std::int32_t opaque : unsent) {
     if (const auto found = pending_.find(opaque); found != pending_.end())
-      std::function(found->second.request.leaving)();
+      std::function(found->second.request.progress)();
   }
 }
 

@@ -28,7 +28,7 @@ struct RequestCallbacks {
   std::function<void()> written{};                ///< the socket has taken the whole request
   std::function<void(ResponseOrError&&)> done{};  ///< the response arrived, or the request failed
   /// bytes leave this machine, and the end of the request is still to come [PR-28]
-  std::function<void()> leaving{};
+  std::function<void()> progress{};
 };
 
 class Connection : public std::enable_shared_from_this<Connection> {
@@ -79,9 +79,9 @@ class Connection : public std::enable_shared_from_this<Connection> {
   /// response has arrived since then, the server may have disappeared, and the connection drains
   /// [PR-7].
   void report_timeout(Millis queued_at);
-  /// [PR-7] Gives up a connection that brings no responses. Pending requests fail only if the other
+  /// [PR-7] Abandons a connection that brings no responses. Pending requests fail only if the other
   /// machine does not confirm their bytes, or if it has responded to requests that nobody made.
-  void give_up();
+  void abandon();
   bool takes_requests() const { return is_open() && !draining_; }
   const Address& peer() const { return peer_; }
   /// Why the connection was closed, for error messages. Empty if the other side closed it and gave

@@ -7,9 +7,10 @@ namespace sidestep::producer {
 namespace {
 
 constexpr Millis kProbeStep = 100;
-constexpr Millis kLongestProbe = 3000;
+constexpr Millis kMaxProbe = 3000;
 constexpr Millis kHeartbeatTimeout = 1000;
-constexpr Millis kOnewayTrust = 5000;  ///< how long a response shows that oneway requests arrive
+constexpr Millis kOnewayProbeInterval =
+    5000;  ///< how long a response shows that oneway requests arrive
 
 }  // namespace
 
@@ -44,9 +45,9 @@ void ConnectionProbes::send_heartbeat(const std::shared_ptr<Connection>& connect
   begin(connection, kHeartbeatTimeout);
 }
 
-void ConnectionProbes::note_oneway(const std::shared_ptr<Connection>& connection) {
+void ConnectionProbes::on_oneway(const std::shared_ptr<Connection>& connection) {
   if (connection->responses() == 0 ||
-      environment_.now() - connection->last_response_at() >= kOnewayTrust)
+      environment_.now() - connection->last_response_at() >= kOnewayProbeInterval)
     send_heartbeat(connection);
 }
 
@@ -62,7 +63,7 @@ bool ConnectionProbes::begin(const std::shared_ptr<Connection>& connection, Mill
   probe.began = environment_.now();
   probe.timeout = timeout;
   probe.responses = connection->responses();
-  ask(*connection, connections_.next_opaque(), {});
+  ping(*connection, connections_.next_opaque(), {});
   probe.timer = environment_.after(timeout, [this, &probe] { step(probe); });
   return true;
 }
@@ -71,7 +72,7 @@ void ConnectionProbes::step(Probe& probe) {
   const std::shared_ptr<Connection> connection = probe.connection;
   const Millis now = environment_.now();
   if (!connection->is_open() || connection->responses() != probe.responses ||
-      now - probe.began >= kLongestProbe) {
+      now - probe.began >= kMaxProbe) {
     probes_.erase(connection.get());
     return;
   }
@@ -85,30 +86,30 @@ void ConnectionProbes::step(Probe& probe) {
     for (const auto& [key, other] : probes_) {
       if (other->responded_at && key->responses() == other->responses) other->connection->drain();
     }
-    return connection->give_up();
+    return connection->abandon();
   }
-  if (!probe.second) ask_on_second_connection(probe);
+  if (!probe.second) ping_on_second_connection(probe);
   probe.timer = environment_.after(kProbeStep, [this, &probe] { step(probe); });
 }
 
-void ConnectionProbes::ask(Connection& connection, std::int32_t opaque, RequestCallbacks request) {
+void ConnectionProbes::ping(Connection& connection, std::int32_t opaque, RequestCallbacks request) {
   heartbeat_.opaque = opaque;
   connection.send(heartbeat_, heartbeat_body_, std::move(request));
 }
 
 /// The end of the probe closes the second connection, so its callbacks must not use the probe after
 /// an error.
-void ConnectionProbes::ask_on_second_connection(Probe& probe) {
+void ConnectionProbes::ping_on_second_connection(Probe& probe) {
   probe.second.emplace(environment_, Connections::Limits{}, signer_);
   probe.second->encrypt(connections_.tls());
   probe.second->get(probe.connection->peer(), [this, &probe](const ConnectionOrError& result) {
     const auto* opened = std::get_if<OpenConnection>(&result);
     if (opened == nullptr) return;
-    ask(*opened->connection, connections_.next_opaque(),
-        {.done = [this, &probe](const ResponseOrError& reply) {
-          if (std::holds_alternative<protocol::Command>(reply))
-            probe.responded_at = environment_.now();
-        }});
+    ping(*opened->connection, connections_.next_opaque(),
+         {.done = [this, &probe](const ResponseOrError& reply) {
+           if (std::holds_alternative<protocol::Command>(reply))
+             probe.responded_at = environment_.now();
+         }});
   });
 }
 

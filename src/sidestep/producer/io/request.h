@@ -1,7 +1,7 @@
 // One request with a time limit of its own: a route query or a probe. The rule limits the sends.
 #pragma once
 
-#include "core/common/terms.h"
+#include "core/common/outcomes.h"
 #include "producer/io/connections.h"
 #include "producer/io/late_timer_grace.h"
 
@@ -15,8 +15,8 @@ class Request {
   struct Failure {
     RouteQueryFailure kind;
     std::string text;
-    bool is_at_limit = false;  ///< the time of set_limit() has passed
-    bool was_reused = false;   ///< the server has closed a connection that was open before
+    bool timed_out = false;   ///< the time of set_limit() has passed
+    bool was_reused = false;  ///< the server has closed a connection that was open before
   };
   using Result = std::variant<protocol::Command, Failure>;
 

@@ -14,8 +14,7 @@ constexpr Millis kRecoveryTime = 5000;
 /// The problem that an attempt shows, if any. Healthy brokers also refuse illegal messages, and
 /// close idle connections.
 std::optional<BrokerHealth> problem_of(const AttemptRecord& attempt) {
-  if (attempt.code == core::kMessageIllegal ||
-      attempt.observation == ObservationKind::closed_reused)
+  if (attempt.code == core::kMessageIllegal || attempt.outcome == AttemptOutcome::closed_reused)
     return std::nullopt;
   switch (status_of(attempt)) {
     case AttemptStatus::cancelled: return std::nullopt;
@@ -29,19 +28,19 @@ std::optional<BrokerHealth> problem_of(const AttemptRecord& attempt) {
 
 std::string reason_of(const AttemptRecord& attempt, std::string_view remark) {
   const std::string code = std::to_string(attempt.code);
-  if (attempt.observation == ObservationKind::response)
+  if (attempt.outcome == AttemptOutcome::response)
     return "store status " + code + ": a message was not flushed or replicated in time";
-  const std::string reason(remark.empty() ? text(attempt.observation) : remark);
+  const std::string reason(remark.empty() ? text(attempt.outcome) : remark);
   return attempt.code == 0 ? reason : "response code " + code + ": " + reason;
 }
 
 }  // namespace
 
 AttemptStatus status_of(const AttemptRecord& attempt) {
-  switch (attempt.observation) {
-    using enum core::ObservationKind;
+  switch (attempt.outcome) {
+    using enum core::AttemptOutcome;
     case response: return AttemptStatus::stored;
-    case handed_off: return AttemptStatus::written;
+    case written: return AttemptStatus::written;
     case broker_error:
       return attempt.code == core::kSystemBusy || attempt.code == core::kFlowControl
                  ? AttemptStatus::busy
@@ -54,18 +53,18 @@ AttemptStatus status_of(const AttemptRecord& attempt) {
     case undecodable:
     case closed_fresh:
     case closed_reused: return AttemptStatus::connection_lost;
-    case silent: return AttemptStatus::timed_out;
+    case timed_out: return AttemptStatus::timed_out;
     default: return AttemptStatus::cancelled;
   }
 }
 
 void HealthTracker::on_attempt_end(const AttemptRecord& attempt, std::string_view remark,
                                    Millis now) {
-  using enum core::ObservationKind;
+  using enum core::AttemptOutcome;
   --in_flight_;
   ++ended_;
-  const bool is_delivered = attempt.observation == response || attempt.observation == handed_off;
-  if (is_delivered || attempt.observation == broker_error) waiting_since_ = now;
+  const bool is_delivered = attempt.outcome == response || attempt.outcome == written;
+  if (is_delivered || attempt.outcome == broker_error) waiting_since_ = now;
   if (is_delivered && attempt.code == core::kSuccess) {
     has_succeeded_ = true;
     latency_ = (attempt.ended - attempt.started).count();

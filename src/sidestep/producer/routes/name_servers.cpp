@@ -82,7 +82,7 @@ void NameServers::replace(std::vector<Address> list) {
   }
 }
 
-void NameServers::move_on() {
+void NameServers::rotate_servers() {
   if (list_.empty()) return;
   if (environment_.address_count(list_[current_].host) > 1) rotate_addresses(list_[current_].host);
   current_ = (current_ + 1) % list_.size();
@@ -93,11 +93,11 @@ void NameServers::switch_to_new_list(Query& query) {
   query.remaining = servers_in_order();
   query.timed_out_servers.clear();
   // The current server may still respond if the new list has it.
-  if (query.current && std::erase(query.remaining, query.server) == 0) ask_next(query);
+  if (query.current && std::erase(query.remaining, query.server) == 0) try_next_server(query);
 }
 
-void NameServers::ask(protocol::Command request, Classifier classify,
-                      std::function<void(NameServerResult)> done) {
+void NameServers::async_query(protocol::Command request, Classifier classify,
+                              std::function<void(NameServerResult)> done) {
   if (list_.empty() || stopped_)
     return environment_.post([done = std::move(done)] { done(RouteQueryFailure::no_name_server); });
   Query& query = queries_.emplace_back();
@@ -106,7 +106,7 @@ void NameServers::ask(protocol::Command request, Classifier classify,
   query.done = std::move(done);
   query.deadline = environment_.now() + limit_;
   query.remaining = servers_in_order();
-  query.start = environment_.after(0, [this, &query] { ask_next(query); });
+  query.start = environment_.after(0, [this, &query] { try_next_server(query); });
 }
 
 std::vector<Address> NameServers::servers_in_order() const {
@@ -152,7 +152,7 @@ void NameServers::start_timeout(Query& query) {
   query.current->set_limit(query.timeout);
 }
 
-void NameServers::ask_next(Query& query) {
+void NameServers::try_next_server(Query& query) {
   if (query.remaining.empty()) {
     query.is_retry_round = true;
     query.is_last_round = !std::exchange(query.had_short_timeout, false);
@@ -182,7 +182,7 @@ void NameServers::on_result(Query& query, Request::Result result) {
   const auto& failure = std::get<Request::Failure>(result);
   query.add_error(failure.text);
   if (failure.was_reused) query.reconnect_once();  // the server may have closed it as idle
-  if (failure.is_at_limit && query.is_first_try) {
+  if (failure.timed_out && query.is_first_try) {
     if (!query.is_retry_round && query.timeout < first_try_timeout_) query.had_short_timeout = true;
     query.timed_out_servers.push_back(query.server);
     query.timed_out_addresses.emplace(query.server, query.address);
@@ -228,7 +228,7 @@ void NameServers::return_to_timed_out_address(Query& query) {
 
 /// [PR-50] One host name may stand for several name servers. Another query may already have moved
 /// on to the next address.
-void NameServers::ask_other_address(Query& query) {
+void NameServers::try_other_address(Query& query) {
   const std::size_t count = environment_.address_count(query.server.host);
   std::vector<std::size_t>& failed = query.failed[query.server];
   failed.push_back(query.address % count);
@@ -241,11 +241,11 @@ void NameServers::ask_other_address(Query& query) {
 void NameServers::finish_try(Query& query, NameServerResult response) {
   const protocol::Command* command = std::get_if<protocol::Command>(&response);
   const bool is_good = command && accept(query, *command);
-  if (!is_good) ask_other_address(query);
+  if (!is_good) try_other_address(query);
   const bool is_last =
       query.remaining.empty() &&
       (query.timed_out_servers.empty() || (query.may_skip_retries && !query.had_short_timeout));
-  if (!is_good && !is_last && !stopped_) return ask_next(query);
+  if (!is_good && !is_last && !stopped_) return try_next_server(query);
   errors_ = is_good ? "" : std::move(query.errors);
   if (is_good) {
     set_current(query.server, 0);

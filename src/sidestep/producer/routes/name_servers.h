@@ -44,9 +44,9 @@ class NameServers {
 
   /// Asks one server after the other until one gives a good response. All of this takes at most
   /// `limit` ms. If no response is good, `done` gets one without queues, or else the first valid
-  /// one, or else the last invalid one. `done` is called once, never from within ask().
-  void ask(protocol::Command request, Classifier classify,
-           std::function<void(NameServerResult)> done);
+  /// one, or else the last invalid one. `done` is called once, never from within async_query().
+  void async_query(protocol::Command request, Classifier classify,
+                   std::function<void(NameServerResult)> done);
   /// [PR-12] A send with a timeout of `send_timeout` ms needs a route. During that time, each
   /// server first gets a tenth of it.
   void shorten_timeouts(Millis send_timeout);
@@ -54,7 +54,7 @@ class NameServers {
   /// that are no longer in it.
   void replace(std::vector<Address> list);
   /// [PR-65] The next query begins with another server.
-  void move_on();
+  void rotate_servers();
   /// Asks no further server. A query in progress ends together with its current server's turn;
   /// later queries fail at once.
   void stop() { stopped_ = true; }
@@ -71,11 +71,11 @@ class NameServers {
   bool is_first_try(Query& query) const;
   Millis current_first_try_timeout() const;
   void start_timeout(Query& query);
-  void ask_next(Query& query);
+  void try_next_server(Query& query);
   void on_result(Query& query, Request::Result result);
   void rotate_addresses(const std::string& host);
   void return_to_timed_out_address(Query& query);
-  void ask_other_address(Query& query);
+  void try_other_address(Query& query);
   static bool accept(Query& query, const protocol::Command& response);
   void finish_try(Query& query, NameServerResult response);
   void set_current(const Address& server, std::size_t offset);

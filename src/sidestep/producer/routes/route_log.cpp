@@ -12,12 +12,12 @@ std::string describe_route(const RouteData& route, const Brokers& brokers) {
   std::map<std::string, int> queues;
   for (std::size_t i = 0; i < list.queues.size(); ++i)
     ++queues[list.owners.empty() ? list.queues[i].broker_name : list.owners[i]];
-  std::string words;
+  std::string description;
   for (const auto& [name, count] : queues)
-    words += (words.empty() ? "" : ", ") + std::to_string(count) +
-             (count == 1 ? " queue on " : " queues on ") +
-             describe_broker(name, brokers.master(name));
-  return words;
+    description += (description.empty() ? "" : ", ") + std::to_string(count) +
+                   (count == 1 ? " queue on " : " queues on ") +
+                   describe_broker(name, brokers.master(name));
+  return description;
 }
 
 }  // namespace
@@ -46,13 +46,13 @@ void RouteLog::on_query(const std::string& topic, const std::string& result, boo
 
 void RouteLog::on_route(const std::string& topic, const RouteData& route, const Brokers& brokers) {
   if (!log_) return;
-  const std::string words = describe_route(route, brokers);
-  const auto [entry, is_first] = routes_.try_emplace(topic, words);
-  if (!is_first && std::exchange(entry->second, words) == words) return;
-  if (words.empty())
+  const std::string description = describe_route(route, brokers);
+  const auto [entry, is_first] = routes_.try_emplace(topic, description);
+  if (!is_first && std::exchange(entry->second, description) == description) return;
+  if (description.empty())
     log_({LogLevel::warning, "topic " + topic + " has no writable queue"});
   else if (!is_first)
-    log_({LogLevel::info, "the route of topic " + topic + " has changed: " + words});
+    log_({LogLevel::info, "the route of topic " + topic + " has changed: " + description});
 }
 
 void RouteLog::on_deleted(const std::string& topic) {

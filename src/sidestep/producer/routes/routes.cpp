@@ -110,7 +110,7 @@ void Routes::query_route(const std::string& topic, RouteCallback done) {
 
 void Routes::query_again(const std::string& topic, RouteCallback done) {
   TopicState& entry = state_of(topic);
-  entry.is_doubted = true;
+  entry.refresh_requested = true;
   (entry.in_flight ? entry.waiting_for_next : entry.waiting).push_back(std::move(done));
   if (!entry.in_flight) start_for_sends(entry);
 }
@@ -185,7 +185,8 @@ std::optional<RouteError> Routes::error_in_route(const std::string& topic) const
   return error ? std::optional(*error) : std::nullopt;
 }
 
-std::optional<RouteError> Routes::stand_in(const std::string& topic, const RouteData& route) {
+std::optional<RouteError> Routes::use_template_route(const std::string& topic,
+                                                     const RouteData& route) {
   if (has_queues(topic) && !template_of(topic)) return std::nullopt;
   poll_with_template(topic, core::kTemplateTopic);
   return publish(topic, from_template(route, template_queues_));
@@ -202,7 +203,7 @@ void Routes::poll_with_template(const std::string& topic, const std::string& fal
 void Routes::refresh(const std::string& topic) {
   const auto found = topics_.find(topic);
   if (found == topics_.end() || found->second.in_flight || !found->second.waiting.empty()) return;
-  found->second.is_doubted = true;
+  found->second.refresh_requested = true;
   schedule(found->second, delay_until_next(found->second, intervals_.min_between));
 }
 
@@ -250,7 +251,7 @@ void Routes::schedule_next(TopicState& entry) {
 
 void Routes::enqueue_query(TopicState& entry) {
   entry.next.reset();
-  limiter_.push(entry.topic, !entry.waiting.empty() || entry.is_doubted);
+  limiter_.push(entry.topic, !entry.waiting.empty() || entry.refresh_requested);
   start_queued_queries();
 }
 
@@ -263,19 +264,21 @@ void Routes::start_query(TopicState& entry) {
   entry.in_flight = true;
   entry.last_route_query = environment_.now();
   entry.next.reset();
-  const bool was_doubted = std::exchange(entry.is_doubted, false);
-  if (was_doubted && entry.was_in_vain) name_servers_.move_on();  // it may be stale [PR-65]
-  name_servers_.ask(protocol::to_command(protocol::RouteRequest{entry.topic}),
-                    make_classifier(has_queues(entry.topic), signer_),
-                    [this, topic = entry.topic, was_doubted](const NameServerResult& response) {
-                      on_route_response(topic, response, was_doubted);
-                      limiter_.on_query_end();
-                      start_queued_queries();
-                    });
+  const bool is_refresh = std::exchange(entry.refresh_requested, false);
+  if (is_refresh && entry.route_unchanged)
+    name_servers_.rotate_servers();  // it may be stale [PR-65]
+  name_servers_.async_query(
+      protocol::to_command(protocol::RouteRequest{entry.topic}),
+      make_classifier(has_queues(entry.topic), signer_),
+      [this, topic = entry.topic, is_refresh](const NameServerResult& response) {
+        on_route_response(topic, response, is_refresh);
+        limiter_.on_query_end();
+        start_queued_queries();
+      });
 }
 
 void Routes::on_route_response(const std::string& topic, const NameServerResult& response,
-                               bool was_doubted) {
+                               bool is_refresh) {
   RouteResult found = to_route_result(response);
   TopicState& entry = state_of(topic);
   entry.in_flight = false;
@@ -283,7 +286,7 @@ void Routes::on_route_response(const std::string& topic, const NameServerResult&
   const auto* command = std::get_if<protocol::Command>(&response);
   const std::size_t before =
       std::exchange(entry.fingerprint, command ? std::hash<std::string>()(command->body) : 0);
-  entry.was_in_vain = was_doubted && command && entry.fingerprint == before;
+  entry.route_unchanged = is_refresh && command && entry.fingerprint == before;
   const bool is_applied = apply(entry, found);
   const auto* failure = std::get_if<RouteQueryFailure>(&found);
   entry.is_unknown = is_unknown_topic(found);
@@ -362,7 +365,7 @@ void Routes::query_template(const std::string& topic, RouteCallback done) {
 void Routes::use_template(const std::string& topic, const std::string& fallback,
                           RouteCallback done) {
   query_template(fallback, [this, topic, done = std::move(done)](RouteResult& found) {
-    if (const auto* route = std::get_if<RouteData>(&found)) stand_in(topic, *route);
+    if (const auto* route = std::get_if<RouteData>(&found)) use_template_route(topic, *route);
     done(found);
   });
 }

@@ -86,7 +86,7 @@ class Routes {
   std::optional<RouteError> error_in_route(const std::string& topic) const;
   /// [ST-17] Gives the template's queues to a topic without queues of its own. Returns why that is
   /// impossible.
-  std::optional<RouteError> stand_in(const std::string& topic, const RouteData& route);
+  std::optional<RouteError> use_template_route(const std::string& topic, const RouteData& route);
   /// Stops polling.
   void stop();
 
@@ -100,9 +100,9 @@ class Routes {
     bool is_unknown = false;  ///< the latest route query did not find the topic
     Millis responded_at = 0;  ///< the end of the latest route query
     /// a send has asked for a fresh route since the latest route query began
-    bool is_doubted = false;
+    bool refresh_requested = false;
     /// the latest route query was for such a send, and brought the same route again
-    bool was_in_vain = false;
+    bool route_unchanged = false;
     std::size_t fingerprint = 0;               ///< of the latest response
     bool is_template = false;                  ///< this is a template topic
     std::optional<std::string> fallback;       ///< the template whose route this topic uses
@@ -134,7 +134,7 @@ class Routes {
   /// Looks up a template, and uses its route for the topic.
   void use_template(const std::string& topic, const std::string& fallback, RouteCallback done);
   void on_route_response(const std::string& topic, const NameServerResult& response,
-                         bool was_doubted);
+                         bool is_refresh);
   void on_template_result(const std::string& topic, const RouteResult& found);
   /// Returns whether a route was found and accepted.
   bool apply(TopicState& entry, const RouteResult& found);

@@ -17,8 +17,8 @@ namespace {
 constexpr milliseconds kPromptRefusal{1000};
 
 bool was_closed(const AttemptRecord& attempt) {
-  return attempt.observation == ObservationKind::closed_fresh ||
-         attempt.observation == ObservationKind::closed_reused;
+  return attempt.outcome == AttemptOutcome::closed_fresh ||
+         attempt.outcome == AttemptOutcome::closed_reused;
 }
 
 }  // namespace
@@ -56,7 +56,7 @@ milliseconds Attempt::age_of_send() const { return send_.age_at(deps_.environmen
 
 void Attempt::start() {
   if (!address_)
-    return post_failure(ObservationKind::no_address, deps_.brokers.address_error(broker_));
+    return post_failure(AttemptOutcome::no_address, deps_.brokers.address_error(broker_));
   connect();
 }
 
@@ -91,29 +91,29 @@ void Attempt::on_connected(OpenConnection opened) {
 void Attempt::send_heartbeat_first() {
   const auto handler = [this](const ResponseOrError& reply) {
     if (const auto* lost = std::get_if<RequestError>(&reply))
-      return fail(ObservationKind::connect_refused, describe(*lost, *connection_));
+      return fail(AttemptOutcome::connect_refused, describe(*lost, *connection_));
     on_connected({connection_, is_fresh_connection_});
   };
-  deps_.probes.ask(*connection_, opaque_, {.done = handler});
+  deps_.probes.ping(*connection_, opaque_, {.done = handler});
 }
 
 /// The callbacks can refer to the attempt, because the request is cancelled before it is destroyed.
 void Attempt::write_request() {
   auto head = deps_.preparer.head(send_, broker_, record().queue.queue_id, opaque_);
-  if (!head) return post_failure(ObservationKind::bad_argument, protocol::describe(head.error()));
+  if (!head) return post_failure(AttemptOutcome::bad_argument, protocol::describe(head.error()));
   const bool oneway = send_.mode == core::Mode::oneway;
   RequestCallbacks callbacks{.written = [this] { on_written(); },
                              .done = [this](const ResponseOrError& reply) { on_response(reply); }};
   // [PR-28] Reports of progress keep a slow link from looking like an unresponsive broker.
-  if (!oneway) callbacks.leaving = [this] { report(ObservationKind::handed_off); };
+  if (!oneway) callbacks.progress = [this] { report(AttemptOutcome::written); };
   connection_->send({std::move(head), opaque_, oneway},
                     Bytes(send_.shared_from_this(), &send_.request.body), std::move(callbacks));
-  if (oneway) deps_.probes.note_oneway(connection_);
+  if (oneway) deps_.probes.on_oneway(connection_);
 }
 
 void Attempt::on_written() {
   record().sent = age_of_send();
-  report(ObservationKind::handed_off);
+  report(AttemptOutcome::written);
 }
 
 // ---- The outcome ----
@@ -133,9 +133,9 @@ void Attempt::on_response(const ResponseOrError& reply) {
   auto response = protocol::read_send_response(command, std::move(connection_->response_fields()));
   if (!response) {
     const protocol::Error& error = response.error();
-    if (!error.code) return fail(ObservationKind::undecodable, protocol::describe(error));
+    if (!error.code) return fail(AttemptOutcome::undecodable, protocol::describe(error));
     remark_ = deps_.signer.explain(error.text).value_or(explain_proxy(error.text));
-    return report(ObservationKind::broker_error, effective_code(command.code, error.text));
+    return report(AttemptOutcome::broker_error, effective_code(command.code, error.text));
   }
   // [ST-27] [PR-59] The message is stored, so the send will succeed.
   SendResult& result = send_.result;
@@ -145,13 +145,13 @@ void Attempt::on_response(const ResponseOrError& reply) {
   result.transaction_id = std::move(response->transaction_id);
   result.region = std::move(response->region);
   result.recall_handle = std::move(response->recall_handle);
-  report(ObservationKind::response, command.code);
+  report(AttemptOutcome::response, command.code);
 }
 
 /// [SL-61] The old connection is draining [PR-8], so the same attempt continues on a new one.
 void Attempt::resend_after_go_away() {
   if (std::exchange(was_resent_, true))
-    return fail(ObservationKind::send_failed, "the broker responded with GO_AWAY twice");
+    return fail(AttemptOutcome::send_failed, "the broker responded with GO_AWAY twice");
   record().connected.reset();
   record().sent.reset();
   connection_.reset();
@@ -172,34 +172,34 @@ std::int32_t Attempt::effective_code(std::int32_t code, std::string_view remark)
   return is_busy ? core::kSystemBusy : code;
 }
 
-void Attempt::report(ObservationKind what, std::int32_t code) {
+void Attempt::report(AttemptOutcome what, std::int32_t code) {
   listener_.on_attempt_event(*this, what, code);
 }
 
-void Attempt::fail(ObservationKind what, const std::string& remark) {
+void Attempt::fail(AttemptOutcome what, const std::string& remark) {
   remark_ = remark;
   report(what);
 }
 
 /// A failure inside start() is deferred. Otherwise each retry would deepen the call stack.
-void Attempt::post_failure(ObservationKind what, const std::string& remark) {
+void Attempt::post_failure(AttemptOutcome what, const std::string& remark) {
   deps_.environment.post(bind_while_open([this, what, remark] { fail(what, remark); }));
 }
 
-std::optional<std::string> Attempt::close(ObservationKind what, std::int32_t code, Millis now) {
+std::optional<std::string> Attempt::close(AttemptOutcome what, std::int32_t code, Millis now) {
   AttemptRecord& own = record();
   own.ended = send_.age_at(now);
-  own.observation = what;
+  own.outcome = what;
   own.code = code;
   send_.result.time.connecting += own.connected.value_or(own.ended) - own.started;
   if (own.sent) send_.result.time.in_flight += own.ended - *own.sent;
-  if (what == ObservationKind::silent) {
+  if (what == AttemptOutcome::timed_out) {
     const std::string wait = std::to_string((own.ended - own.started).count()) + " ms";
     remark_ = (own.connected ? "no response within " : "no connection within ") + wait;
   }
   metrics_.on_attempt_end(own, remark_, now);
   abandon();
-  if (what == ObservationKind::broker_error) return remark_;
+  if (what == AttemptOutcome::broker_error) return remark_;
   if (remark_.empty()) return std::nullopt;
   return remark_ + ": " + describe_broker(broker_, address_);
 }

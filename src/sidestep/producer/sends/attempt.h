@@ -14,7 +14,7 @@ class Attempt {
   class Listener {
    public:
     /// Called when the request is written, and with the outcome. It may destroy the attempt.
-    virtual void on_attempt_event(Attempt& attempt, ObservationKind what, std::int32_t code) = 0;
+    virtual void on_attempt_event(Attempt& attempt, AttemptOutcome what, std::int32_t code) = 0;
 
    protected:
     ~Listener() = default;
@@ -28,10 +28,10 @@ class Attempt {
 
   void start();
   /// Reports a failure to the listener.
-  void fail(ObservationKind what, const std::string& remark);
+  void fail(AttemptOutcome what, const std::string& remark);
   /// Completes the record and the metrics, and cancels the request. Returns the text of the error,
   /// if there is one.
-  std::optional<std::string> close(ObservationKind what, std::int32_t code, Millis now);
+  std::optional<std::string> close(AttemptOutcome what, std::int32_t code, Millis now);
   /// Only cancels the request.
   void abandon();
 
@@ -59,8 +59,8 @@ class Attempt {
   auto bind_while_open(Handler handler);
   AttemptRecord& record() const;
   milliseconds age_of_send() const;
-  void report(ObservationKind what, std::int32_t code = 0);
-  void post_failure(ObservationKind what, const std::string& remark);
+  void report(AttemptOutcome what, std::int32_t code = 0);
+  void post_failure(AttemptOutcome what, const std::string& remark);
 
   void connect();
   void on_connected(OpenConnection opened);

@@ -53,18 +53,18 @@ SendError timed_out_error(const NameServerStatus& servers) {
 
 /// [ST-35] Describes the last attempt that had the send's error. Later attempts may have had other
 /// errors.
-SendError error_of_attempt(const PendingSend& send, const core::SendEnd& finished,
+SendError error_of_attempt(const PendingSend& send, const core::SendSummary& finished,
                            const FailureDetails& failures) {
-  const bool is_broker_error = finished.ending == Ending::broker_error;
+  const bool is_broker_error = finished.outcome == SendOutcome::broker_error;
   SendError error{
       is_broker_error ? SendErrorKind::broker_error : kind_of_client_error(finished.code),
       is_broker_error ? finished.code : 0, "", ""};
   for (const auto& [index, remark] : failures.attempt_errors) {
     const AttemptRecord& attempt = send.result.attempts[index];
-    if ((attempt.observation == ObservationKind::broker_error) != is_broker_error) continue;
-    if (core::java::error_code(attempt.observation, attempt.code) != finished.code) continue;
+    if ((attempt.outcome == AttemptOutcome::broker_error) != is_broker_error) continue;
+    if (core::java::error_code(attempt.outcome, attempt.code) != finished.code) continue;
     error.text = remark;
-    if (attempt.observation == ObservationKind::bad_argument)
+    if (attempt.outcome == AttemptOutcome::bad_argument)
       error.kind =
           attempt.connected ? SendErrorKind::invalid_message : SendErrorKind::connect_failed;
   }
@@ -72,16 +72,16 @@ SendError error_of_attempt(const PendingSend& send, const core::SendEnd& finishe
   return error;
 }
 
-SendError error_of_ending(const PendingSend& send, const core::SendEnd& finished,
-                          const FailureDetails& failures, const NameServerStatus& servers) {
-  switch (finished.ending) {
-    case Ending::client_error:
+SendError error_of_outcome(const PendingSend& send, const core::SendSummary& finished,
+                           const FailureDetails& failures, const NameServerStatus& servers) {
+  switch (finished.outcome) {
+    case SendOutcome::client_error:
       if (finished.attempts > 0) return error_of_attempt(send, finished, failures);
       if (failures.route_error) return error_of_route(*failures.route_error);
       if (failures.route_query_failure) return error_of(*failures.route_query_failure, servers);
       return no_writable_queue_error();
-    case Ending::broker_error: return error_of_attempt(send, finished, failures);
-    case Ending::call_timeout: return timed_out_error(servers);
+    case SendOutcome::broker_error: return error_of_attempt(send, finished, failures);
+    case SendOutcome::call_timeout: return timed_out_error(servers);
     default: return cancelled_error(send);
   }
 }
@@ -92,10 +92,10 @@ SendError error_of_ending(const PendingSend& send, const core::SendEnd& finished
 /// know it. A DLedger group returns the code 1 if its followers do not confirm in time, and keeps
 /// the message.
 bool may_have_stored(const AttemptRecord& attempt) {
-  switch (attempt.observation) {
-    using enum core::ObservationKind;
+  switch (attempt.outcome) {
+    using enum core::AttemptOutcome;
     case broker_error: return attempt.code == core::kSystemError;
-    case silent:
+    case timed_out:
     case send_failed:
     case undecodable:
     case closed_fresh:
@@ -118,7 +118,7 @@ const char* text(SendErrorKind kind) {
     case shut_down: return "shut_down";
     case invalid_message: return "invalid_message";
     case refused_by_hook: return "refused_by_hook";
-    case too_much_in_flight: return "too_much_in_flight";
+    case queue_full: return "queue_full";
     case no_name_server: return "no_name_server";
     case no_route: return "no_route";
     case bad_route: return "bad_route";
@@ -133,9 +133,9 @@ const char* text(SendErrorKind kind) {
   }
 }
 
-const char* text(ObservationKind what) {
+const char* text(AttemptOutcome what) {
   switch (what) {
-    using enum core::ObservationKind;
+    using enum core::AttemptOutcome;
     case response: return "the broker stored the message";
     case broker_error: return "the broker responded with an error";
     case connect_refused: return "connection refused";
@@ -145,11 +145,11 @@ const char* text(ObservationKind what) {
     case undecodable: return "the response is invalid";
     case closed_fresh:
     case closed_reused: return "connection closed";
-    case silent: return "no response in time";
+    case timed_out: return "no response in time";
     case no_address: return "the broker has no address";
-    case no_time: return "no time was left to send";
+    case deadline_exceeded: return "no time was left to send";
     case flow_control: return "too many requests are in flight";
-    case handed_off: return "the request was handed to the socket";
+    case written: return "the request was handed to the socket";
     case interrupted:
     case cancelled: return "cancelled";
     default: return "the request could not be sent from this machine";
@@ -183,23 +183,23 @@ std::optional<SendError> error_if_no_queues(const QueuesResult* found,
   return std::nullopt;
 }
 
-ObservationKind to_outcome(IoError connecting) {
+AttemptOutcome to_outcome(IoError connecting) {
   switch (connecting) {
-    case IoError::timed_out: return ObservationKind::connect_timed_out;
-    case IoError::not_resolved: return ObservationKind::name_not_resolved;
+    case IoError::timed_out: return AttemptOutcome::connect_timed_out;
+    case IoError::not_resolved: return AttemptOutcome::name_not_resolved;
     // the producer itself stopped connecting
-    case IoError::closed: return ObservationKind::cancelled;
+    case IoError::closed: return AttemptOutcome::cancelled;
     // the broker was not contacted: this machine has no socket or port left
-    case IoError::failed: return ObservationKind::bad_argument;
-    default: return ObservationKind::connect_refused;
+    case IoError::failed: return AttemptOutcome::bad_argument;
+    default: return AttemptOutcome::connect_refused;
   }
 }
 
-ObservationKind to_outcome(RequestError why, bool fresh) {
+AttemptOutcome to_outcome(RequestError why, bool fresh) {
   switch (why) {
-    case RequestError::send_failed: return ObservationKind::send_failed;
-    case RequestError::undecodable: return ObservationKind::undecodable;
-    default: return fresh ? ObservationKind::closed_fresh : ObservationKind::closed_reused;
+    case RequestError::send_failed: return AttemptOutcome::send_failed;
+    case RequestError::undecodable: return AttemptOutcome::undecodable;
+    default: return fresh ? AttemptOutcome::closed_fresh : AttemptOutcome::closed_reused;
   }
 }
 
@@ -236,17 +236,17 @@ std::optional<SendError> validate(const PendingSend& send, const Settings& setti
   return invalid(std::string(error->part), error->problem);
 }
 
-void fill_result(PendingSend& send, const core::SendEnd& finished, const FailureDetails& failures,
-                 const Routes& routes) {
+void fill_result(PendingSend& send, const core::SendSummary& finished,
+                 const FailureDetails& failures, const Routes& routes) {
   SendResult& result = send.result;
-  if (finished.ending == Ending::handed_over) {
+  if (finished.outcome == SendOutcome::written) {
     result.queue = result.attempts.back().queue;
-  } else if (finished.ending == Ending::stored) {
+  } else if (finished.outcome == SendOutcome::stored) {
     result.status = static_cast<SendStatus>(finished.code);
     result.may_be_stored = false;
   } else {
     result.may_be_stored |= std::ranges::any_of(result.attempts, may_have_stored);
-    result.error = error_of_ending(send, finished, failures, routes.name_server_status());
+    result.error = error_of_outcome(send, finished, failures, routes.name_server_status());
     const std::string skipped = finished.attempts > 0 ? routes.skipped_entries(send.topic()) : "";
     if (!skipped.empty())  // otherwise an unused broker could go unnoticed [PR-29]
       result.error->text +=

@@ -8,9 +8,9 @@
 namespace sidestep::producer {
 
 /// Translates a failed connect for the rule.
-ObservationKind to_outcome(IoError connecting);
+AttemptOutcome to_outcome(IoError connecting);
 /// Translates a failed request for the rule. `fresh`: the connection was opened for this request.
-ObservationKind to_outcome(RequestError why, bool fresh);
+AttemptOutcome to_outcome(RequestError why, bool fresh);
 
 /// The user's error if the send was ended early: by its caller or by a shutdown.
 SendError cancelled_error(const PendingSend& send);
@@ -41,8 +41,8 @@ struct FailureDetails {
   std::optional<RouteQueryFailure> route_query_failure;
 };
 /// Completes the user's result after the retry loop has ended.
-void fill_result(PendingSend& send, const core::SendEnd& finished, const FailureDetails& failures,
-                 const Routes& routes);
+void fill_result(PendingSend& send, const core::SendSummary& finished,
+                 const FailureDetails& failures, const Routes& routes);
 
 /// [PR-31] Whether the attempt has failed, although its broker may have the
 /// message.

@@ -51,7 +51,7 @@ void check_options(const SendOptions& options) {
     refuse("selector", "set either `queue` or `selector`, not both");
   if (options.queue && (options.queue->broker_name.empty() || options.queue->queue_id < 0))
     refuse("queue", "needs the name of a broker and an id of at least 0");
-  if (options.timeout > kLongest || options.timeout.value_or(kLongest) < -kLongest)
+  if (options.timeout > kMaxDuration || options.timeout.value_or(kMaxDuration) < -kMaxDuration)
     refuse("timeout", "must be from -2^40 to 2^40 ms");
 }
 

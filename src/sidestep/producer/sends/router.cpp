@@ -97,9 +97,9 @@ bool Router::should_suspend(const PendingSend& send) const {
 }
 
 /// Half of the send queue is reserved for the topics that work, if there are any. A user of
-/// `wait_for_room` has asked to be blocked instead of losing sends.
+/// `block_when_full` has asked to be blocked instead of losing sends.
 void Router::suspend(PendingSend& send) {
-  if (!deps_.settings.wait_for_room && deps_.queue.is_over_half_full() &&
+  if (!deps_.settings.block_when_full && deps_.queue.is_over_half_full() &&
       deps_.routes.has_writable_topic()) {
     deps_.routes.refresh(send.topic());
     return listener_.fail(send, no_writable_queue_error());

@@ -59,13 +59,13 @@ void prepare_to_retire(PendingSend& send) {
 bool completion::is_refusing() { return next_refusals != nullptr; }
 
 SendQueue::SendQueue(const Settings& settings, std::function<void()> wake)
-    : max_count_(settings.max_in_flight),
-      max_bytes_(settings.max_bytes_in_flight),
-      full_text_("the message was not sent: the pending async sends have reached max_in_flight (" +
-                 std::to_string(max_count_) + ") or max_bytes_in_flight (" +
+    : max_count_(settings.max_pending),
+      max_bytes_(settings.max_pending_bytes),
+      full_text_("the message was not sent: the pending async sends have reached max_pending (" +
+                 std::to_string(max_count_) + ") or max_pending_bytes (" +
                  std::to_string(max_bytes_) + "); " +
-                 (settings.wait_for_room ? "check the brokers, or raise the timeout"
-                                         : "send more slowly, or set Settings::wait_for_room")),
+                 (settings.block_when_full ? "check the brokers, or raise the timeout"
+                                           : "send more slowly, or set Settings::block_when_full")),
       wake_(std::move(wake)) {}
 
 void SendQueue::open() {
@@ -126,7 +126,7 @@ void SendQueue::push(const SharedSend& send) {
 }
 
 bool SendQueue::fits(const PendingSend& send, std::size_t spare) const {
-  const std::size_t count = counters_.in_flight;
+  const std::size_t count = counters_.pending;
   return count == 0 ||
          (count + spare < max_count_ && bytes_ + record_bytes(count) + send.bytes_ <= max_bytes_);
 }
@@ -142,7 +142,7 @@ void SendQueue::admit(SendList& from, PendingSend& send) {
   send.sequence_ = ++last_sequence_;
   send.service_ = service_;
   (send.is_refused_ ? refused_bytes_ : bytes_) += send.bytes_;
-  if (!send.is_refused_) ++counters_.in_flight;
+  if (!send.is_refused_) ++counters_.pending;
 }
 
 /// [PR-62] A third of the time is kept for the response. If the wait times out, the send returns
@@ -172,9 +172,9 @@ void SendQueue::admit_blocked(std::size_t spare) {
 SendError SendQueue::refusal_error(bool is_too_large) const {
   if (service_ == ServiceState::shut_down) return shut_down_error();
   if (is_too_large)
-    return invalid("body", "is larger than Settings::max_bytes_in_flight, " +
+    return invalid("body", "is larger than Settings::max_pending_bytes, " +
                                std::to_string(max_bytes_) + " bytes");
-  return {SendErrorKind::too_much_in_flight, 0, "", full_text_};
+  return {SendErrorKind::queue_full, 0, "", full_text_};
 }
 
 void SendQueue::refuse(PendingSend& send, SendError error) {
@@ -210,7 +210,7 @@ void SendQueue::count(const SendResult& result) {
   ++counters_.sent;
   counters_.total_time += result.time.total;
   for (std::size_t i = 0; i < Counters::kBounds.size(); ++i)
-    counters_.took[i] += result.time.total.count() <= Counters::kBounds[i] ? 1 : 0;
+    counters_.latency_buckets[i] += result.time.total.count() <= Counters::kBounds[i] ? 1 : 0;
 }
 
 /// The callback may use the slot of its send. A flush ends only after the callback.
@@ -218,11 +218,9 @@ void SendQueue::complete(std::span<PendingSend* const> sends) {
   const bool is_batch = sends.size() > 1;
   SendList ended;  // the user's functions in the sends are destroyed without the lock
   std::unique_lock lock(mutex_);
-  for (const PendingSend* send : sends) {
-    count(send->result);
-    (send->is_refused_ ? refused_bytes_ : bytes_) -= send->bytes_;
-    if (!send->is_refused_) --counters_.in_flight;
-  }
+  count(send.result);
+  (send.is_refused_ ? refused_bytes_ : bytes_) -= send.bytes_;
+  if (!send.is_refused_) --counters_.pending;
   admit_blocked(std::min(kSlotsPerWake, max_count_ / 64));
   lock.unlock();
 
@@ -259,7 +257,7 @@ void SendQueue::on_all_ended(std::function<void()> done) {
 
 bool SendQueue::is_over_half_full() const {
   const std::lock_guard lock(mutex_);
-  const std::size_t count = counters_.in_flight;
+  const std::size_t count = counters_.pending;
   return count > max_count_ / 2 || bytes_ + record_bytes(count) > max_bytes_ / 2;
 }
 

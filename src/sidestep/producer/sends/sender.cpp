@@ -72,18 +72,18 @@ void Sender::perform(PendingSend& send, const Step& step) {
   attempt.start();
 }
 
-void Sender::on_attempt_event(Attempt& attempt, ObservationKind what, std::int32_t code) {
+void Sender::on_attempt_event(Attempt& attempt, AttemptOutcome what, std::int32_t code) {
   PendingSend& send = attempt.send();
   const auto number = static_cast<std::int32_t>(attempt.index() + 1);
   const Step step = send.active_->loop->report(number, what, code, event_time());
-  if (what != ObservationKind::handed_off || send.mode == core::Mode::oneway)
+  if (what != AttemptOutcome::written || send.mode == core::Mode::oneway)
     close_attempt(attempt, what, code);
   else if (deps_.rule.hedges())
     attempt.restart_timeout(event_at_);
   perform(send, step);
 }
 
-void Sender::close_attempt(Attempt& attempt, ObservationKind what, std::int32_t code) {
+void Sender::close_attempt(Attempt& attempt, AttemptOutcome what, std::int32_t code) {
   PendingSend& send = attempt.send();
   if (auto error = attempt.close(what, code, event_at_))
     send.active_->failures.attempt_errors.emplace(attempt.index(), std::move(*error));
@@ -94,11 +94,11 @@ void Sender::end_loop(PendingSend& send, const Step& last) {
   ActiveSend& active = *send.active_;
   active.loop.reset();
   const bool cancels_attempts =
-      last.end->ending == Ending::stored || last.end->ending == Ending::cancelled;
+      last.end->outcome == SendOutcome::stored || last.end->outcome == SendOutcome::cancelled;
   while (!send.open_attempts.empty()) {
     Attempt& attempt = send.open_attempts.back();
     const bool is_cancelled = cancels_attempts && !attempt.is_overdue(event_at_);
-    close_attempt(attempt, is_cancelled ? ObservationKind::cancelled : ObservationKind::silent);
+    close_attempt(attempt, is_cancelled ? AttemptOutcome::cancelled : AttemptOutcome::timed_out);
   }
   if (last.refresh_route) deps_.routes.refresh(send.topic());
   fill_result(send, *last.end, active.failures, deps_.routes);
@@ -130,10 +130,10 @@ void Sender::on_timer(PendingSend& send) {
     return perform(send, loop.on_route(now, std::nullopt));
   for (Attempt& attempt : send.open_attempts) {
     if (attempt.is_stuck_at_old_address(event_at_))
-      return attempt.fail(ObservationKind::closed_reused, "the broker has a new address");
+      return attempt.fail(AttemptOutcome::closed_reused, "the broker has a new address");
     if (!attempt.is_overdue(event_at_)) continue;
     attempt.probe_connections();
-    if (!deps_.rule.hedges()) return on_attempt_event(attempt, ObservationKind::silent, 0);
+    if (!deps_.rule.hedges()) return on_attempt_event(attempt, AttemptOutcome::timed_out, 0);
   }
   perform(send, loop.timer(now));
 }
@@ -141,7 +141,7 @@ void Sender::on_timer(PendingSend& send) {
 /// [PR-72] Delays the loop's next event while the topic has no writable queue. Returns whether it
 /// does.
 bool Sender::pause_during_outage(PendingSend& send) {
-  const Millis due = deps_.environment.now() + core::kLongestBackOff / 2;
+  const Millis due = deps_.environment.now() + core::kMaxBackOff / 2;
   if (!send.open_attempts.empty() || !should_wait_for_writable_queue(deps_, send, due))
     return false;
   send.active_->is_paused = true;
@@ -183,7 +183,7 @@ void Sender::on_route(PendingSend& send, RouteResult& found, bool is_template) {
   std::optional<RouteError> error;
   std::optional<RouteQueryFailure> failure;
   if (const auto* route = std::get_if<RouteData>(&found))
-    error = is_template ? deps_.routes.stand_in(send.topic(), *route)
+    error = is_template ? deps_.routes.use_template_route(send.topic(), *route)
                         : deps_.routes.error_in_route(send.topic());
   else
     failure = std::get<RouteQueryFailure>(found);

@@ -44,8 +44,8 @@ class Sender final : public Attempt::Listener {
   /// Reads the clock for an event of a retry loop.
   Time event_time() { return detail::time_of(event_at_ = deps_.environment.now()); }
   void perform(PendingSend& send, const Step& step);
-  void on_attempt_event(Attempt& attempt, ObservationKind what, std::int32_t code) override;
-  void close_attempt(Attempt& attempt, ObservationKind what, std::int32_t code = 0);
+  void on_attempt_event(Attempt& attempt, AttemptOutcome what, std::int32_t code) override;
+  void close_attempt(Attempt& attempt, AttemptOutcome what, std::int32_t code = 0);
   void end_loop(PendingSend& send, const Step& last);
   void wait(PendingSend& send, Millis due);
   bool pause_during_outage(PendingSend& send);

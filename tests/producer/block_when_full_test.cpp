@@ -23,8 +23,8 @@ struct FullProducer {
   test_cluster::Cluster servers{1};
   producer::Producer producer{{.name_servers = servers.name_servers(),
                                .async_timeout = 600s,
-                               .max_in_flight = 1,
-                               .wait_for_room = true}};
+                               .max_pending = 1,
+                               .block_when_full = true}};
 
   FullProducer() {
     servers.with([](test_cluster::Cluster& cluster) {
@@ -42,15 +42,15 @@ struct FullProducer {
   }
 };
 
-TEST(WaitingForRoom, EachSendOfSeveralThreadsIsStoredWithinTheLimit) {
+TEST(BlockWhenFull, EachSendOfSeveralThreadsIsStoredWithinTheLimit) {
   for (const producer::Millis linger : {0, 2}) {
     std::atomic<std::size_t> stored = 0, too_many = 0;
     test_cluster::Cluster servers(2);
     servers.with([](test_cluster::Cluster& cluster) { cluster.publish("T", 2); });
     producer::Producer producer({.name_servers = servers.name_servers(),
                                  .async_timeout = 600s,
-                                 .max_in_flight = 50,
-                                 .wait_for_room = true,
+                                 .max_pending = 50,
+                                 .block_when_full = true,
                                  .linger = milliseconds(linger)});
     producer.start();
     const auto send_many = [&] {
@@ -86,7 +86,7 @@ struct WaitingProducer {
       cluster.publish("T", 1), set_up(cluster.broker(0)), set_up(cluster.broker(1));
     });
     settings.name_servers = servers.name_servers();
-    settings.wait_for_room = true;
+    settings.block_when_full = true;
     producer.emplace(std::move(settings)).start();
   }
   ~WaitingProducer() { producer->shutdown(0ms); }
@@ -105,13 +105,13 @@ struct WaitingProducer {
 };
 
 // [PR-61]
-TEST(WaitingForRoom, ASmallWindowToSlowBrokersLosesNoSend) {
+TEST(BlockWhenFull, ASmallWindowToSlowBrokersLosesNoSend) {
   WaitingProducer waiting({.window = 16},
                           [](test_cluster::Broker& broker) { broker.limit(100, 1000000); });
   EXPECT_EQ(waiting.send(600), 600U);
 }
 
-TEST(WaitingForRoom, ManyTopicsOnSlowBrokersLoseNoSend) {
+TEST(BlockWhenFull, ManyTopicsOnSlowBrokersLoseNoSend) {
   WaitingProducer waiting({}, [](test_cluster::Broker& broker) { broker.limit(100, 1000000); });
   for (int i = 0; i < 30; ++i) {
     waiting.topics.push_back("T" + std::to_string(i));
@@ -121,7 +121,7 @@ TEST(WaitingForRoom, ManyTopicsOnSlowBrokersLoseNoSend) {
   EXPECT_EQ(waiting.send(1000), 1000U);
 }
 
-TEST(WaitingForRoom, DistantBrokersGetAFullWindow) {
+TEST(BlockWhenFull, DistantBrokersGetAFullWindow) {
   std::size_t most = 0;
   WaitingProducer waiting({.async_timeout = 30s, .window = 512},
                           [](test_cluster::Broker& broker) { broker.slow_down(100); });
@@ -132,17 +132,17 @@ TEST(WaitingForRoom, DistantBrokersGetAFullWindow) {
   EXPECT_GE(most, 512U);
 }
 
-TEST(WaitingForRoom, AKeyWhoseMessagesGoAloneLosesNoSend) {
+TEST(BlockWhenFull, AKeyWhoseMessagesGoAloneLosesNoSend) {
   WaitingProducer waiting({.linger = 5ms},
                           [](test_cluster::Broker& broker) { broker.slow_down(50); });
   EXPECT_EQ(waiting.send(60, {.selector = producer::by_key("k")}, 5000), 60U);
 }
 
-TEST(WaitingForRoom, CallbacksThatSendAgainLeaveRoomForTheCaller) {
+TEST(BlockWhenFull, CallbacksThatSendAgainLeaveRoomForTheCaller) {
   for (const std::size_t limit : {3000U, 1500U}) {
     std::function<void(const SendResult&)> again;
     std::promise<void> begun;
-    WaitingProducer waiting({.async_timeout = 15s, .max_in_flight = limit},
+    WaitingProducer waiting({.async_timeout = 15s, .max_pending = limit},
                             [](test_cluster::Broker& broker) { broker.slow_down(100); });
     again = [&](const SendResult& result) {
       if (result.ok()) waiting.producer->async_send({.topic = "T", .body = "x"}, {}, again);
@@ -156,7 +156,7 @@ TEST(WaitingForRoom, CallbacksThatSendAgainLeaveRoomForTheCaller) {
   }
 }
 
-TEST(WaitingForRoom, AnUnresponsiveBrokerOfANamedQueueDelaysNoOtherSend) {
+TEST(BlockWhenFull, AnUnresponsiveBrokerOfANamedQueueDelaysNoOtherSend) {
   WaitingProducer waiting({.async_timeout = 600s}, [](test_cluster::Broker&) {});
   const MessageQueue silent = waiting.producer->send({.topic = "T", .body = "x"}).queue;
   const MessageQueue healthy = waiting.producer->send({.topic = "T", .body = "x"}).queue;
@@ -170,15 +170,15 @@ TEST(WaitingForRoom, AnUnresponsiveBrokerOfANamedQueueDelaysNoOtherSend) {
   waiting.producer->shutdown(0ms);
 }
 
-TEST(WaitingForRoom, EndsWithinTheTimeout) {
+TEST(BlockWhenFull, EndsWithinTheTimeout) {
   FullProducer full;
   const SendResult result = full.send(60);
-  EXPECT_EQ(result.error.value().kind, SendErrorKind::too_much_in_flight);
+  EXPECT_EQ(result.error.value().kind, SendErrorKind::queue_full);
   EXPECT_FALSE(result.may_be_stored);
   EXPECT_GE(result.time.total, 39ms) << "the result counts the wait";
 }
 
-TEST(WaitingForRoom, EndsAtAShutdown) {
+TEST(BlockWhenFull, EndsAtAShutdown) {
   FullProducer full;
   auto waiting = std::async(std::launch::async, [&full] { return full.send(); });
   EXPECT_EQ(waiting.wait_for(std::chrono::milliseconds(50)), std::future_status::timeout);
@@ -186,7 +186,7 @@ TEST(WaitingForRoom, EndsAtAShutdown) {
   EXPECT_EQ(waiting.get().error.value().kind, SendErrorKind::shut_down);
 }
 
-TEST(WaitingForRoom, NeverBlocksTheProducersThread) {
+TEST(BlockWhenFull, NeverBlocksTheProducersThread) {
   std::promise<SendResult> second;
   FullProducer full;
   full.producer.async_flush([&] {
@@ -197,7 +197,7 @@ TEST(WaitingForRoom, NeverBlocksTheProducersThread) {
                              [&second](SendResult result) { second.set_value(std::move(result)); });
   });
   full.servers.with([](test_cluster::Cluster& cluster) { cluster.broker(0).freeze(false); });
-  EXPECT_EQ(second.get_future().get().error.value().kind, SendErrorKind::too_much_in_flight);
+  EXPECT_EQ(second.get_future().get().error.value().kind, SendErrorKind::queue_full);
 }
 
 }  // namespace

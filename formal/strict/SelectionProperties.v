@@ -1,73 +1,73 @@
 (* What a choice means to the observer: the properties 1, 2, 3, 5, 6 and 9, and the part of 4 that is about the selection. *)
-From Sidestep Require Import Basics Items Turns Choices.
+From Sidestep Require Import Basics Items Rotations Choices.
 
-Definition view_at rested m items marks :=
-  V.make (topic_list m) items marks (count (log (send_at m)) >? 0) (Now.make (now m) (selections (noted m))) (tolerance m) rested.
+Definition view_at rested m items broker_attempts :=
+  V.make (topic_list m) items broker_attempts (count (log (send_at m)) >? 0) (Now.make (now m) (selections (ghost m))) (tolerance m) rested.
 
 (* An untried broker of the list works, with this delay, and is about as fast as the fastest. *)
-Definition is_prompt m delay := exists seat, let b := broker_in (topic_list m) seat in
-  0 <= seat < Turn.seats (topic_list m) /\ has_tried (send_at m) b = false /\ working_delay m (brokers (noted m) b) = Some delay /\
+Definition is_prompt m delay := exists slot, let b := broker_in (topic_list m) slot in
+  0 <= slot < Rotation.slots (topic_list m) /\ has_tried (send_at m) b = false /\ working_delay m (brokers (ghost m) b) = Some delay /\
     delay <= about_as_fast m.
 
-(* `every_broker` holds if the test holds at each seat. *)
+(* `every_broker` holds if the test holds at each slot. *)
 Lemma every_broker_true m test :
-  (forall seat, 0 <= seat < Turn.seats (topic_list m) -> test (broker_in (topic_list m) seat) = true) -> every_broker m test = true.
+  (forall slot, 0 <= slot < Rotation.slots (topic_list m) -> test (broker_in (topic_list m) slot) = true) -> every_broker m test = true.
 Proof. apply all_true. Qed.
 
 (* `for_fast_brokers` holds if the test holds for the delay of each prompt broker. *)
 Lemma for_fast_brokers_true m test : (forall delay, is_prompt m delay -> test delay = true) -> for_fast_brokers m test = true.
 Proof.
-  intros All. apply every_broker_true. intros seat S. unfold if_working.
+  intros All. apply every_broker_true. intros slot S. unfold if_working.
   destruct (has_tried _ _) eqn:?, (working_delay _ _) as [delay|] eqn:?; auto.
-  destruct (delay <=? _) eqn:?; auto. apply All. exists seat. cbv zeta. splits; auto; lia.
+  destruct (delay <=? _) eqn:?; auto. apply All. exists slot. cbv zeta. splits; auto; lia.
 Qed.
 
-Lemma none_is_slower m seat : let b := broker_in (topic_list m) seat in
-  0 <= seat < Turn.seats (topic_list m) -> has_tried (send_at m) b = false -> store_time m (brokers (noted m) b) <= slowest_other m.
+Lemma none_is_slower m slot : let b := broker_in (topic_list m) slot in
+  0 <= slot < Rotation.slots (topic_list m) -> has_tried (send_at m) b = false -> store_time m (brokers (ghost m) b) <= slowest_other m.
 Proof.
-  intros b S Untried. apply (loop_rule (fun n slowest => seat < n -> store_time m (brokers (noted m) b) <= slowest)); try lia.
-  intros n slowest _ Before. cbv zeta. destruct (Z.eq_dec n seat) as [->|]; [fold b; rewrite Untried; lia|arithmetic].
+  intros b S Untried. apply (loop_rule (fun n slowest => slot < n -> store_time m (brokers (ghost m) b) <= slowest)); try lia.
+  intros n slowest _ Before. cbv zeta. destruct (Z.eq_dec n slot) as [->|]; [fold b; rewrite Untried; lia|arithmetic].
 Qed.
 
 (* What the send needs to know about the chosen broker b and its fault item, compared with the untried brokers.
    `tried` is the number of the send's last attempt at b, or 0. *)
-Definition suits m (item : FaultItem.t) b tried :=
+Definition selection_post m (item : FaultItem.t) b tried :=
   0 <= tried /\ (tried >? 0) = has_tried (send_at m) b /\ (has_untried_broker m = true -> tried = 0) /\
   (tried = 0 -> others_are_new m = true ->
      FaultItem.last item = R.none /\ FaultItem.attempted_at item = -1 /\ FaultItem.silent_since item = -1) /\
   (tried = 0 -> others_are_fresh m = true ->
      FaultItem.attempted_at item <> -1 /\ busy_lately item (now m) = false /\
      now m - FaultItem.attempted_at item < 2 * attempt_timeout_of (request (send_at m))) /\
-  (tried = 0 -> others_store m = true -> R.stored <= FaultItem.last item <= R.unsafe /\ expected item (now m) <= slowest_other m) /\
+  (tried = 0 -> others_store m = true -> R.stored <= FaultItem.last item <= R.not_durable /\ expected item (now m) <= slowest_other m) /\
   forall delay, is_prompt m delay -> 0 < count (log (send_at m)) -> FaultItem.last item = R.stored /\
     expected item (now m) <= 2 * delay + tolerance m.
 
 (* No queue has been passed over so often that the cursor cannot reach it in time.
    And a queue that has waited since the first attempt at another queue comes before that queue. *)
-Definition is_due (turn : Turn.t) (passed : reason -> Z -> Z) cursor :=
+Definition is_due (rotation : Rotation.t) (passed : reason -> Z -> Z) cursor :=
   -2147483648 <= cursor < i32_end /\
-  let ahead := steps (Turn.size turn) (value (place_of cursor (Turn.size turn))) in
-  forall why q, 0 <= q < Turn.size turn ->
-    passed why q + ahead q < Turn.size turn /\
-    forall other, why = AsFastAfter other -> 0 <= other < Turn.size turn -> passed why q <> 0 ->
+  let ahead := steps (Rotation.size rotation) (value (position_of cursor (Rotation.size rotation))) in
+  forall why q, 0 <= q < Rotation.size rotation ->
+    passed why q + ahead q < Rotation.size rotation /\
+    forall other, why = AsFastAfter other -> 0 <= other < Rotation.size rotation -> passed why q <> 0 ->
       ahead q < ahead other.
 
 Section AtASelection.
 Set Default Proof Using "All".
 Context {rested : Z}.
-Variables (brokers_ : Z) (m : moment) (items : array FaultItem.t) (marks : array Mark.t).
-Notation view := (view_at rested m items marks).
-Notation turn := (topic_list m).
-Notation known b := (brokers (noted m) b).
+Variables (brokers_ : Z) (m : transition) (items : array FaultItem.t) (broker_attempts : array BrokerAttempts.t).
+Notation view := (view_at rested m items broker_attempts).
+Notation rotation := (topic_list m).
+Notation known b := (brokers (ghost m) b).
 Notation T := (threshold view).
-Notation is_seat s := (0 <= s < Turn.seats turn).
+Notation is_slot s := (0 <= s < Rotation.slots rotation).
 
-(* The view of the selection is valid, and its fault items and marks agree with the observer's notes. *)
+(* The view of the selection is valid, and its fault items and BrokerAttempts agree with the ghost state. *)
 Record sees : Prop := {
   is_view : view_ok brokers_ view;
-  sees_items : forall b, item_ok (selections (noted m)) (get items b) (known b);
-  sees_marks : forall b, (Mark.tried (get marks b) >? 0) = has_tried (send_at m) b /\
-    (Mark.excluded (get marks b) = true -> has_tried (send_at m) b = true) }.
+  sees_items : forall b, item_ok (selections (ghost m)) (get items b) (known b);
+  sees_marks : forall b, (BrokerAttempts.tried (get broker_attempts b) >? 0) = has_tried (send_at m) b /\
+    (BrokerAttempts.excluded (get broker_attempts b) = true -> has_tried (send_at m) b = true) }.
 Hypothesis Sees : sees.
 Let Ok := is_view Sees.
 
@@ -76,58 +76,58 @@ Ltac know b :=
   destruct (sees_items Sees b) as (Range & (Tried & After & Asked & BusyAt) & Failing & Declines & Last & Both); unfold in_range in Range;
   assert (silence_of (known b) (now m) = silence_in (get items b) (now m)) as Silent by (now rewrite <- Asked).
 
-Lemma untried b : has_tried (send_at m) b = false -> Mark.tried (get marks b) = 0 /\ Mark.excluded (get marks b) = false.
+Lemma untried b : has_tried (send_at m) b = false -> BrokerAttempts.tried (get broker_attempts b) = 0 /\ BrokerAttempts.excluded (get broker_attempts b) = false.
 Proof. pose proof (sees_marks Sees b). pose proof (proj1 (has_marks _ _ Ok b)). cbn in *. lia. Qed.
 Lemma first_has_tried_none b : is_first m = true -> has_tried (send_at m) b = false.
 Proof. cbn. intros. apply any_false. lia. Qed.
-Lemma queue_of seat : is_seat seat -> exists q, 0 <= q < Turn.size turn /\ broker_of turn q = broker_in turn seat.
+Lemma queue_of slot : is_slot slot -> exists q, 0 <= q < Rotation.size rotation /\ broker_of rotation q = broker_in rotation slot.
 Proof.
-  intros S. pose proof (of_seat (has_turn _ _ Ok) seat S). destruct (of_queue (has_turn _ _ Ok) seat 0 S ltac:(lia)) as (P & Seat & _).
-  eexists. split; [exact P|]. unfold broker_of. cbn in *. now rewrite Seat.
+  intros S. pose proof (of_slot (has_turn _ _ Ok) slot S). destruct (of_queue (has_turn _ _ Ok) slot 0 S ltac:(lia)) as (P & Slot & _).
+  eexists. split; [exact P|]. unfold broker_of. cbn in *. now rewrite Slot.
 Qed.
 
 (* A list that is not empty has a broker that is not isolated. *)
-Lemma one_is_not_isolated : 0 < Turn.seats turn -> exists seat, is_seat seat /\ isolated_in view (broker_in turn seat) = false.
+Lemma one_is_not_isolated : 0 < Rotation.slots rotation -> exists slot, is_slot slot /\ isolated_in view (broker_in rotation slot) = false.
 Proof.
-  intros Seats. pose proof (has_ranges _ _ Ok) as (_ & _ & _ & _ & Tolerance).
+  intros Slots. pose proof (has_ranges _ _ Ok) as (_ & _ & _ & _ & Tolerance).
   destruct (threshold_spec _ _ Ok) as (_ & _ & [None|(s & S & Equal)]).
   - exists 0. split; [lia|]. apply (cheap_is_not_isolated _ _ Ok). now left.
   - exists s. split; [exact S|]. apply (cheap_is_not_isolated _ _ Ok). unfold threshold. rewrite Equal.
-    pose proof (proj2 (seat_threshold_spec _ _ Ok s)) as Compared. know (broker_in turn s). unfold seat_threshold, broker_in in *.
+    pose proof (proj2 (slot_threshold_spec _ _ Ok s)) as Compared. know (broker_in rotation s). unfold slot_threshold, broker_in in *.
     cbn in Compared, Tolerance |- *. clear - Compared Range Tolerance. lia.
 Qed.
 
 (* A broker that is known to work limits the threshold to twice its delay plus the tolerance. *)
-Lemma working_is_a_baseline seat delay : is_seat seat -> working_delay m (known (broker_in turn seat)) = Some delay ->
-  let i := get items (broker_in turn seat) in T <= 2 * delay + tolerance m /\ T <> time_end /\ FaultItem.last i = R.stored /\
+Lemma working_is_a_baseline slot delay : is_slot slot -> working_delay m (known (broker_in rotation slot)) = Some delay ->
+  let i := get items (broker_in rotation slot) in T <= 2 * delay + tolerance m /\ T <> time_end /\ FaultItem.last i = R.stored /\
     expected i (now m) <= delay.
 Proof.
-  intros S. destruct (threshold_spec _ _ Ok) as (_ & Below & _). specialize (Below seat S).
-  pose proof (proj2 (seat_threshold_spec _ _ Ok seat)) as Compared.
-  know (broker_in turn seat). unfold working_delay. rewrite Silent. destruct (last _); try discriminate.
+  intros S. destruct (threshold_spec _ _ Ok) as (_ & Below & _). specialize (Below slot S).
+  pose proof (proj2 (slot_threshold_spec _ _ Ok slot)) as Compared.
+  know (broker_in rotation slot). unfold working_delay. rewrite Silent. destruct (last _); try discriminate.
   destruct (_ || _) eqn:Works in |- *; [discriminate|].
-  intros [= <-]. unfold threshold, seat_threshold, broker_in in *. cbn in Below, Compared, Last, Works |- *. clear Both Failing. lia.
+  intros [= <-]. unfold threshold, slot_threshold, broker_in in *. cbn in Below, Compared, Last, Works |- *. clear Both Failing. lia.
 Qed.
 
 (* The bound for about as fast lies between the tolerance and the threshold. *)
 Lemma about_as_fast_is_below : tolerance m <= about_as_fast m <= T.
 Proof.
-  pose (is_slower f s := let i := get items (broker_in turn s) in failing (FaultItem.last i) = true \/ f <= expected i (now m)).
-  assert (0 <= fastest m <= 1000000 /\ forall s, is_seat s -> is_slower (fastest m) s) as [Fastest Lowest].
-  { pose proof (sizes (has_turn _ _ Ok)) as (Seats & _). unfold fastest.
-    apply (loop_rule (fun n f => 0 <= f <= 1000000 /\ forall s, 0 <= s < n -> is_slower f s)); [apply Seats|split; [lia|intros; lia]|].
-    intros n f _ [F Lowest]. know (broker_in turn n). unfold least_time. rewrite Silent. split; [lia|]. intros s S.
+  pose (is_slower f s := let i := get items (broker_in rotation s) in failing (FaultItem.last i) = true \/ f <= expected i (now m)).
+  assert (0 <= fastest m <= 1000000 /\ forall s, is_slot s -> is_slower (fastest m) s) as [Fastest Lowest].
+  { pose proof (sizes (has_turn _ _ Ok)) as (Slots & _). unfold fastest.
+    apply (loop_rule (fun n f => 0 <= f <= 1000000 /\ forall s, 0 <= s < n -> is_slower f s)); [apply Slots|split; [lia|intros; lia]|].
+    intros n f _ [F Lowest]. know (broker_in rotation n). unfold least_time. rewrite Silent. split; [lia|]. intros s S.
     destruct (Z.eq_dec s n) as [->|]; [|specialize (Lowest s ltac:(lia))]; unfold is_slower in *; cbv zeta in *; [|lia].
     clear - Last Both Range. unfold has_failed. destruct (last _); try destruct (before _); cbn in Last, Both; lia. }
   unfold is_slower in Lowest.
   pose proof (has_ranges _ _ Ok) as (_ & _ & _ & _ & Tolerance). cbn in Tolerance. unfold about_as_fast, threshold.
   destruct (threshold_spec _ _ Ok) as (_ & _ & [->|(s & S & ->)]); [lia|]. specialize (Lowest s S).
-  pose proof (proj2 (seat_threshold_spec _ _ Ok s)) as Compared.
-  unfold seat_threshold, broker_in in *. cbn in Lowest, Compared |- *. lia.
+  pose proof (proj2 (slot_threshold_spec _ _ Ok s)) as Compared.
+  unfold slot_threshold, broker_in in *. cbn in Lowest, Compared |- *. lia.
 Qed.
 
-(* A broker with a right to its share is not isolated. *)
-Lemma right_is_not_isolated why b : has_right m why (known b) = true -> isolated_in view b = false.
+(* A broker that is entitled to its share is not isolated. *)
+Lemma entitled_is_not_isolated why b : is_entitled m why (known b) = true -> isolated_in view b = false.
 Proof.
   pose proof about_as_fast_is_below as Below. know b. pose proof (has_ranges _ _ Ok) as (_ & _ & _ & _ & Tolerance). cbn in Tolerance.
   assert (forall bound, bound <= T -> 0 <= bound -> was_within m bound (known b) (last (known b)) = true ->
@@ -136,7 +136,7 @@ Proof.
     clear Failing Declines Both.
     destruct (last _); cbn in Last; lia. }
   pose proof (Latest (tolerance m) ltac:(lia) ltac:(lia)) as Prompt. specialize (Latest (about_as_fast m) ltac:(lia) ltac:(lia)).
-  destruct why; cbn [has_right]; rewrite ?orb_true_iff, ?andb_true_iff; [intros [Gap|[]]|intros []|intros [[]|Before]|intros []]; auto;
+  destruct why; cbn [is_entitled]; rewrite ?orb_true_iff, ?andb_true_iff; [intros [Gap|[]]|intros []|intros [[]|Before]|intros []]; auto;
     clear Latest Prompt Failing Declines.
   - destruct (isolated_spec _ _ Ok b) as (_ & d & (D & _) & Isolated). unfold isolated_in. fold T. rewrite Isolated.
     unfold has_gap in Gap. cbn in *.
@@ -146,11 +146,11 @@ Proof.
 Qed.
 
 (* A broker that is not isolated has had the gap that `avoidance` demands. *)
-Lemma has_gaps b seat : is_seat seat -> isolated_in view b = false ->
-  if_working m (broker_in turn seat) (fun delay => has_gap_against m delay (known b)) = true.
+Lemma has_gaps b slot : is_slot slot -> isolated_in view b = false ->
+  if_working m (broker_in rotation slot) (fun delay => has_gap_against m delay (known b)) = true.
 Proof.
   intros S. unfold if_working. destruct (working_delay _ _) as [delay|] eqn:Works; [|auto].
-  destruct (working_is_a_baseline seat delay S Works) as (Low & Exists & _).
+  destruct (working_is_a_baseline slot delay S Works) as (Low & Exists & _).
   destruct (isolated_spec _ _ Ok b) as (_ & d & (D & _ & Half & Two & Grows) & Isolated). unfold isolated_in. fold T. rewrite Isolated.
   clear Isolated Works.
   know b. specialize (Half Exists). specialize (Two Exists). cbn in Half, Two.
@@ -161,7 +161,7 @@ Proof.
   assert (has_failed (known b) = true -> short_gap <= d) as One by (clear - Half Failed Failing; lia).
   assert (Z.max 500 (5 * (2 * delay + tolerance m)) <= lateness m (known b) -> long_gap <= d) as Other by (clear - Two Late Low; lia).
   assert (has_failed (known b) = false -> 0 < lateness m (known b) ->
-          FaultItem.last (get items b) <> R.refused \/ FaultItem.silent_since (get items b) <> -1) as NoRefusal.
+          FaultItem.last (get items b) <> R.connect_refused \/ FaultItem.silent_since (get items b) <> -1) as NoRefusal.
   { unfold lateness, has_failed. rewrite Silent. unfold silent_for. clear - Last Both.
     destruct (last _); try destruct (before _); cbn in Last, Both; arithmetic. }
   assert (has_failed (known b) = false -> 4 * (2 * delay + tolerance m) <= lateness m (known b) ->
@@ -174,11 +174,11 @@ Proof.
 Qed.
 
 (* While some broker may work, a failed or busy broker that is not isolated has had no attempt for 500 ms. *)
-Lemma has_short_gap b seat : is_seat seat -> isolated_in view b = false ->
-  may_work (known (broker_in turn seat)) = true -> stores_nothing (known b) = true -> has_gap m (known b) short_gap 0 = true.
+Lemma has_short_gap b slot : is_slot slot -> isolated_in view b = false ->
+  may_work (known (broker_in rotation slot)) = true -> stores_nothing (known b) = true -> has_gap m (known b) short_gap 0 = true.
 Proof.
   intros S Free Works Nothing. assert (T <> time_end) as Exists.
-  { apply (threshold_exists _ _ Ok seat S). know (broker_in turn seat). revert Works. unfold may_work, has_stored, has_no_result, broker_in in *.
+  { apply (threshold_exists _ _ Ok slot S). know (broker_in rotation slot). revert Works. unfold may_work, has_stored, has_no_result, broker_in in *.
     clear - Last Declines. destruct (last _); cbn in *; lia. }
   destruct (isolated_spec _ _ Ok b) as (_ & d & (D & _ & Half & _) & Isolated). unfold isolated_in in Free. fold T in Free.
   rewrite Isolated in Free. clear Isolated Works. know b. assert (short_gap <= d) as Long.
@@ -189,31 +189,31 @@ Qed.
 
 Variables (cursor : Z) (choice : Choice.t).
 Hypothesis Chosen : is_choice view cursor choice.
-Notation place := (Choice.place choice).
-Notation chosen := (broker_of turn place).
+Notation position := (Choice.position choice).
+Notation chosen := (broker_of rotation position).
 
 (* The selection chooses nothing only if the send has tried each broker. *)
-Lemma no_choice : place = 4294967295 -> has_untried_broker m = false.
+Lemma no_choice : position = 4294967295 -> has_untried_broker m = false.
 Proof.
   intros Nowhere. pose proof (sizes (has_turn _ _ Ok)). destruct Chosen as [[_ None]|[? _]]; [|lia].
   apply any_false. intros s S. destruct (has_tried _ _) eqn:Tried; [reflexivity|]. destruct (None s). split; [exact S|now apply untried].
 Qed.
 
-Hypothesis Found : place <> 4294967295.
+Hypothesis Found : position <> 4294967295.
 
-(* The chosen place, the next cursor and the chosen broker are in range. *)
-Lemma choice_exists : 0 <= place < Turn.size turn /\ 0 <= Choice.next_cursor choice < Turn.size turn /\ 0 <= chosen < brokers_.
+(* The chosen position, the next cursor and the chosen broker are in range. *)
+Lemma choice_exists : 0 <= position < Rotation.size rotation /\ 0 <= Choice.next_cursor choice < Rotation.size rotation /\ 0 <= chosen < brokers_.
 Proof.
   destruct Chosen as [[? _]|(P & Next & _)]; [tauto|]. destruct (of_place (has_turn _ _ Ok) _ P) as (S & _).
-  pose proof (of_seat (has_turn _ _ Ok) _ S). tauto.
+  pose proof (of_slot (has_turn _ _ Ok) _ S). tauto.
 Qed.
 
 (* If a broker is untried, so is the chosen one. If this broker is not isolated either, the chosen one is no worse. *)
-Lemma beats seat : is_seat seat -> let b := broker_in turn seat in has_tried (send_at m) b = false ->
-  Mark.tried (get marks chosen) = 0 /\
+Lemma beats slot : is_slot slot -> let b := broker_in rotation slot in has_tried (send_at m) b = false ->
+  BrokerAttempts.tried (get broker_attempts chosen) = 0 /\
   (isolated_in view b = false -> isolated_in view chosen = false /\ (0 < count (log (send_at m)) -> works view b -> works view chosen)).
 Proof.
-  intros S b Untried. destruct (queue_of seat S) as (q & Q & Owner). destruct Chosen as [[? _]|(_ & _ & All)]; [tauto|].
+  intros S b Untried. destruct (queue_of slot S) as (q & Q & Owner). destruct Chosen as [[? _]|(_ & _ & All)]; [tauto|].
   specialize (All q Q).
   cbn in All. rewrite Owner in All. destruct (untried b Untried) as [Tried Excluded]. destruct (All Excluded Tried) as [? Best].
   split; [assumption|].
@@ -221,40 +221,40 @@ Proof.
 Qed.
 
 (* The chosen broker and its fault item are as the send needs them. *)
-Lemma choice_suits : suits m (get items chosen) chosen (Mark.tried (get marks chosen)).
+Lemma choice_meets_post : selection_post m (get items chosen) chosen (BrokerAttempts.tried (get broker_attempts chosen)).
 Proof.
   split; [apply (has_marks _ _ Ok)|]. split; [apply (sees_marks Sees)|]. split; [|split; [|split; [|split]]].
-  - intros (seat & S & Untried%negb_true_iff)%any_true. now apply (beats seat).
+  - intros (slot & S & Untried%negb_true_iff)%any_true. now apply (beats slot).
   - intros Untried New. destruct (of_place (has_turn _ _ Ok) _ (proj1 choice_exists)) as (S & _).
     apply (proj1 (all_true _ _)) with (2 := S) in New. change (has_tried (send_at m) chosen || is_new (known chosen) = true) in New.
-    rewrite <- (proj1 (sees_marks Sees chosen)), Untried in New. know (broker_of turn place). unfold is_new in New.
+    rewrite <- (proj1 (sees_marks Sees chosen)), Untried in New. know (broker_of rotation position). unfold is_new in New.
     destruct (last _); try discriminate. cbn in Last, New. clear - Last New Tried Asked. lia.
   - intros Untried Fresh. destruct (of_place (has_turn _ _ Ok) _ (proj1 choice_exists)) as (S & _).
     apply (proj1 (all_true _ _)) with (2 := S) in Fresh.
     change (has_tried (send_at m) chosen || is_fresh m (known chosen) = true) in Fresh.
-    rewrite <- (proj1 (sees_marks Sees chosen)), Untried in Fresh. know (broker_of turn place).
+    rewrite <- (proj1 (sees_marks Sees chosen)), Untried in Fresh. know (broker_of rotation position).
     unfold is_fresh, was_busy_at, never in Fresh. clear - Fresh Tried BusyAt. lia.
   - intros Untried Store. destruct (of_place (has_turn _ _ Ok) _ (proj1 choice_exists)) as (S & _).
     assert (has_tried (send_at m) chosen = false) as New by (now rewrite <- (proj1 (sees_marks Sees chosen)), Untried).
     apply (proj1 (all_true _ _)) with (2 := S) in Store. change (has_tried (send_at m) chosen || has_stored (known chosen) = true) in Store.
     assert (store_time m (known chosen) <= slowest_other m) as Slowest by exact (none_is_slower m _ S New).
-    know (broker_of turn place). rewrite New in Store. unfold store_time, has_stored in *. rewrite Silent in Slowest.
+    know (broker_of rotation position). rewrite New in Store. unfold store_time, has_stored in *. rewrite Silent in Slowest.
     clear - Store Slowest Last. destruct (last _); cbn in Last; lia.
-  - intros delay (seat & S & Untried & Works & Fast) Retry.
-    destruct (working_is_a_baseline seat delay S Works) as (Low & _ & Stored & Expected).
-    pose proof about_as_fast_is_below. pose proof (has_items _ _ Ok (broker_in turn seat)) as (Cost & _). cbn in Cost.
-    destruct (proj2 (beats seat S Untried)) as [_ Good]; [apply (cheap_is_not_isolated _ _ Ok); cbn; lia|].
+  - intros delay (slot & S & Untried & Works & Fast) Retry.
+    destruct (working_is_a_baseline slot delay S Works) as (Low & _ & Stored & Expected).
+    pose proof about_as_fast_is_below. pose proof (has_items _ _ Ok (broker_in rotation slot)) as (Cost & _). cbn in Cost.
+    destruct (proj2 (beats slot S Untried)) as [_ Good]; [apply (cheap_is_not_isolated _ _ Ok); cbn; lia|].
     destruct (Good Retry) as [? IsFast]; [split; cbn; lia|]. cbn in IsFast. split; [assumption|lia].
 Qed.
 
-Hypothesis Uses : chooses m = true /\ queue m = Queue.make chosen place /\ isolated m = isolated_in view.
+Hypothesis Uses : chooses m = true /\ queue m = Queue.make chosen position /\ isolated m = isolated_in view.
 
 (* A first attempt never goes to an isolated broker. *)
 Lemma first_is_not_isolated : is_first m = true -> isolated_in view chosen = false.
 Proof.
-  intros First. destruct (of_place (has_turn _ _ Ok) _ (proj1 choice_exists)) as (Seats & _).
-  destruct one_is_not_isolated as (seat & S & Free); [cbn in Seats; lia|].
-  now apply (beats seat S (first_has_tried_none _ First)).
+  intros First. destruct (of_place (has_turn _ _ Ok) _ (proj1 choice_exists)) as (Slots & _).
+  destruct one_is_not_isolated as (slot & S & Free); [cbn in Slots; lia|].
+  now apply (beats slot S (first_has_tried_none _ First)).
 Qed.
 
 (* The choice has the properties 1 and 2, and the chosen queue exists. *)
@@ -265,45 +265,45 @@ Proof.
   unfold isolated_broker_is_never_chosen, avoidance, failed_broker_is_skipped, chosen_queue_exists. rewrite Chooses, Queue, Isolated.
   cbn [Queue.broker Queue.id andb negb orb]. splits.
   - destruct (isolated_in view chosen) eqn:Bad; [|reflexivity]. destruct (is_first m); [now specialize (First eq_refl)|].
-    apply every_broker_true. intros seat S.
-    destruct (has_tried _ _) eqn:Untried; [reflexivity|]. destruct (isolated_in view (broker_in turn seat)) eqn:Free; [reflexivity|].
-    destruct (proj2 (beats seat S Untried) Free). congruence.
-  - destruct (is_first m); [|reflexivity]. apply every_broker_true. intros seat S. apply has_gaps; auto.
-  - destruct (is_first m); [|reflexivity]. apply every_broker_true. intros seat S.
-    pose proof (has_short_gap chosen seat S (First eq_refl)) as Gap. clear - Gap. lia.
+    apply every_broker_true. intros slot S.
+    destruct (has_tried _ _) eqn:Untried; [reflexivity|]. destruct (isolated_in view (broker_in rotation slot)) eqn:Free; [reflexivity|].
+    destruct (proj2 (beats slot S Untried) Free). congruence.
+  - destruct (is_first m); [|reflexivity]. apply every_broker_true. intros slot S. apply has_gaps; auto.
+  - destruct (is_first m); [|reflexivity]. apply every_broker_true. intros slot S.
+    pose proof (has_short_gap chosen slot S (First eq_refl)) as Gap. clear - Gap. lia.
   - pose proof choice_exists. unfold queues. lia.
 Qed.
 
-(* The cursor passes no queue that has a right to its share, and a first attempt leaves its own queue last. *)
+(* The cursor passes no queue that is entitled to its share, and a first attempt leaves its own queue last. *)
 Lemma cursor_comes_nearer why q :
-  0 <= q < Turn.size turn -> q <> place ->
-  has_tried (send_at m) (broker_of turn q) = false ->
-  has_right m why (known (broker_of turn q)) = true ->
+  0 <= q < Rotation.size rotation -> q <> position ->
+  has_tried (send_at m) (broker_of rotation q) = false ->
+  is_entitled m why (known (broker_of rotation q)) = true ->
   let is_retry := count (log (send_at m)) >? 0 in
-  let ahead := steps (Turn.size turn) (Choice.next_cursor choice) in
-  ahead q + (if is_retry then 0 else 1) <= steps (Turn.size turn) cursor q /\
-  (is_retry = false -> ahead place = Turn.size turn - 1).
+  let ahead := steps (Rotation.size rotation) (Choice.next_cursor choice) in
+  ahead q + (if is_retry then 0 else 1) <= steps (Rotation.size rotation) cursor q /\
+  (is_retry = false -> ahead position = Rotation.size rotation - 1).
 Proof.
   intros Q Other Untried Right. destruct (untried _ Untried) as [Tried Excluded].
   destruct Chosen as [[? _]|(_ & _ & All)]; [tauto|].
-  destruct (proj2 (All q Q Excluded Tried) (right_is_not_isolated _ _ Right)) as (_ & _ & Nearer & Last).
+  destruct (proj2 (All q Q Excluded Tried) (entitled_is_not_isolated _ _ Right)) as (_ & _ & Nearer & Last).
   split; [exact (Nearer Other)|exact Last].
 Qed.
 
 (* After the choice, each queue is still reached in time and in order. *)
-Lemma choice_keeps_turns stored :
+Lemma choice_keeps_shares stored :
   0 <= count (log (send_at m)) ->
-  cursor = value (place_of stored (Turn.size turn)) ->
-  is_due turn (passed_over m) stored ->
-  is_due turn (passed_over_now m) (Choice.next_cursor choice) /\ no_double_share m = true.
+  cursor = value (position_of stored (Rotation.size rotation)) ->
+  is_due rotation (passed_over m) stored ->
+  is_due rotation (passed_over_now m) (Choice.next_cursor choice) /\ no_double_share m = true.
 Proof.
   intros Count Cursor [Stored Due]. destruct Uses as (Chooses & Queue & _).
   destruct choice_exists as (Place & Next & _). cbv zeta in Due. rewrite <- Cursor in Due.
   pose proof (sizes (has_turn _ _ Ok)) as (_ & Size & _). cbn in Size, Count.
-  destruct (place_of_spec stored (Turn.size turn)) as (_ & From & _); [lia..|]. rewrite <- Cursor in From.
+  destruct (position_of_spec stored (Rotation.size rotation)) as (_ & From & _); [lia..|]. rewrite <- Cursor in From.
   split; [split; [lia|]|].
   - cbv zeta. intros why q Q. destruct (Due why q Q) as [InTime InOrder]. clear Due.
-    destruct (place_of_spec (Choice.next_cursor choice) (Turn.size turn)) as (_ & _ & ->); try lia.
+    destruct (position_of_spec (Choice.next_cursor choice) (Rotation.size rotation)) as (_ & _ & ->); try lia.
     unfold passed_over_now. rewrite Chooses, Queue. cbn [negb Queue.id].
     destruct (_ || _) eqn:Owes; [clear - Q Next; split; [unfold steps; arithmetic|easy]|].
     rewrite !orb_false_iff, negb_false_iff in Owes. destruct Owes as [[Other%Z.eqb_neq Untried] Right].
@@ -316,10 +316,10 @@ Proof.
       destruct (_ && _) eqn:First; [clear InOrder Nearer|clear Last]; unfold steps in *; arithmetic.
   - unfold no_double_share. rewrite Chooses, Queue. cbn [andb Queue.id].
     destruct (is_first m) eqn:First; [|reflexivity]. apply all_true. intros q Q.
-    destruct (Z.eqb_spec q place) as [|Other]; [reflexivity|].
-    destruct (has_right _ _ _) eqn:Right; [|reflexivity].
+    destruct (Z.eqb_spec q position) as [|Other]; [reflexivity|].
+    destruct (is_entitled _ _ _) eqn:Right; [|reflexivity].
     destruct (cursor_comes_nearer AsFast q Q Other (first_has_tried_none _ First) Right) as [Nearer Last].
-    pose proof (proj2 (Due (AsFastAfter place) q Q) place eq_refl Place) as InOrder.
+    pose proof (proj2 (Due (AsFastAfter position) q Q) position eq_refl Place) as InOrder.
     unfold queues in Q. cbn in First, Nearer, Last |- *.
     clear - Nearer Last InOrder First Q Next Place From. unfold steps in *. arithmetic.
 Qed.

@@ -1,12 +1,12 @@
-// Injects the rules of wrong_rules.json in a copy of the library, each with a switch.
+// Injects the mutants of mutants.json in a copy of the library, each with a switch.
 // usage: sidestep_inject LIST SOURCE TARGET
 //
-// SOURCE is the folder src/sidestep. The members of a wrong rule are:
+// SOURCE is the folder src/sidestep. The members of a mutant are:
 // - `file`, `old`, `new`: in this file of src/sidestep/core/strict, the expression `new` replaces
 // `old`
 // - `followed_by`: the text after `old`, if the file has `old` more than once
-// - `property`: the property that the wrong rule breaks
-// - `refuted`: Coq shows that the theorem of this property is false for the wrong rule
+// - `property`: the property that the mutant breaks
+// - `refuted`: Coq shows that the theorem of this property is false for the mutant
 #include <algorithm>
 #include <filesystem>
 #include <iostream>
@@ -34,20 +34,20 @@ struct ChangedFile {
   std::vector<Insertion> insertions;
 };
 
-std::string member(const boost::json::value& rule, std::string_view name) {
-  const boost::json::value* found = rule.as_object().if_contains(name);
+std::string member(const boost::json::value& mutant, std::string_view name) {
+  const boost::json::value* found = mutant.as_object().if_contains(name);
   return found == nullptr ? "" : std::string(found->as_string());
 }
 
-void add_switch(ChangedFile& file, const boost::json::value& rule, int number) {
-  const std::string old = member(rule, "old"), wanted = old + member(rule, "followed_by");
+void add_switch(ChangedFile& file, const boost::json::value& mutant, int number) {
+  const std::string old = member(mutant, "old"), wanted = old + member(mutant, "followed_by");
   const std::size_t begin = file.text.find(wanted);
   if (begin == std::string::npos || begin != file.text.rfind(wanted)) {
-    throw std::runtime_error(member(rule, "file") + " must have the text of the wrong rule " +
-                             member(rule, "name") + " exactly once; adapt its `old` and `new`");
+    throw std::runtime_error(member(mutant, "file") + " must have the text of the mutant " +
+                             member(mutant, "name") + " exactly once; adapt its `old` and `new`");
   }
   const std::string opening =
-      "(wrong_rules::on(" + std::to_string(number) + ") ? (" + member(rule, "new") + ") : (";
+      "(mutants::on(" + std::to_string(number) + ") ? (" + member(mutant, "new") + ") : (";
   file.insertions.push_back({begin, old.size(), opening});
   file.insertions.push_back({begin + old.size(), std::string::npos, "))"});
 }
@@ -58,7 +58,7 @@ std::string with_switches(ChangedFile file) {
     return a.position != b.position ? a.position > b.position : a.opens < b.opens;
   });
   for (const Insertion& one : file.insertions) file.text.insert(one.position, one.text);
-  return "#include \"proptests/wrong_rules/switches.h\"\n" + file.text;
+  return "#include \"proptests/mutants/switches.h\"\n" + file.text;
 }
 
 void inject(const std::string& list, const std::string& source, const std::string& target) {
@@ -66,13 +66,13 @@ void inject(const std::string& list, const std::string& source, const std::strin
   std::filesystem::create_directories(target);
   std::filesystem::copy(source, target, copy_options::recursive | copy_options::overwrite_existing);
 
-  const boost::json::value rules = support::parse_document(support::read_file(list));
+  const boost::json::value mutants = support::parse_document(support::read_file(list));
   std::map<std::string, ChangedFile> files;
   int number = 0;
-  for (const boost::json::value& rule : rules.as_array()) {
-    const std::string path = "/core/strict/" + member(rule, "file");
+  for (const boost::json::value& mutant : mutants.as_array()) {
+    const std::string path = "/core/strict/" + member(mutant, "file");
     if (!files.contains(path)) files[path].text = support::read_file(source + path);
-    add_switch(files[path], rule, ++number);
+    add_switch(files[path], mutant, ++number);
   }
   for (const auto& [path, file] : files) support::write_file(target + path, with_switches(file));
   support::write_file(target + "/injected", "");

@@ -3,12 +3,12 @@
 
 #include <type_traits>
 
-namespace sidestep::wrong_rules {
+namespace sidestep::mutants {
 
-/// Whether the wrong rule with this number is active. The runner defines this function.
+/// Whether the mutant with this number is active. The runner defines this function.
 bool is_on(int number);
 
-/// In a constant expression, no wrong rule is active.
+/// In a constant expression, no mutant is active.
 constexpr bool on(int number) { return !std::is_constant_evaluated() && is_on(number); }
 
-}  // namespace sidestep::wrong_rules
+}  // namespace sidestep::mutants

@@ -1,4 +1,4 @@
-#include "proptests/wrong_rules/verdicts.h"
+#include "proptests/mutants/verdicts.h"
 
 #include <algorithm>
 #include <map>
@@ -7,7 +7,7 @@
 
 #include "core/common/send_events.h"
 
-namespace sidestep::wrong_rules {
+namespace sidestep::mutants {
 namespace {
 
 using namespace proptests;
@@ -17,7 +17,7 @@ using core::SendActionKind;
 int number_of(const std::string& name) { return name.at(0) - 'a'; }
 int topic_number(const std::string& name) { return name.at(0) - 'T'; }
 
-/// Turns events into the happenings of formal/strict/History.v.
+/// Turns events into the inputs of formal/strict/History.v.
 class VerdictPrinter {
  public:
   VerdictPrinter(const Settings& settings, std::ostream& out) : checked_{settings}, out_(out) {
@@ -68,11 +68,11 @@ class VerdictPrinter {
     print_list(event.topic);
   }
 
-  void take(const LookedUp& event) {
+  void take(const RouteQueried& event) {
     if (!sends_.contains(event.slot)) return;
     const bool has_queues = !lists_[sends_[event.slot].request.topic].empty();
     print_event(event.slot, event.failure ? core::send_route_query_failed(*event.failure)
-                                          : core::send_looked_up(has_queues));
+                                          : core::send_route_query_succeeded(has_queues));
   }
 
   void take(const Begin& begin) {
@@ -80,9 +80,9 @@ class VerdictPrinter {
     sends_[begin.slot] = {++latest_id_, begin};
     const MessageQueue named = begin.queue.value_or(MessageQueue{"a", 0});
     print("request", begin.oneway ? Mode::oneway : Mode::sync, begin.timeout, begin.retries,
-          begin.retry_not_ok, begin.cap, begin.queue.has_value(), number_of(named.broker_name),
-          named.queue_id, lists_[begin.topic].empty() ? Cached::empty : Cached::queues,
-          begin.retry_until_timeout);
+          begin.retry_not_ok, begin.attempt_timeout, begin.queue.has_value(),
+          number_of(named.broker_name), named.queue_id,
+          lists_[begin.topic].empty() ? Cached::empty : Cached::queues, begin.retry_until_timeout);
     print_event(begin.slot, send_begin({}));
   }
 
@@ -93,12 +93,12 @@ class VerdictPrinter {
     out_ << '\n';
   }
 
-  /// Coq names a chosen queue by its place in the list.
+  /// Coq names a chosen queue by its position in the list.
   void print_attempt(const Begin& request, const Attempt& attempt) {
     const std::vector<MessageQueue>& list = lists_[request.topic];
-    const auto place = std::ranges::find(list, attempt.queue);
+    const auto position = std::ranges::find(list, attempt.queue);
     print("action", SendActionKind::attempt, attempt.limit, number_of(attempt.broker),
-          request.queue ? attempt.queue.queue_id : place - list.begin());
+          request.queue ? attempt.queue.queue_id : position - list.begin());
   }
 
   void print_event(std::int32_t slot, const core::SendEvent& event) {
@@ -111,7 +111,7 @@ class VerdictPrinter {
     else if (const auto* query = std::get_if<RouteQuery>(&outcome_.action))
       print("action", SendActionKind::route_query, query->limit, 0, 0);
     else if (const auto* end = std::get_if<Finished>(&outcome_.action))
-      print("action", SendActionKind::finish, 0, end->ending, end->code);
+      print("action", SendActionKind::finish, 0, end->outcome, end->code);
     else
       print("action", SendActionKind::ignore, 0, 0, 0);
     out_ << "isolated";
@@ -141,4 +141,4 @@ void print_verdicts(const History& history, std::ostream& out) {
   for (const Event& event : history.events) printer.step(event);
 }
 
-}  // namespace sidestep::wrong_rules
+}  // namespace sidestep::mutants

@@ -5,10 +5,10 @@
 
 #include "proptests/strict/checked_driver.h"
 
-namespace sidestep::wrong_rules {
+namespace sidestep::mutants {
 
 /// Runs the history of a scenario. Prints what happens, and which properties are broken
 /// so far. formal/strict/compare/verdicts.ml describes the lines.
 void print_verdicts(const proptests::History& history, std::ostream& out);
 
-}  // namespace sidestep::wrong_rules
+}  // namespace sidestep::mutants

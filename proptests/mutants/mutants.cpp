@@ -1,0 +1,107 @@
+// The properties alone must catch each mutant of mutants.json, in a fixed series of scenarios.
+//
+//   sidestep_mutants                  fails if they miss one
+//   sidestep_mutants --explain NAME   prints the shrunk counterexample of a mutant in words
+//   sidestep_mutants --history NAME   prints it for formal/strict/refute.py
+//   sidestep_mutants --verdicts       prints scenarios for formal/strict/compare/verdicts.ml
+#include <iostream>
+
+#include "proptests/mutants/switches.h"
+#include "proptests/mutants/verdicts.h"
+#include "proptests/strict/search.h"
+#include "support/files.h"
+#include "support/json_document.h"
+
+namespace {
+
+using namespace sidestep;
+using namespace sidestep::proptests;
+
+constexpr std::size_t kMaxScenarios = 10000;
+constexpr std::size_t kComparedScenarios = 100;  ///< for each mutant
+/// The functions of Coq are slow on long scenarios and long lists.
+constexpr ScenarioLimits kComparedLimits{
+    .events = 300, .brokers = 5, .queues = 20, .proved_caller_only = true};
+/// Coq replays the counterexamples.
+constexpr ScenarioLimits kSearchLimits{.proved_caller_only = true};
+
+int active_mutant = 0;  ///< the number of a mutant; 0: the original rule
+
+struct Mutant {
+  int number;
+  std::string name, property;
+};
+
+std::vector<Mutant> read_mutants() {
+  std::vector<Mutant> mutants;
+  const boost::json::value list = support::parse_document(support::read_file(MUTANTS));
+  for (int number = 0; const boost::json::value& mutant : list.as_array())
+    mutants.push_back({++number, std::string(mutant.at("name").as_string()),
+                       std::string(mutant.at("property").as_string())});
+  return mutants;
+}
+
+/// The first scenario that breaks the property with the mutant, but not without it.
+/// Leaves the mutant active.
+std::size_t first_scenario_against(const Mutant& mutant) {
+  const auto breaks = [&](int number, std::size_t k) {
+    active_mutant = number;
+    return finding_of(mutant.property, history_of(fixed_scenario(k).value(), kSearchLimits)).kind ==
+           Finding::broken;
+  };
+  for (std::size_t k = 0; k < kMaxScenarios; ++k) {
+    if (!breaks(mutant.number, k) || breaks(0, k)) continue;
+    active_mutant = mutant.number;
+    return k;
+  }
+  throw std::runtime_error("no scenario shows that " + mutant.name + " breaks " + mutant.property);
+}
+
+void print_counterexample(const std::string& name, bool in_words) {
+  const std::vector<Mutant> mutants = read_mutants();
+  const auto mutant = std::ranges::find(mutants, name, &Mutant::name);
+  if (mutant == mutants.end()) throw std::runtime_error(name + ": no such mutant in " MUTANTS);
+  const History history = counterexample(
+      mutant->property, fixed_scenario(first_scenario_against(*mutant)), kSearchLimits);
+  if (in_words)
+    std::cout << describe(mutant->property, history);
+  else
+    mutants::print_verdicts(history, std::cout);
+}
+
+/// The original rule breaks no property, so most scenarios run with a mutant.
+void print_all_verdicts() {
+  const int last_mutant = read_mutants().back().number;
+  std::size_t k = 0;
+  for (active_mutant = 0; active_mutant <= last_mutant; ++active_mutant) {
+    for (std::size_t i = 0; i < kComparedScenarios; ++i)
+      mutants::print_verdicts(history_of(fixed_scenario(k++).value(), kComparedLimits), std::cout);
+  }
+}
+
+void catch_mutants() {
+  for (const Mutant& mutant : read_mutants()) {
+    const std::size_t k = first_scenario_against(mutant);
+    std::cout << mutant.name << " breaks " << mutant.property << " in scenario " << k << std::endl;
+  }
+}
+
+}  // namespace
+
+bool mutants::is_on(int number) { return number == active_mutant; }
+
+int main(int argc, char** argv) try {
+  const std::string_view option = argc > 1 ? argv[1] : "";
+  if (argc == 1)
+    catch_mutants();
+  else if (argc == 2 && option == "--verdicts")
+    print_all_verdicts();
+  else if (argc == 3 && (option == "--explain" || option == "--history"))
+    print_counterexample(argv[2], option == "--explain");
+  else
+    throw std::runtime_error(
+        "usage: sidestep_mutants [--explain NAME | --history NAME | --verdicts]");
+} catch (const std::exception& error) {
+  std::cerr << error.what() << "\n";
+  return 1;
+}
