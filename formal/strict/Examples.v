@@ -1,62 +1,129 @@
-(* No theorem is empty. For each, a history meets its conditions, so that the property forbids some action at the last transition. *)
+(* No theorem is vacuous. For each, a history meets its conditions, so that the property forbids
+   some action at the last transition. *)
 From Sidestep Require Import Machine Source Producer Observer Properties History.
 
 (* The brokers a and b have one queue each. *)
 Notation a := 0. Notation b := 1.
-Definition two_brokers := Rotation.make (array_of (RotationEntry.make 0 0 0) [RotationEntry.make 1 0 1]) 2
-                                    (array_of (RotationBroker.make a 1 (array_of 0 [])) [RotationBroker.make b 1 (array_of 1 [])]) 2.
 
-Definition begins id time := Event id 0 time (value (send_begin (SendRequest.set_cached SendRequest.default Cached.queues))).
+(* Their rotation. *)
+Definition two_brokers :=
+  Rotation.make (array_of (RotationEntry.make 0 0 0) [RotationEntry.make 1 0 1]) 2
+    (array_of (RotationBroker.make a 1 (array_of 0 [])) [RotationBroker.make b 1 (array_of 1 [])])
+    2.
+
+(* A send with default options and cached queues begins. *)
+Definition begins id time :=
+  Event id 0 time (value (send_begin (SendRequest.set_cached SendRequest.default Cached.queues))).
+
+(* The transport reports on the send's last open attempt. *)
 Definition sees id time what code := Event id 0 time (value (send_observed what code 0)).
-Definition stored id time latency := [begins id time; sees id (time + latency) AttemptOutcome.response 0].
+
+(* A send whose first attempt is confirmed. *)
+Definition stored id time latency :=
+  [begins id time; sees id (time + latency) AttemptOutcome.response 0].
+
 (* Broker a is not available, and the retry goes to b. *)
-Definition a_fails := [begins 1 0; sees 1 5 AttemptOutcome.broker_error 14; sees 1 10 AttemptOutcome.response 0].
+Definition a_fails :=
+  [begins 1 0; sees 1 5 AttemptOutcome.broker_error 14; sees 1 10 AttemptOutcome.response 0].
 
+(* The action that makes an attempt at this queue. *)
 Definition attempt_at queue :=
-  (SendAction.set_limit (SendAction.set_kind SendAction.default SendActionKind.attempt) 1000, Queue.make queue queue).
-Definition ends_with outcome :=
-  (SendAction.set_end_ (SendAction.set_kind SendAction.default SendActionKind.finish) (SendSummary.set_outcome SendSummary.default outcome),
-    Queue.default).
+  (SendAction.set_limit (SendAction.set_kind SendAction.default SendActionKind.attempt) 1000,
+   Queue.make queue queue).
 
-(* The last transition of the history would break the property with this other action, if each queue had been passed over once before. *)
+(* The action that ends the send with this outcome. *)
+Definition ends_with outcome :=
+  (SendAction.set_end_ (SendAction.set_kind SendAction.default SendActionKind.finish)
+     (SendSummary.set_outcome SendSummary.default outcome),
+   Queue.default).
+
+(* The last transition of the history would break the property with this other action, if each queue
+   had been passed over once before. *)
 Definition forbids property (other : SendAction.t * Queue.t) inputs :=
   match rev (value (run (Build_history 2 25 (Route 0 two_brokers 0 :: inputs)))) with
-  | m :: _ => negb (property (Build_transition (now m) (tolerance m) (topic_list m) (event m) (fits m) (ghost m) (resent m) (fun _ _ =>
-    1) (fst other) (snd other) (isolated m)))
+  | m :: _ =>
+    negb
+      (property
+         (Build_transition (now m) (tolerance m) (topic_list m) (event m) (fits m) (ghost m)
+            (resent m) (fun _ _ => 1) (fst other) (snd other) (isolated m)))
   | [] => false
-  end = true.
+  end =
+  true.
 
-Example failed_broker_is_isolated : forbids isolated_broker_is_never_chosen (attempt_at a) (a_fails ++ [begins 2 100]). Proof.
-now vm_compute. Qed.
-Example failed_broker_is_avoided : forbids avoidance (attempt_at a) (a_fails ++ [begins 2 1000]). Proof. now vm_compute. Qed.
+Example failed_broker_is_isolated :
+  forbids isolated_broker_is_never_chosen (attempt_at a) (a_fails ++ [begins 2 100]).
+Proof. now vm_compute. Qed.
+
+Example failed_broker_is_avoided : forbids avoidance (attempt_at a) (a_fails ++ [begins 2 1000]).
+Proof. now vm_compute. Qed.
+
 Example avoided_broker_returns :
-  forbids return_ (attempt_at b) (a_fails ++ flat_map (fun i => stored (Z.of_nat i) 100 5) (seq 2 29) ++ [begins 31 30000]).
+  forbids return_ (attempt_at b)
+    (a_fails ++ flat_map (fun i => stored (Z.of_nat i) 100 5) (seq 2 29) ++ [begins 31 30000]).
 Proof. now vm_compute. Qed.
-Example send_tries_the_other_broker : forbids tries_every_broker (ends_with SendOutcome.broker_error) (firstn 2 a_fails). Proof. now vm_compute. Qed.
-Example slow_brokers_share : forbids equal_shares (attempt_at b) (stored 1 0 800 ++ stored 2 800 900 ++ [begins 3 1700]). Proof.
-now vm_compute. Qed.
-Example one_slow_response_costs_no_share : forbids outlier_keeps_share (attempt_at b) (stored 1 0 900 ++ stored 2 900 5 ++ [begins 3 905]). Proof.
-now vm_compute. Qed.
-Example no_hedge_within_the_attempt_timeout : forbids attempts_are_bounded (attempt_at b) [begins 1 0; Event 1 0 999 (value send_timer)]. Proof. now vm_compute. Qed.
-Example confirmation_is_reported : forbids one_accurate_result (ends_with SendOutcome.client_error) (stored 1 0 5). Proof. now vm_compute. Qed.
-Example third_queue_does_not_exist : forbids chosen_queue_exists (attempt_at 2) [begins 1 0]. Proof. now vm_compute. Qed.
-Example send_has_no_reason_to_fail : forbids fails_for_a_reason (ends_with SendOutcome.broker_error) (firstn 2 a_fails).
+
+Example send_tries_the_other_broker :
+  forbids tries_every_broker (ends_with SendOutcome.broker_error) (firstn 2 a_fails).
 Proof. now vm_compute. Qed.
-Example queue_gets_no_second_turn : forbids no_double_share (attempt_at a) (stored 1 0 5 ++ [begins 2 5]).
+
+Example slow_brokers_share :
+  forbids equal_shares (attempt_at b) (stored 1 0 800 ++ stored 2 800 900 ++ [begins 3 1700]).
 Proof. now vm_compute. Qed.
+
+Example one_slow_response_costs_no_share :
+  forbids outlier_keeps_share (attempt_at b) (stored 1 0 900 ++ stored 2 900 5 ++ [begins 3 905]).
+Proof. now vm_compute. Qed.
+
+Example no_hedge_within_the_attempt_timeout :
+  forbids attempts_are_bounded (attempt_at b) [begins 1 0; Event 1 0 999 (value send_timer)].
+Proof. now vm_compute. Qed.
+
+Example confirmation_is_reported :
+  forbids one_accurate_result (ends_with SendOutcome.client_error) (stored 1 0 5).
+Proof. now vm_compute. Qed.
+
+Example third_queue_does_not_exist : forbids chosen_queue_exists (attempt_at 2) [begins 1 0].
+Proof. now vm_compute. Qed.
+
+Example send_has_no_reason_to_fail :
+  forbids fails_for_a_reason (ends_with SendOutcome.broker_error) (firstn 2 a_fails).
+Proof. now vm_compute. Qed.
+
+Example queue_gets_no_second_turn :
+  forbids no_double_share (attempt_at a) (stored 1 0 5 ++ [begins 2 5]).
+Proof. now vm_compute. Qed.
+
 Example named_queue_is_not_left :
-  let request := SendRequest.set_queue (SendRequest.set_explicit_queue SendRequest.default true) (Queue.make a 0) in
+  let request :=
+    SendRequest.set_queue (SendRequest.set_explicit_queue SendRequest.default true)
+      (Queue.make a 0) in
   forbids named_queue_is_kept (attempt_at b) [Event 1 0 0 (value (send_begin request))].
 Proof. now vm_compute. Qed.
-Example failed_broker_waits : forbids failed_broker_is_skipped (attempt_at a) (a_fails ++ [begins 2 100]). Proof. now vm_compute. Qed.
-Example no_hedge_without_data : forbids no_needless_hedge (attempt_at b) [begins 1 0; Event 1 0 1000 (value send_timer)].
+
+Example failed_broker_waits :
+  forbids failed_broker_is_skipped (attempt_at a) (a_fails ++ [begins 2 100]).
 Proof. now vm_compute. Qed.
-Definition waits := (SendAction.set_limit (SendAction.set_kind SendAction.default SendActionKind.wait) 100, Queue.default).
+
+Example no_hedge_without_data :
+  forbids no_needless_hedge (attempt_at b) [begins 1 0; Event 1 0 1000 (value send_timer)].
+Proof. now vm_compute. Qed.
+
+(* The action that waits for 100 ms. *)
+Definition waits :=
+  (SendAction.set_limit (SendAction.set_kind SendAction.default SendActionKind.wait) 100,
+   Queue.default).
+
 Example other_status_is_worth_hedging :
   forbids any_stored_message_counts waits
-    (stored 1 0 5 ++ [begins 2 5; sees 2 10 AttemptOutcome.response 10; begins 3 10; Event 3 0 2900 (value send_timer)]).
+    (stored 1 0 5 ++
+     [begins 2 5;
+      sees 2 10 AttemptOutcome.response 10;
+      begins 3 10;
+      Event 3 0 2900 (value send_timer)]).
 Proof. now vm_compute. Qed.
-Example final_error_ends_the_send : forbids hopeless_send_ends waits [begins 1 0; sees 1 5 AttemptOutcome.broker_error 13].
+
+Example final_error_ends_the_send :
+  forbids hopeless_send_ends waits [begins 1 0; sees 1 5 AttemptOutcome.broker_error 13].
 Proof. now vm_compute. Qed.
 
 (* A send without retries that waits for busy brokers gets this code. *)
@@ -64,32 +131,54 @@ Definition waiting_send_gets code :=
   let r := SendRequest.set_retries (SendRequest.set_cached SendRequest.default Cached.queues) 0 in
   [Event 1 0 0 (value (send_begin (SendRequest.set_retry_until_timeout r true)));
    sees 1 5 AttemptOutcome.broker_error code].
+
 Example system_error_may_be_a_copy :
   forbids copies_are_bounded (attempt_at b) (waiting_send_gets 1).
 Proof. now vm_compute. Qed.
+
 Example throttling_is_no_reason_to_fail :
   forbids fails_for_a_reason (ends_with SendOutcome.broker_error) (waiting_send_gets 2).
 Proof. now vm_compute. Qed.
 
-(* Property 10 covers default settings and fast earlier sends. Then a and b stop responding, and the timers come in time. *)
+(* Property 10 covers default settings and fast earlier sends. Then a and b stop responding, and the
+   timers come in time. *)
 Notation c := 2.
+
+(* The rotation of a, b and c. *)
 Definition three_brokers :=
-  Rotation.make (array_of (RotationEntry.make 0 0 0) [RotationEntry.make 1 0 1; RotationEntry.make 2 0 2]) 3
-            (array_of (RotationBroker.make a 1 (array_of 0 []))
-                      [RotationBroker.make b 1 (array_of 1 []); RotationBroker.make c 1 (array_of 2 [])]) 3.
-(* The send 4 meets the conditions of property 10 for the broker c, and ends after three attempts. *)
+  Rotation.make
+    (array_of (RotationEntry.make 0 0 0) [RotationEntry.make 1 0 1; RotationEntry.make 2 0 2]) 3
+    (array_of (RotationBroker.make a 1 (array_of 0 []))
+       [RotationBroker.make b 1 (array_of 1 []); RotationBroker.make c 1 (array_of 2 [])])
+    3.
+
+(* The send 4 meets the conditions of property 10 for the broker c, and ends after three
+   attempts. *)
 Definition premises_hold_for_c events :=
-  let history := Route 0 three_brokers 0 :: stored 1 0 5 ++ stored 2 5 5 ++ stored 3 10 5 ++ begins 4 15 :: events in
+  let history :=
+    Route 0 three_brokers 0 :: stored 1 0 5 ++
+    stored 2 5 5 ++
+    stored 3 10 5 ++
+    begins 4 15 :: events in
   let transitions := transitions_of 4 (new_world (Build_history 3 25 [])) history in
   forallb (fun m => delivery_premises m three_brokers c) transitions &&
-  existsb (fun m => does m SendActionKind.finish && (count (log (send_at m)) =? 3)) transitions = true.
+  existsb (fun m => does m SendActionKind.finish && (count (log (send_at m)) =? 3)) transitions =
+  true.
+
+(* A timer event of the send 4. *)
 Definition timer time := Event 4 0 time (value send_timer).
-Example two_of_three_are_silent : premises_hold_for_c [timer 1015; timer 2015; timer 2115; sees 4 2120 AttemptOutcome.response 0].
+
+Example two_of_three_are_silent :
+  premises_hold_for_c [timer 1015; timer 2015; timer 2115; sees 4 2120 AttemptOutcome.response 0].
 Proof. now vm_compute. Qed.
+
 Example two_of_three_are_dead :
-  premises_hold_for_c [sees 4 16 AttemptOutcome.connect_refused 0; sees 4 17 AttemptOutcome.connect_refused 0;
-              sees 4 22 AttemptOutcome.response 0].
+  premises_hold_for_c
+    [sees 4 16 AttemptOutcome.connect_refused 0;
+     sees 4 17 AttemptOutcome.connect_refused 0;
+     sees 4 22 AttemptOutcome.response 0].
 Proof. now vm_compute. Qed.
 
 (* `safe` can be false: this call overflows. *)
-Example safety_is_a_demand : ~ safe (elapsed (-1) (2 ^ 63 - 1)). Proof. intros [[[_ Overflow] _] _]. discriminate. Qed.
+Example safety_is_a_demand : ~ safe (elapsed (-1) (2 ^ 63 - 1)).
+Proof. intros [[[_ Overflow] _] _]. discriminate. Qed.

@@ -1,28 +1,44 @@
 (* A producer with any number of brokers, topics and sends, and an observer who watches it. *)
 From Sidestep Require Import Machine Source Producer Observer Properties.
 
+(* What can happen to a producer. *)
 Inductive input :=
-| Route (topic : Z) (rotation : Rotation.t) (cursor : Z)  (* the topic gets a new list, and any cursor *)
-| Forget (broker : Z)                             (* the producer removes a fault item *)
-| Event (send topic time : Z) (e : SendEvent.t).  (* the clock may go back *)
+| Route (topic : Z) (rotation : Rotation.t) (cursor : Z)  (* a new list, and any cursor *)
+| Forget (broker : Z)                                     (* the producer removes a fault item *)
+| Event (send topic time : Z) (e : SendEvent.t).          (* the clock may go back *)
 
+(* A producer's settings, and its inputs in order. *)
 Record history := { broker_count : Z; tolerance_setting : Z; inputs : list input }.
 
+(* A topic's rotation and cursor, and how often each queue was passed over. *)
 Record topic := { rotation_of : Rotation.t; cursor_of : Z; passed : reason -> Z -> Z }.
+
+(* One send: the rule's state and attempts, and the observer's record once it has begun. *)
 Record caller := { state_of : SendState.t; made : Z -> AttemptState.t; watched : option send }.
+
+(* The whole state. `known`, `counted` and `usual` are the observer's brokers, selections and last
+   ack latency. *)
 Record world := { table_of : FaultTable.t; known : Z -> broker; counted : Z; usual : Z;
                   topics : Z -> topic; callers : Z -> caller }.
 
-Definition no_queues := Rotation.make (Build_array _ 0 (fun _ => RotationEntry.default)) 0
-                                  (Build_array _ 0 (fun _ => RotationBroker.make 0 0 (Build_array _ 0 (fun _ => 0)))) 0.
+(* The rotation of a topic without queues. *)
+Definition no_queues :=
+  Rotation.make (Build_array _ 0 (fun _ => RotationEntry.default)) 0
+    (Build_array _ 0 (fun _ => RotationBroker.make 0 0 (Build_array _ 0 (fun _ => 0)))) 0.
+
 (* A producer that has no fault items, no queues and no sends yet. *)
 Definition new_world h :=
-  {| table_of := FaultTable.make {| size_of := broker_count h; get _ := FaultItem.default |} 0 (tolerance_setting h) 0;
-     known _ := new_broker; counted := 0; usual := 0;
+  {| table_of :=
+       FaultTable.make {| size_of := broker_count h; get _ := FaultItem.default |} 0
+         (tolerance_setting h) 0;
+     known _ := new_broker;
+     counted := 0;
+     usual := 0;
      topics _ := Build_topic no_queues 0 (fun _ _ => 0);
      callers _ := Build_caller SendState.default (fun _ => AttemptState.default) None |}.
 
-(* The public classes refuse other events, so a history skips them. The last two limits would take centuries to reach. *)
+(* The public classes refuse other events, so a history skips them. The last two limits would take
+   centuries to reach. *)
 Definition is_well_formed w x :=
   let brokers := size_of (FaultTable.items (table_of w)) in
   match x with
@@ -30,39 +46,62 @@ Definition is_well_formed w x :=
   | Forget _ => true
   | Event id _ time e =>
     let r := SendEvent.request e in
-    within 0 time (2^61) && within 0 (SendEvent.kind e) 5 && negb (SendEvent.kind e =? SendEventKind.selected) &&
-    within (1 - 2^61) (SendRequest.timeout r) (2^61) && (SendRequest.attempt_timeout r <? 2^61) && within 0 (SendRequest.retries r) (2^31) &&
+    within 0 time (2^61) &&
+    within 0 (SendEvent.kind e) 5 &&
+    negb (SendEvent.kind e =? SendEventKind.selected) &&
+    within (1 - 2^61) (SendRequest.timeout r) (2^61) &&
+    (SendRequest.attempt_timeout r <? 2^61) &&
+    within 0 (SendRequest.retries r) (2^31) &&
     (SendRequest.explicit_queue r ==> within 0 (Queue.broker (SendRequest.queue r)) brokers) &&
-    (SendState.attempts (state_of (callers w id)) <? 2^31 - 1) && (counted w <? 2^63 - 1)
+    (SendState.attempts (state_of (callers w id)) <? 2^31 - 1) &&
+    (counted w <? 2^63 - 1)
   end.
 
 (* Whether the send must take the event. After its first attempt, it need not wait for a route. *)
 Definition must_take (s : option send) e action :=
   match s with
   | None => SendEvent.kind e =? SendEventKind.begin
-  | Some s => negb (has_finished (log s)) && negb (SendEvent.kind e =? SendEventKind.begin) &&
-              ((SendEvent.kind e =? SendEventKind.route_queried) ==> (count (log s) =? 0) ||
-                negb (SendAction.kind action =? SendActionKind.ignore)) &&
-              (is_about_attempt e ==> (subject s e >=? 0))
+  | Some s =>
+    negb (has_finished (log s)) &&
+    negb (SendEvent.kind e =? SendEventKind.begin) &&
+    ((SendEvent.kind e =? SendEventKind.route_queried) ==>
+       (count (log s) =? 0) || negb (SendAction.kind action =? SendActionKind.ignore)) &&
+    (is_about_attempt e ==> (subject s e >=? 0))
   end.
 
+(* The attempt for which the event reports the code 1500, unless that is a resend itself. *)
 Definition resent_by s e :=
   let a := attempts s (subject s e) in
-  if is_about_attempt e && (SendEvent.what e =? AttemptOutcome.broker_error) && (SendEvent.code e =? 1500) && negb (is_resend a) then Some a
-    else None.
+  if is_about_attempt e &&
+     (SendEvent.what e =? AttemptOutcome.broker_error) &&
+     (SendEvent.code e =? 1500) &&
+     negb (is_resend a)
+  then Some a
+  else None.
 
 (* The transition that the observer sees when the rule gives the reply r to the event e. *)
 Definition transition_of w (c : caller) (t : topic) time e (r : reply) :=
-  let s := match watched c with Some s => s | None =>
-    Build_send (SendEvent.request e) time (fun _ => no_attempt) [] end in
+  let s :=
+    match watched c with
+    | Some s => s
+    | None => Build_send (SendEvent.request e) time (fun _ => no_attempt) []
+    end in
   let before := Build_ghost_state (known w) (counted w) (usual w) s in
   let delayed := on_send (observe_delay time) before in
   let fits := must_take (watched c) e (next_action r) in
-  {| now := time; tolerance := FaultTable.tolerance (table_of w); topic_list := rotation_of t; event := e; fits := fits;
-     ghost := if fits then observe_event e time delayed else before; resent := resent_by (the_send delayed) e; passed_over := passed t;
-     action := next_action r; queue := last_queue (stepped r); isolated := was_isolated r |}.
+  {| now := time;
+     tolerance := FaultTable.tolerance (table_of w);
+     topic_list := rotation_of t;
+     event := e;
+     fits := fits;
+     ghost := if fits then observe_event e time delayed else before;
+     resent := resent_by (the_send delayed) e;
+     passed_over := passed t;
+     action := next_action r;
+     queue := last_queue (stepped r);
+     isolated := was_isolated r |}.
 
-(* The world after the rule's reply to an event, and the transition before this reply. *)
+(* The world after the rule's reply to an event, and the transition. *)
 Definition after_reply w id name time e r :=
   let c := callers w id in
   let t := topics w name in
@@ -74,22 +113,32 @@ Definition after_reply w id name time e r :=
   (Build_world (StrictSend.table (stepped r)) (brokers n) (selections n) (last_ack_latency n)
                (update (topics w) name t) (update (callers w) id c), [m]).
 
-(* The world after a input, and its transition, if it has one. *)
+(* The world after an input, and its transition, if it has one. *)
 Definition apply_input w x : checked (world * list transition) :=
-  if negb (is_well_formed w x) then ret (w, []) else
-  match x with
-  | Route name rotation cursor =>
-    ret (Build_world (table_of w) (known w) (counted w) (usual w) (update (topics w) name (Build_topic rotation cursor (fun _ _ => 0))) (callers w), [])
-  | Forget b =>
-    ret (Build_world (FaultTable.set_items (table_of w) (put (FaultTable.items (table_of w)) b FaultItem.default))
-                     (update (known w) b new_broker) (counted w) (usual w) (topics w) (callers w), [])
-  | Event id name time e =>
-    let c := callers w id in
-    let t := topics w name in
-    let attempts := {| size_of := SendState.attempts (state_of c) + 1; get := made c |} in
-    do r <- drive (StrictSend.make (state_of c) attempts (table_of w) time) (rotation_of t) (cursor_of t) e;
-    ret (after_reply w id name time e r)
-  end.
+  if negb (is_well_formed w x) then ret (w, [])
+  else
+    match x with
+    | Route name rotation cursor =>
+      ret
+        (Build_world (table_of w) (known w) (counted w) (usual w)
+           (update (topics w) name (Build_topic rotation cursor (fun _ _ => 0))) (callers w),
+         [])
+    | Forget b =>
+      ret
+        (Build_world
+           (FaultTable.set_items (table_of w)
+              (put (FaultTable.items (table_of w)) b FaultItem.default))
+           (update (known w) b new_broker) (counted w) (usual w) (topics w) (callers w),
+         [])
+    | Event id name time e =>
+      let c := callers w id in
+      let t := topics w name in
+      let attempts := {| size_of := SendState.attempts (state_of c) + 1; get := made c |} in
+      do r <-
+        drive (StrictSend.make (state_of c) attempts (table_of w) time) (rotation_of t)
+          (cursor_of t) e;
+      ret (after_reply w id name time e r)
+    end.
 
 (* The transitions of these inputs, in their order. *)
 Fixpoint run_from w xs : checked (list transition) :=
@@ -98,14 +147,24 @@ Fixpoint run_from w xs : checked (list transition) :=
   | x :: rest => do (w, first) <- apply_input w x; do later <- run_from w rest; ret (first ++ later)
   end.
 
+(* The transitions of a history. *)
 Definition run h := run_from (new_world h) (inputs h).
+
+(* The tolerance is in the range that strict::Strategy accepts. *)
 Definition has_valid_tolerance h := 1 <= tolerance_setting h <= 1000000.
+
+(* The property holds at each transition of this history. *)
 Definition holds_in (property : transition -> bool) h := forallb property (value (run h)).
+
 (* The property holds at each transition of each history whose tolerance is valid. *)
-Definition always property := forall h, has_valid_tolerance h -> holds_in property h = true.
+Definition always property :=
+  forall h,
+  has_valid_tolerance h ->
+  holds_in property h = true.
 
 (* ---- Property 10 is about all transitions of one send ---- *)
 
+(* The input is an event of the send with this id. *)
 Definition is_event_of id x := match x with Event send _ _ _ => send =? id | _ => false end.
 
 (* The transitions of the events that the send with this id waits for. *)
@@ -117,5 +176,8 @@ Fixpoint transitions_of id w xs :=
     (if is_event_of id x then filter fits transitions else []) ++ transitions_of id next rest
   end.
 
+(* The property holds for the transitions of each send, in each history whose tolerance is valid. *)
 Definition for_every_send (property : list transition -> bool) :=
-  forall h id, has_valid_tolerance h -> property (transitions_of id (new_world h) (inputs h)) = true.
+  forall h id,
+  has_valid_tolerance h ->
+  property (transitions_of id (new_world h) (inputs h)) = true.

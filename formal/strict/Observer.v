@@ -1,235 +1,395 @@
-(* What an observer records about a producer, from its events and actions alone. Times are in ms.
-   This file takes only the words of events and actions from Source.v. It calls no function of the rule, and reads no fault item. *)
+(* The ghost state of the properties: what an observer records about a producer, from its events and
+   actions alone. Times are in ms. This file takes only the types of events and actions from
+   Source.v. It calls no function of the rule, and reads no fault item. *)
 From Sidestep Require Import Machine Source.
 
+(* A time before all others. *)
 Definition never := -1.
+
+(* The time between two points; 0 if the clock was set back. *)
 Definition elapsed_since (since now : Z) := Z.max (now - since) 0.
+
 (* Waits of more than 1000 s all count alike. *)
 Definition waited (since now : Z) := Z.min (elapsed_since since now) 1000000.
 
 (* ---- A send ---- *)
 
+(* One attempt of a send. *)
 Record attempt := {
-  target : Z;         (* the broker *)
-  since : Z;          (* the start, or the latest write *)
-  time_at_start : Z;  (* the time that the send had left *)
+  target : Z;            (* the broker *)
+  since : Z;             (* the start, or the latest write *)
+  time_at_start : Z;     (* the time that the send had left *)
   is_open : bool;
-  is_resend : bool;   (* it follows the code 1500 *)
-  returns : bool;     (* the send had tried this broker before *)
-  stalled : bool;     (* an event came more than 100 ms after the timer was due, so the client itself was slow *)
+  is_resend : bool;      (* it follows the code 1500 *)
+  returns : bool;        (* the send had tried this broker before *)
+  stalled : bool;        (* the client stalled: see `observe_delay` *)
   queue_id : Z;
   has_refused : bool }.  (* it has ended because the broker cannot take this message at all *)
 
+(* The placeholder for an attempt that has not started. *)
 Definition no_attempt := Build_attempt 0 0 0 false false false false 0 false.
 
+(* An entry in the log of a send. *)
 Inductive entry :=
 | Started (resend : bool) | Ended (what code : Z) | Routed (has_queues : bool)
 | TimerDue (time : Z) | LooksUpUntil (time : Z) | WaitsWithAllTried | Finished.
 
-(* The log has the newest entry first. Attempts are numbered from 0. *)
+(* A send. Its log has the newest entry first. Attempts are numbered from 0. *)
 Record send := { request : SendRequest.t; began : Z; attempts : Z -> attempt; log : list entry }.
 
-Definition append_log e s := {| request := request s; began := began s; attempts := attempts s; log := e :: log s |}.
-Definition with_attempts f s := {| request := request s; began := began s; attempts := f; log := log s |}.
+(* The send with one more log entry. *)
+Definition append_log e s :=
+  {| request := request s; began := began s; attempts := attempts s; log := e :: log s |}.
+
+(* The send with other attempts. *)
+Definition with_attempts f s :=
+  {| request := request s; began := began s; attempts := f; log := log s |}.
+
+(* The attempt with new values for three of its fields. *)
 Definition changed (a : attempt) since is_open stalled :=
   Build_attempt (target a) since (time_at_start a) is_open (is_resend a) (returns a) stalled
                 (queue_id a) (has_refused a).
+
+(* The attempt after its end. *)
 Definition closed (a : attempt) refused :=
   Build_attempt (target a) (since a) (time_at_start a) false (is_resend a) (returns a) (stalled a)
                 (queue_id a) (has_refused a || refused).
 
-Fixpoint count log := match log with [] => 0 | Started _ :: l => count l + 1 | _ :: l => count l end.
-Fixpoint timer_due log := match log with [] => 0 | TimerDue time :: _ => time | _ :: l => timer_due l end.
-Fixpoint has_finished log := match log with [] => false | Finished :: _ => true | _ :: l => has_finished l end.
+(* The number of attempts that have started. *)
+Fixpoint count log :=
+  match log with [] => 0 | Started _ :: l => count l + 1 | _ :: l => count l end.
 
+(* When the latest timer is due. *)
+Fixpoint timer_due log :=
+  match log with [] => 0 | TimerDue time :: _ => time | _ :: l => timer_due l end.
+
+(* The send has returned its result. *)
+Fixpoint has_finished log :=
+  match log with
+  | [] => false
+  | Finished :: _ => true
+  | _ :: l => has_finished l
+  end.
+
+(* The send expects no response. *)
 Definition is_oneway s := SendRequest.mode (request s) =? Mode.oneway.
+
+(* The user has named the queue. *)
 Definition is_named s := SendRequest.explicit_queue (request s).
+
+(* What remains of the send's timeout. *)
 Definition time_left s now := SendRequest.timeout (request s) - elapsed_since (began s) now.
-Definition some_attempt s (test : attempt -> bool) := any (count (log s)) (fun i => test (attempts s i)).
+
+(* One of the send's attempts passes the test. *)
+Definition some_attempt s (test : attempt -> bool) :=
+  any (count (log s)) (fun i => test (attempts s i)).
+
+(* The send has made an attempt at this broker. *)
 Definition has_tried s broker := some_attempt s (fun a => target a =? broker).
 
 (* ---- A broker ---- *)
 
+(* What the end of an attempt has shown of a broker. *)
 Inductive result :=
 | Untried
-| Stored (least most : Z)  (* with the status OK; the response took between `least` and `most` *)
+| Stored (least most : Z)      (* status OK, with a latency between `least` and `most` *)
 | NotDurable (least most : Z)  (* stored with another status; the same holds *)
-| SystemError                 (* the code 1 *)
-| Busy                     (* the code 2 *)
-| Failed                   (* the code 14, no connection, a broken one, or 8 declined messages in a row *)
-| Abandoned (silence : Z)    (* the broker had not responded for so long *)
+| SystemError                  (* the code 1 *)
+| Busy                         (* the code 2 *)
+| Failed                       (* code 14, a connection failure, or 8 message errors in a row *)
+| Abandoned (silence : Z)      (* the broker had not responded for so long *)
 | Unknown.
 
+(* The history of a broker. *)
 Record broker := {
   last : result; before : result;  (* its two latest results *)
-  message_errors : Z;                    (* its error codes about a message or a topic, since it stored one; at most 8 *)
+  message_errors : Z;              (* since it stored a message; at most 8 *)
   busy_at : Z;
-  tried_at : Z; tried_after : Z;   (* its latest attempt: the time, and the number of selections until then *)
-  unanswered_since : Z }.                  (* the start of the first attempt since an attempt has ended *)
+  tried_at : Z; tried_after : Z;   (* the time and the selection count of its latest attempt *)
+  unanswered_since : Z }.          (* the start of the first attempt since an attempt has ended *)
 
+(* A broker without any attempt. *)
 Definition new_broker := Build_broker Untried Untried 0 never never 0 never.
-Definition has_stored b := match last b with Stored _ _ | NotDurable _ _ => true | _ => false end.
-Definition has_no_result b := match last b with Untried => true | _ => false end.
-Definition has_message_errors b := message_errors b >? 0.
-Definition was_busy_at now b := negb (busy_at b =? never) && (now - busy_at b <? 10000).
-Definition is_new b := match last b with Untried => (tried_at b =? never) && (unanswered_since b =? never) | _ => false end.
-Definition silence_of b now := if unanswered_since b =? never then 0 else waited (unanswered_since b) now.
 
+(* Its latest result is a confirmation, with any status. *)
+Definition has_stored b := match last b with Stored _ _ | NotDurable _ _ => true | _ => false end.
+
+(* No attempt at the broker has had a result. *)
+Definition has_no_result b := match last b with Untried => true | _ => false end.
+
+(* It has returned a message error since it stored a message. *)
+Definition has_message_errors b := message_errors b >? 0.
+
+(* It has returned the code 2 within the last 10 s. *)
+Definition was_busy_at now b := negb (busy_at b =? never) && (now - busy_at b <? 10000).
+
+(* It has had neither an attempt nor a result. *)
+Definition is_new b :=
+  match last b with
+  | Untried => (tried_at b =? never) && (unanswered_since b =? never)
+  | _ => false
+  end.
+
+(* How long the broker has been unresponsive. *)
+Definition silence_of b now :=
+  if unanswered_since b =? never then 0 else waited (unanswered_since b) now.
+
+(* The broker after the start of an attempt. *)
 Definition observe_start time selections b :=
-  Build_broker (last b) (before b) (message_errors b) (busy_at b) (Z.max (tried_at b) time) selections
-               (if unanswered_since b =? never then time else unanswered_since b).
+  Build_broker (last b) (before b) (message_errors b) (busy_at b) (Z.max (tried_at b) time)
+    selections (if unanswered_since b =? never then time else unanswered_since b).
+
+(* The broker after the result r. *)
 Definition observe_result r now b :=
-  Build_broker r (last b) (match r with Stored _ _ | NotDurable _ _ => 0 | _ => message_errors b end)
-               (match r with Busy => now | _ => busy_at b end) (tried_at b) (tried_after b) never.
+  Build_broker r (last b)
+    (match r with Stored _ _ | NotDurable _ _ => 0 | _ => message_errors b end)
+    (match r with Busy => now | _ => busy_at b end) (tried_at b) (tried_after b) never.
+
+(* The broker after an attempt that ends its silence, but has no result. *)
 Definition observe_no_result message_errors b :=
   Build_broker (last b) (before b) message_errors (busy_at b) (tried_at b) (tried_after b) never.
 
-Definition no_connection what := (what =? AttemptOutcome.connect_refused) || (what =? AttemptOutcome.connect_timed_out) || (what =? AttemptOutcome.name_not_resolved).
-Definition broken_connection what := (what =? AttemptOutcome.send_failed) || (what =? AttemptOutcome.undecodable) || (what =? AttemptOutcome.closed_fresh).
+(* Connecting has failed. *)
+Definition no_connection what :=
+  (what =? AttemptOutcome.connect_refused) ||
+  (what =? AttemptOutcome.connect_timed_out) ||
+  (what =? AttemptOutcome.name_not_resolved).
 
+(* The write failed, the response was invalid, or a new connection was closed. *)
+Definition broken_connection what :=
+  (what =? AttemptOutcome.send_failed) ||
+  (what =? AttemptOutcome.undecodable) ||
+  (what =? AttemptOutcome.closed_fresh).
+
+(* The broker cannot take this message at all. *)
 Definition is_refusal what code :=
   (what =? AttemptOutcome.no_address) ||
-  ((what =? AttemptOutcome.broker_error) && ((code =? 16) || (code =? 17) || (code =? 204) || (code =? 205))).
+  ((what =? AttemptOutcome.broker_error) &&
+   ((code =? 16) || (code =? 17) || (code =? 204) || (code =? 205))).
 
+(* The ways in which the end of an attempt can affect its broker's history. *)
 Inductive feedback := Result (r : result) | MessageError | Unanswered | Nothing.
 
-(* What the end of an attempt says about the broker. A second code 1 for the same message says nothing. *)
+(* What the end of an attempt says about the broker. A second code 1 for the same message says
+   nothing. *)
 Definition feedback_of (a : attempt) what code now :=
   let wait := waited (since a) now in
   let least := if stalled a then 0 else wait in
-  if what =? AttemptOutcome.response then Result (if code =? 0 then Stored least wait else NotDurable least wait)
+  if what =? AttemptOutcome.response then
+    Result (if code =? 0 then Stored least wait else NotDurable least wait)
   else if what =? AttemptOutcome.broker_error then
     if code =? 1 then (if returns a then Nothing else Result SystemError)
-    else if code =? 2 then Result Busy else if code =? 14 then Result Failed else MessageError
+    else if code =? 2 then Result Busy
+    else if code =? 14 then Result Failed
+    else MessageError
   else if no_connection what || broken_connection what then Result Failed
-  else if (what =? AttemptOutcome.timed_out) && negb (stalled a) then Unanswered else Nothing.
+  else if (what =? AttemptOutcome.timed_out) && negb (stalled a) then Unanswered
+  else Nothing.
 
-(* The notes about a broker after the feedback of one attempt. *)
+(* The history of a broker after the feedback of one attempt. An unanswered attempt does not count
+   if the broker has responded to others meanwhile. *)
 Definition observe_feedback feedback (a : attempt) now b :=
   match feedback with
   | Result r => observe_result r now b
   | MessageError => if message_errors b <? 7 then observe_no_result (message_errors b + 1) b
                 else observe_result Failed now (observe_no_result 8 b)
-  | Unanswered => if silence_of b now <? waited (since a) now then b  (* it has responded to others: only one response is lost *)
+  | Unanswered => if silence_of b now <? waited (since a) now then b
                   else observe_result (Abandoned (silence_of b now)) now b
   | Nothing => observe_no_result (message_errors b) b
   end.
 
 (* A oneway attempt expects no response, so it counts only if it ends with feedback. *)
 Definition observe_end (oneway : bool) feedback a now selections b :=
-  if oneway then match feedback with Nothing => b | _ => observe_feedback feedback a now (observe_start (since a) selections b) end
+  if oneway then
+    match feedback with
+    | Nothing => b
+    | _ => observe_feedback feedback a now (observe_start (since a) selections b)
+    end
   else observe_feedback feedback a now b.
 
 (* After a oneway write, nobody knows whether a broker still fails. *)
 Definition observe_write b :=
   match last b with
-  | Failed => Build_broker Unknown Unknown (message_errors b) (busy_at b) (tried_at b) (tried_after b) (unanswered_since b)
+  | Failed =>
+    Build_broker Unknown Unknown (message_errors b) (busy_at b) (tried_at b) (tried_after b)
+      (unanswered_since b)
   | _ => b
   end.
 
 (* ---- One event of a send, and the action that follows ---- *)
 
-(* `last_ack_latency`: how long the producer's latest confirmation took, or the timeout of a send that got none. *)
-Record ghost_state := { brokers : Z -> broker; selections : Z; last_ack_latency : Z; the_send : send }.
+(* What the observer knows. `last_ack_latency`: how long the producer's latest confirmation took, or
+   the timeout of a send that got none. *)
+Record ghost_state := {
+  brokers : Z -> broker;
+  selections : Z;
+  last_ack_latency : Z;
+  the_send : send }.
 
+(* The event is a cancellation or an interruption. *)
 Definition aborts e :=
-  (SendEvent.kind e =? SendEventKind.observed) && ((SendEvent.what e =? AttemptOutcome.cancelled) || (SendEvent.what e =? AttemptOutcome.interrupted)).
+  (SendEvent.kind e =? SendEventKind.observed) &&
+  ((SendEvent.what e =? AttemptOutcome.cancelled) ||
+   (SendEvent.what e =? AttemptOutcome.interrupted)).
+
+(* The event is any other report of the transport. *)
 Definition is_about_attempt e := (SendEvent.kind e =? SendEventKind.observed) && negb (aborts e).
+
+(* It reports that a request was written to the socket. *)
 Definition is_write e := is_about_attempt e && (SendEvent.what e =? AttemptOutcome.written).
 
-(* The open attempt that the event is about, or -1. An event counts attempts from 1; 0 means the last open one. *)
+(* The open attempt that the event is about, or -1. An event counts attempts from 1; 0 means the
+   last open one. *)
 Definition subject s e :=
-  loop 0 (count (log s)) (fun i found =>
-    if is_open (attempts s i) && ((SendEvent.attempt e =? 0) || (SendEvent.attempt e =? i + 1)) then i else found) (-1).
+  loop 0 (count (log s))
+    (fun i found =>
+       if is_open (attempts s i) &&
+          ((SendEvent.attempt e =? 0) || (SendEvent.attempt e =? i + 1))
+       then i
+       else found)
+    (-1).
 
-(* Closes attempt i, and notes what its end says about the broker and the last ack latency. *)
+(* Closes attempt i, and records what its end says about the broker and the last ack latency. *)
 Definition end_attempt i what code now (n : ghost_state) :=
   let s := the_send n in
   let a := attempts s i in
-  {| brokers := update (brokers n) (target a)
-                       (observe_end (is_oneway s) (feedback_of a what code now) a now (selections n) (brokers n (target a)));
+  {| brokers :=
+       update (brokers n) (target a)
+         (observe_end (is_oneway s) (feedback_of a what code now) a now (selections n)
+            (brokers n (target a)));
      selections := selections n;
-     last_ack_latency := if what =? AttemptOutcome.response then (if stalled a then 0 else waited (since a) now)
-                   else last_ack_latency n;
+     last_ack_latency :=
+       if what =? AttemptOutcome.response then (if stalled a then 0 else waited (since a) now)
+       else last_ack_latency n;
      the_send := with_attempts (update (attempts s) i (closed a (is_refusal what code))) s |}.
 
-Definition on_send f (n : ghost_state) := Build_ghost_state (brokers n) (selections n) (last_ack_latency n) (f (the_send n)).
+(* Applies f to the send. *)
+Definition on_send f (n : ghost_state) :=
+  Build_ghost_state (brokers n) (selections n) (last_ack_latency n) (f (the_send n)).
+
+(* Applies f to the broker b. *)
 Definition on_broker b f (n : ghost_state) :=
-  Build_ghost_state (update (brokers n) b (f (brokers n b))) (selections n) (last_ack_latency n) (the_send n).
+  Build_ghost_state (update (brokers n) b (f (brokers n b))) (selections n) (last_ack_latency n)
+    (the_send n).
 
 (* An event more than 100 ms after the timer was due marks the attempts as stalled. *)
 Definition observe_delay now s :=
-  if now - timer_due (log s) >? 100 then with_attempts (fun i => let a := attempts s i in changed a (since a) (is_open a) true) s else s.
+  if now - timer_due (log s) >? 100 then
+    with_attempts (fun i => let a := attempts s i in changed a (since a) (is_open a) true) s
+  else s.
 
-(* The notes after an event: the result of a route query, a write, or the end of an attempt. *)
+(* The ghost state after an event: the result of a route query, a write, or the end of an
+   attempt. *)
 Definition observe_event e now (n : ghost_state) :=
   let i := subject (the_send n) e in
   let a := attempts (the_send n) i in
-  if SendEvent.kind e =? SendEventKind.route_queried then on_send (append_log (Routed (SendEvent.route_query e =? RouteQueryResult.queues))) n
+  if SendEvent.kind e =? SendEventKind.route_queried then
+    on_send (append_log (Routed (SendEvent.route_query e =? RouteQueryResult.queues))) n
   else if is_write e then
-    let n := on_send (fun s => with_attempts (update (attempts s) i (changed a now (is_open a) (stalled a))) s) n in
-    if is_oneway (the_send n) then on_broker (target a) observe_write (end_attempt i AttemptOutcome.written 0 now n) else n
+    let n :=
+      on_send
+        (fun s => with_attempts (update (attempts s) i (changed a now (is_open a) (stalled a))) s)
+        n in
+    if is_oneway (the_send n) then
+      on_broker (target a) observe_write (end_attempt i AttemptOutcome.written 0 now n)
+    else n
   else if is_about_attempt e then
-    on_send (append_log (Ended (SendEvent.what e) (SendEvent.code e))) (end_attempt i (SendEvent.what e) (SendEvent.code e) now n)
+    on_send (append_log (Ended (SendEvent.what e) (SendEvent.code e)))
+      (end_attempt i (SendEvent.what e) (SendEvent.code e) now n)
   else n.
 
-(* The notes after an attempt has started. `resent` is the attempt that this one repeats after the code 1500. *)
+(* The ghost state after an attempt has started. `resent` is the attempt that this one repeats after
+   the code 1500. *)
 Definition start_attempt queue (resent : option attempt) now (n : ghost_state) :=
   let broker := Queue.broker queue in
   let s := the_send n in
   let is_resend := match resent with Some _ => true | None => false end in
-  let returns := match resent with Some a => returns a | None => if is_named s then count (log s) >? 0 else has_tried s broker end in
+  let returns :=
+    match resent with
+    | Some a => returns a
+    | None => if is_named s then count (log s) >? 0 else has_tried s broker
+    end in
   let selections := if is_resend || is_named s then selections n else selections n + 1 in
-  let a := Build_attempt broker now (time_left s now) true is_resend returns false (Queue.id queue) false in
-  {| brokers := if is_oneway s then brokers n else update (brokers n) broker (observe_start now selections (brokers n broker));
+  let a :=
+    Build_attempt broker now (time_left s now) true is_resend returns false (Queue.id queue)
+      false in
+  {| brokers :=
+       if is_oneway s then brokers n
+       else update (brokers n) broker (observe_start now selections (brokers n broker));
      selections := selections;
      last_ack_latency := last_ack_latency n;
-     the_send := append_log (Started is_resend) (with_attempts (update (attempts s) (count (log s)) a) s) |}.
+     the_send :=
+       append_log (Started is_resend) (with_attempts (update (attempts s) (count (log s)) a) s) |}.
 
+(* Ends each open attempt as timed out. *)
 Definition abandon_attempts now (n : ghost_state) :=
-  loop 0 (count (log (the_send n))) (fun i n => if is_open (attempts (the_send n) i) then end_attempt i AttemptOutcome.timed_out 0 now n else n) n.
+  loop 0 (count (log (the_send n)))
+    (fun i n =>
+       if is_open (attempts (the_send n) i) then end_attempt i AttemptOutcome.timed_out 0 now n
+       else n)
+    n.
 
 (* A send that ends with a client error while an attempt is open has timed out. *)
 Definition observe_finish outcome now (n : ghost_state) :=
   let after := abandon_attempts now n in
   let timeout := Z.min (Z.max (SendRequest.timeout (request (the_send n))) 0) 1000000 in
   let is_timed_out := some_attempt (the_send n) is_open && (outcome =? SendOutcome.client_error) in
-  Build_ghost_state (brokers after) (selections after) (if is_timed_out then timeout else last_ack_latency after)
-              (the_send after).
+  Build_ghost_state (brokers after) (selections after)
+    (if is_timed_out then timeout else last_ack_latency after) (the_send after).
 
 (* A queue is named by its position in the topic's list, 0 .. queues - 1. *)
 Definition queues (list : Rotation.t) := Rotation.size list.
-Definition broker_in (list : Rotation.t) slot := RotationBroker.id (get (Rotation.brokers list) slot).
-Definition broker_of (list : Rotation.t) queue := broker_in list (RotationEntry.slot (get (Rotation.entries list) queue)).
-Definition some_broker (list : Rotation.t) (test : Z -> bool) := any (Rotation.slots list) (fun slot => test (broker_in list slot)).
+
+(* The broker in a slot of the rotation. *)
+Definition broker_in (list : Rotation.t) slot :=
+  RotationBroker.id (get (Rotation.brokers list) slot).
+
+(* The broker that has this queue. *)
+Definition broker_of (list : Rotation.t) queue :=
+  broker_in list (RotationEntry.slot (get (Rotation.entries list) queue)).
+
+(* A broker of the list passes the test. *)
+Definition some_broker (list : Rotation.t) (test : Z -> bool) :=
+  any (Rotation.slots list) (fun slot => test (broker_in list slot)).
 
 (* The three reasons for which a broker is entitled to its share: properties 3, 5 and 6.
    `AsFastAfter` is `AsFast`, but only since the latest first attempt at another queue. *)
 Inductive reason := Recovered | AsFast | AfterOutlier | AsFastAfter (queue : Z).
 
-(* The transition between an event of a send and its action. *)
+(* An event of a send, and the action that follows it. *)
 Record transition := {
   now : Z; tolerance : Z; topic_list : Rotation.t;
   event : SendEvent.t;
-  fits : bool;                          (* the send waits for this event *)
-  ghost : ghost_state;                        (* with the event, without the action *)
-  resent : option attempt;              (* the event is the code 1500 for this attempt, which is no resend itself *)
-  passed_over : reason -> Z -> Z;       (* by queue: how many first attempts in a row have ignored its right *)
+  fits : bool;                     (* the send waits for this event *)
+  ghost : ghost_state;             (* with the event, without the action *)
+  resent : option attempt;         (* see `resent_by` in History.v *)
+  passed_over : reason -> Z -> Z;  (* by queue: see `passed_over_now` in Properties.v *)
   action : SendAction.t;
-  queue : Queue.t;                      (* where the action `attempt` goes *)
-  isolated : Z -> bool }.               (* by broker; only property 1 reads this *)
+  queue : Queue.t;                 (* where the action `attempt` goes *)
+  isolated : Z -> bool }.          (* by broker; only property 1 reads this *)
 
+(* The send that the transition belongs to. *)
 Definition send_at m := the_send (ghost m).
-Definition does m kind := SendAction.kind (action m) =? kind.
-Definition has_untried_broker m := some_broker (topic_list m) (fun b => negb (has_tried (send_at m) b)).
 
-(* The notes after the action of a transition. *)
+(* The action is of this kind. *)
+Definition does m kind := SendAction.kind (action m) =? kind.
+
+(* The list has a broker that the send has not tried. *)
+Definition has_untried_broker m :=
+  some_broker (topic_list m) (fun b => negb (has_tried (send_at m) b)).
+
+(* The ghost state after the action of a transition. *)
 Definition observe_action m :=
   let due := now m + SendAction.limit (action m) in
   let timer := on_send (append_log (TimerDue due)) in
   if does m SendActionKind.finish then
-    on_send (append_log Finished) (observe_finish (SendSummary.outcome (SendAction.end_ (action m))) (now m) (ghost m))
-  else if does m SendActionKind.attempt then timer (start_attempt (queue m) (resent m) (now m) (ghost m))
-  else if does m SendActionKind.route_query then timer (on_send (append_log (LooksUpUntil due)) (ghost m))
-  else if does m SendActionKind.wait then timer (if has_untried_broker m then ghost m else on_send (append_log WaitsWithAllTried) (ghost m))
+    on_send (append_log Finished)
+      (observe_finish (SendSummary.outcome (SendAction.end_ (action m))) (now m) (ghost m))
+  else if does m SendActionKind.attempt then
+    timer (start_attempt (queue m) (resent m) (now m) (ghost m))
+  else if does m SendActionKind.route_query then
+    timer (on_send (append_log (LooksUpUntil due)) (ghost m))
+  else if does m SendActionKind.wait then
+    timer
+      (if has_untried_broker m then ghost m else on_send (append_log WaitsWithAllTried) (ghost m))
   else ghost m.
