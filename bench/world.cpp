@@ -16,7 +16,7 @@ BenchWorld::BenchWorld(const WorldShape& shape) {
   rotation_.build(queues);
   broker_attempts_.resize(shape.brokers);
   view = {rotation_.view(), items_.data(), broker_attempts_.data(),
-          shape.last,   {kNow, 0},     core::kDefaultTolerance};
+          shape.last,       {kNow, 0},     core::kDefaultTolerance};
   if (shape.last) broker_attempts_.back().tried = 1;
 }
 

@@ -176,7 +176,7 @@ bool was_not_sent(AttemptEnd end) {
          end.what == AttemptOutcome::deadline_exceeded;
 }
 
-bool is_throttling(AttemptEnd end) {
+bool has_throttling_code(AttemptEnd end) {
   return end.what == AttemptOutcome::broker_error &&
          (end.code == 2 || end.code == 14 || end.code == 215);
 }
@@ -184,11 +184,11 @@ bool is_throttling(AttemptEnd end) {
 /// The outcomes that are assumed to store nothing.
 bool leaves_no_copy(AttemptEnd end) {
   const bool is_go_away = end.what == AttemptOutcome::broker_error && end.code == 1500;
-  return was_not_sent(end) || is_throttling(end) || is_go_away;
+  return was_not_sent(end) || has_throttling_code(end) || is_go_away;
 }
 
 std::int64_t throttled_attempts(const SendHistory& s) {
-  return s.request.retry_until_timeout ? std::ranges::count_if(s.ends, is_throttling) : 0;
+  return s.request.retry_until_timeout ? std::ranges::count_if(s.ends, has_throttling_code) : 0;
 }
 
 /// The attempts that may have reached a broker, and were not throttled.

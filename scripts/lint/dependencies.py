@@ -31,9 +31,7 @@ REFERENCE_INCLUDES = ("boost/json", "gtest/", "rapidcheck")
 REFERENCE_LINKS = {"Boost::json", "GTest::gtest", "GTest::gtest_main", "rapidcheck"}
 
 # What the models may read of the library: types, never a rule.
-MODEL_MAY_READ = re.compile(
-    r"src/sidestep/(?:strategy_types|core/common/(?:endings|types|terms))\.h"
-)
+MODEL_MAY_READ = re.compile(r"src/sidestep/(?:strategy_types|core/common/(?:types|outcomes))\.h")
 
 # Folder -> (folders of ours, libraries) that it may include, the C++ standard library aside. No
 # entry: anything.

@@ -59,12 +59,12 @@ class BalancerRule final : public SimulatedRule {
   const SimulationContext* context_;
   support::SeededRandom random_;
   std::unique_ptr<Balancer> balancer_;
-  std::map<std::int32_t, Rotation> routes_;  ///< by topic
-  std::vector<Send> sends_;                  ///< by caller slot
-  std::vector<core::FaultItem> items_;       ///< by broker
-  core::Millis last_ack_latency_ = 0;        ///< [ST-36] the latest latency at any broker
-  std::vector<core::BrokerAttempts> broker_attempts_;            ///< by broker: a buffer for a selection
-  Candidates candidates_;                    ///< another one
+  std::map<std::int32_t, Rotation> routes_;            ///< by topic
+  std::vector<Send> sends_;                            ///< by caller slot
+  std::vector<core::FaultItem> items_;                 ///< by broker
+  core::Millis last_ack_latency_ = 0;                  ///< [ST-36] the latest latency at any broker
+  std::vector<core::BrokerAttempts> broker_attempts_;  ///< by broker: a buffer for a selection
+  Candidates candidates_;                              ///< another one
 };
 
 }  // namespace sidestep::simulator

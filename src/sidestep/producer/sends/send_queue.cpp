@@ -218,9 +218,11 @@ void SendQueue::complete(std::span<PendingSend* const> sends) {
   const bool is_batch = sends.size() > 1;
   SendList ended;  // the user's functions in the sends are destroyed without the lock
   std::unique_lock lock(mutex_);
-  count(send.result);
-  (send.is_refused_ ? refused_bytes_ : bytes_) -= send.bytes_;
-  if (!send.is_refused_) --counters_.pending;
+  for (const PendingSend* send : sends) {
+    count(send->result);
+    (send->is_refused_ ? refused_bytes_ : bytes_) -= send->bytes_;
+    if (!send->is_refused_) --counters_.pending;
+  }
   admit_blocked(std::min(kSlotsPerWake, max_count_ / 64));
   lock.unlock();
 
