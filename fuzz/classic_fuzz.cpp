@@ -17,7 +17,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
       const bool is_injected = injected == static_cast<int>(false_with);
       state.bug = is_injected ? false_with : proptests::ClassicBug::none;
       if (holds(state, call) == false)
-        throw PropertyViolation(std::string(name) + " is false with " + state.in_words());
+        throw PropertyViolation(std::string(name) + " is false with " + state.to_text());
     }
   });
   return 0;

@@ -27,7 +27,7 @@ Script with_injected_bug(Script script) {
   return script;
 }
 
-/// A port that spoils some right answers.
+/// A port that corrupts some correct answers.
 Answers with_injected_bug(Answers answers) {
   if (is_injected(Guarantee::answers))
     std::ranges::replace(answers, "broker-i/0", std::string("null"));

@@ -24,7 +24,7 @@ constexpr unsigned kSecondsForOneTry = 10;
 /// A sanitizer ends the process with 1.
 constexpr int kExitBrokenProperty = 3;
 
-struct Ending {
+struct RunResult {
   int status = 0;            ///< of waitpid
   std::ptrdiff_t lines = 0;  ///< of the scenario
 };
@@ -37,27 +37,27 @@ struct Ending {
   _exit(passes(input) ? 0 : kExitBrokenProperty);
 }
 
-Ending ending_of(const std::string& input) {
+RunResult run_in_child(const std::string& input) {
   std::array<int, 2> ends{};
   const pid_t child = pipe(ends.data()) == 0 ? fork() : -1;
   if (child < 0) throw std::system_error(errno, std::generic_category(), "cannot start a child");
   if (child == 0) print_scenario(input, ends[1]);
   close(ends[1]);
-  Ending ending;
+  RunResult result;
   std::array<char, 4096> text{};
   for (ssize_t size = 0; (size = read(ends[0], text.data(), text.size())) > 0;)
-    ending.lines += std::count(text.begin(), text.begin() + size, '\n');
+    result.lines += std::count(text.begin(), text.begin() + size, '\n');
   close(ends[0]);
-  waitpid(child, &ending.status, 0);
-  return ending;
+  waitpid(child, &result.status, 0);
+  return result;
 }
 
 class Shrinker {
  public:
-  explicit Shrinker(std::string input) : best_(std::move(input)), ending_(ending_of(best_)) {}
+  explicit Shrinker(std::string input) : best_(std::move(input)), result_(run_in_child(best_)) {}
 
   std::string run() {
-    for (std::string before; ending_.status != 0 && best_ != before;) {
+    for (std::string before; result_.status != 0 && best_ != before;) {
       before = best_;
       delete_records();
       lower_bytes();
@@ -69,10 +69,10 @@ class Shrinker {
   /// Takes the input if it fails in the same way, and its scenario is no longer.
   bool take(const std::string& input) {
     if (std::chrono::steady_clock::now() > deadline_) return false;
-    const Ending ending = ending_of(input);
-    if (ending.status != ending_.status || ending.lines > ending_.lines) return false;
+    const RunResult result = run_in_child(input);
+    if (result.status != result_.status || result.lines > result_.lines) return false;
     best_ = input;
-    ending_ = ending;
+    result_ = result;
     return true;
   }
 
@@ -97,7 +97,7 @@ class Shrinker {
   std::chrono::steady_clock::time_point deadline_ =
       std::chrono::steady_clock::now() + kTimeToShrink;
   std::string best_;
-  Ending ending_;
+  RunResult result_;
 };
 
 }  // namespace

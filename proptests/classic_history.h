@@ -86,7 +86,7 @@ struct Classic {
     return broker;
   }
 
-  std::string in_words() const {
+  std::string to_text() const {
     std::string text = std::string("switch ") + (is_on ? "on" : "off") + ", now " +
                        std::to_string(now) + ", counters " + std::to_string(counter) + " and " +
                        std::to_string(pick_counter) + "\nbrokers of the list:";

@@ -24,7 +24,7 @@ void check_random_history() {
     const statements::Holds holds = statement->holds(state, call);
     is_at_stake = is_at_stake || holds.has_value();
     if (holds == false)
-      RC_FAIL(state.in_words() + "\ncall: broker " + std::to_string(call.broker) + ", latency " +
+      RC_FAIL(state.to_text() + "\ncall: broker " + std::to_string(call.broker) + ", latency " +
               std::to_string(call.latency) + (call.isolation ? ", failed" : ""));
   });
   RC_TAG(is_at_stake ? "the condition is met" : "the condition is not met");

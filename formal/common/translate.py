@@ -25,7 +25,7 @@ import re
 import subprocess
 import sys
 
-# What the caller of `strict` uses, apart from validate().
+# The entry points of the core of `strict`.
 STRICT_FUNCTIONS = (
     "broker_slot_of comes_before position_of select_strict broker_attempts_after waits_for_route"
     " send_begin send_route_query_succeeded send_selected send_none_selected send_observed"

@@ -1,6 +1,6 @@
 // Frames: the input is a stream of bytes from the network. The decoder must give the same commands
 // however the stream is cut, every command must survive writing and reading, and memory must stay
-// in proportion to the input. wire_parts.cpp checks what the commands contain.
+// in proportion to the input. protocol_parts.cpp checks what the commands contain.
 #include <random>
 
 #include "fuzz/outer/protocol_parts.h"
@@ -27,8 +27,9 @@ std::size_t announced_length(std::string_view stream, std::size_t frame) {
   return length < protocol::kFrameLimit ? length : 0;
 }
 
-/// Decodes a stream in pieces of at most `most` bytes. Fault 1: a byte is lost if a piece ends
-/// after the length. Fault 3: after 6 bytes, there is room for the whole frame that they announce.
+/// Decodes a stream in pieces of at most `most` bytes. Injected bug 1: a byte is lost if a piece
+/// ends after the length. Injected bug 3: after 6 bytes, there is room for the whole frame that
+/// they announce.
 DecoderOutput decode(std::string_view stream, std::size_t most) {
   static std::string announced;
   const std::string_view given = stream;
@@ -52,7 +53,7 @@ DecoderOutput decode(std::string_view stream, std::size_t most) {
   return all;
 }
 
-/// Fault 2: the sign of a request id is lost.
+/// Injected bug 2: the sign of a request id is lost.
 void check_written_again(const protocol::Command& command) {
   protocol::Command sent = command;
   if (injected == 2) sent.opaque &= INT32_MAX;

@@ -20,7 +20,7 @@ namespace {
 constexpr std::size_t kInflateLimit = 100000;
 
 void check_error(const protocol::Error& error) {
-  require(protocol::word(error.kind) != "unknown" && !protocol::describe(error).empty(),
+  require(protocol::name_of(error.kind) != "unknown" && !protocol::describe(error).empty(),
           "an error does not say what is wrong");
 }
 
@@ -167,7 +167,6 @@ void check_parts(const protocol::Command& command) {
   check_typed(command, protocol::read_route_request);
   check_typed(command, protocol::read_heartbeat);
   check_typed(command, protocol::read_unregister_request);
-  check_typed(command, protocol::read_update_topic_request);
   check_send_head(command);
   check_as_response(command);
   check_properties(command.body);

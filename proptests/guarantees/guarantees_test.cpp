@@ -47,8 +47,8 @@ std::string broken_by(const char* name) {
   const Runner runner = java_runner(release, rule);
   for (const NamedScenario& named : scenarios) {
     const Script script = script_of(named.scenario).value();
-    for (const Breach& breach : judge(rule, script, *runner(script)))
-      broken.insert(breach.guarantee);
+    for (const GuaranteeViolation& violation : judge(rule, script, *runner(script)))
+      broken.insert(violation.guarantee);
   }
   std::string names;
   for (const Guarantee guarantee : broken) names += std::string(text_of(guarantee).name) + " ";
@@ -70,9 +70,10 @@ RC_GTEST_PROP(Guarantees, a_release_has_no_own_finding, ()) {
       random.of({model::v4_0_0, model::v4_8_0, model::v4_9_8, model::v5_1_1, model::v5_1_4});
   const IsolationRule rule = isolation_rule_of(release);
   const Script script = script_of(random_scenario(random, rule, true)).value();
-  for (const Breach& breach : judge(rule, script, *java_runner(release, rule)(script))) {
-    RC_LOG() << "behaviour " << int{release} << ": " << breach.why << "\n";
-    RC_ASSERT(is_inherited(release, rule, script, breach));
+  for (const GuaranteeViolation& violation :
+       judge(rule, script, *java_runner(release, rule)(script))) {
+    RC_LOG() << "behaviour " << int{release} << ": " << violation.why << "\n";
+    RC_ASSERT(is_inherited(release, rule, script, violation));
   }
 }
 

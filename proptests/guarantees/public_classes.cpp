@@ -11,12 +11,12 @@ namespace {
 using std::chrono::milliseconds;
 
 /// No script steps a counter so often.
-constexpr std::int32_t kMostSteps = 1 << 24;
+constexpr std::int32_t kMaxSteps = 1 << 24;
 
 /// A counter whose index will not start again at 0 soon. That happens after the largest int, and in
 /// `modern` also after -1.
 bool is_far_from_overflow(std::int32_t counter) {
-  return (counter & core::java::kIntMax) < core::java::kIntMax - kMostSteps;
+  return (counter & core::java::kIntMax) < core::java::kIntMax - kMaxSteps;
 }
 
 template <class Rule>
@@ -64,7 +64,7 @@ class PublicStrategy final : public Selector {
   std::int32_t any_start() {
     const std::int64_t start =
         random_.percent(50) ? (std::int64_t{1} << random_.between(4, 30)) - random_.between(1, 16)
-                            : random_.between(0, core::java::kIntMax - kMostSteps - 1);
+                            : random_.between(0, core::java::kIntMax - kMaxSteps - 1);
     const bool is_negative = kIsModern && random_.percent(25);
     return static_cast<std::int32_t>(start) + (is_negative ? core::java::kIntMin : 0);
   }
@@ -82,17 +82,17 @@ std::optional<Answers> run_on(const Script& script, support::Random& random) {
   return strategy.may_overflow ? std::nullopt : std::optional(std::move(answers));
 }
 
-/// Whether no selection up to the breach may have reached a defect of `classic`.
-bool is_kept_by_classic(const Script& script, const Breach& breach) {
-  if (breach.guarantee <= Guarantee::exists || !script.send_latency_fault_enable) return true;
+/// Whether no selection up to the violation may have reached a defect of `classic`.
+bool is_kept_by_classic(const Script& script, const GuaranteeViolation& violation) {
+  if (violation.guarantee <= Guarantee::exists || !script.send_latency_fault_enable) return true;
   Cluster cluster(isolation_rule_of(model::classic), true);
-  for (const Call& call : std::span(script.calls).first(breach.call + 1)) {
+  for (const Call& call : std::span(script.calls).first(violation.call + 1)) {
     cluster.apply(call);
     const auto* select = std::get_if<Select>(&call);
     if (select == nullptr) continue;
     if (!select->last.empty() || cluster.alternatives(*select).empty()) return false;
     const bool has_isolation = cluster.not_isolated(select->topic) != cluster.route(select->topic);
-    if (breach.guarantee == Guarantee::shares && has_isolation) return false;
+    if (violation.guarantee == Guarantee::shares && has_isolation) return false;
   }
   return true;
 }
@@ -109,8 +109,9 @@ Runner public_runner(model::Behaviour rule, std::uint32_t seed) {
 
 std::optional<std::string> broken_guarantee(model::Behaviour rule, const Runner& runner,
                                             const Scenario& scenario) {
-  const BreachFilter is_kept = [rule](const Script& script, const Breach& breach) {
-    return rule == model::modern || is_kept_by_classic(script, breach);
+  const ViolationFilter is_kept = [rule](const Script& script,
+                                         const GuaranteeViolation& violation) {
+    return rule == model::modern || is_kept_by_classic(script, violation);
   };
   try {
     check_scenario(runner, isolation_rule_of(rule), scenario, is_kept);

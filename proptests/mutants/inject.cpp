@@ -13,8 +13,8 @@
 #include <map>
 #include <stdexcept>
 
-#include "support/files.h"
-#include "support/json_document.h"
+#include "util/files.h"
+#include "util/json_document.h"
 
 namespace {
 

@@ -9,8 +9,8 @@
 #include "proptests/mutants/switches.h"
 #include "proptests/mutants/verdicts.h"
 #include "proptests/strict/search.h"
-#include "support/files.h"
-#include "support/json_document.h"
+#include "util/files.h"
+#include "util/json_document.h"
 
 namespace {
 
@@ -57,13 +57,13 @@ std::size_t first_scenario_against(const Mutant& mutant) {
   throw std::runtime_error("no scenario shows that " + mutant.name + " breaks " + mutant.property);
 }
 
-void print_counterexample(const std::string& name, bool in_words) {
+void print_counterexample(const std::string& name, bool as_text) {
   const std::vector<Mutant> mutants = read_mutants();
   const auto mutant = std::ranges::find(mutants, name, &Mutant::name);
   if (mutant == mutants.end()) throw std::runtime_error(name + ": no such mutant in " MUTANTS);
   const History history = counterexample(
       mutant->property, fixed_scenario(first_scenario_against(*mutant)), kSearchLimits);
-  if (in_words)
+  if (as_text)
     std::cout << describe(mutant->property, history);
   else
     mutants::print_verdicts(history, std::cout);

@@ -5,7 +5,7 @@ add_library(sidestep_properties STATIC describe.cpp driver.cpp observer.cpp prop
 # leave out scenario.cpp by its name.
 set_source_files_properties(driver.cpp scenario.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_include_directories(sidestep_properties PUBLIC ${PROJECT_SOURCE_DIR})
-target_link_libraries(sidestep_properties PUBLIC sidestep_support PRIVATE sidestep_warnings)
+target_link_libraries(sidestep_properties PUBLIC sidestep_util PRIVATE sidestep_warnings)
 
 if(NOT (SIDESTEP_TESTS OR SIDESTEP_FUZZING_ENGINE))
   return()

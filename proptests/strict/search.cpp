@@ -2,7 +2,7 @@
 
 #include <rapidcheck.h>
 
-#include "support/delete_parts.h"
+#include "util/shrink.h"
 
 namespace sidestep::proptests {
 namespace {
@@ -86,7 +86,7 @@ History counterexample(std::string_view property, const rc::Shrinkable<Scenario>
     }
     return broken;
   };
-  support::delete_parts(history.events, first_that_breaks, Time::max());
+  support::shrink_list(history.events, first_that_breaks, Time::max());
   return history;
 }
 

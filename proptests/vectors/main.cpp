@@ -2,7 +2,7 @@
 // With --check the program writes nothing, and fails if a file is out of date.
 #include <iostream>
 
-#include "support/files.h"
+#include "util/files.h"
 #include "vectors.h"
 
 int main(int argc, char** argv) {

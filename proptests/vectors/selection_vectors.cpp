@@ -10,7 +10,7 @@ namespace sidestep::testing {
 namespace {
 
 constexpr std::size_t kRandomScenarios = 50;
-constexpr std::size_t kMostQueues =
+constexpr std::size_t kMaxQueues =
     10;  ///< in a topic of a random scenario, so that a line is short
 constexpr int kStartsOfJava = 100;
 
@@ -126,11 +126,11 @@ class TableCase {
 };
 
 /// A table has no large topic, and no update between the selections of a line.
-bool suits_a_table(const Scenario& scenario) {
+bool fits_table_format(const Scenario& scenario) {
   return std::ranges::all_of(scenario.steps, [](const Step& step) {
     if (const auto* rounds = std::get_if<Rounds>(&step)) return rounds->responding.empty();
     const auto* route = std::get_if<SetRoute>(&std::get<Call>(step));
-    return route == nullptr || queues_of(route->brokers).size() <= kMostQueues;
+    return route == nullptr || queues_of(route->brokers).size() <= kMaxQueues;
   });
 }
 
@@ -143,7 +143,7 @@ std::string selection_vectors(const std::string& rule_name) {
   support::SeededRandom random(1, 0);
   for (std::size_t number = 1; number <= kRandomScenarios;) {
     const Scenario scenario = random_scenario(random, rule, true);
-    if (suits_a_table(scenario))
+    if (fits_table_format(scenario))
       scenarios.push_back({"random scenario " + std::to_string(number++), scenario});
   }
   std::string table = "# Test vectors for the queue selection of the rule " + rule_name +

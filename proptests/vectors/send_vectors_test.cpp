@@ -5,7 +5,7 @@
 
 #include "fault_strategy.h"
 #include "send_names.h"
-#include "support/files.h"
+#include "util/files.h"
 
 namespace sidestep::testing {
 namespace {

@@ -24,7 +24,7 @@ IN_THE_CORE = {
 # The files of the reference and of the library below it, and all that they may use besides. The
 # shrinker needs POSIX, but only a build with libFuzzer has it.
 REFERENCE = re.compile(
-    r"src/sidestep/(?!protocol/|producer/).*|(?:spec|model|proptests|tests/core)/.*"
+    r"src/sidestep/(?!protocol/|producer/).*|(?:spec|model|proptests|tests/core|tools/util)/.*"
     r"|fuzz/(?!outer/|shrink_main).*"
 )
 REFERENCE_INCLUDES = ("boost/json", "gtest/", "rapidcheck")
@@ -48,6 +48,7 @@ SUPPORT_WITHOUT_BOOST = [
 ]
 LIBRARY = (*SUPPORT, "src/sidestep/protocol", "src/sidestep/producer")
 TESTING = "src/sidestep/testing"
+UTIL = "tools/util"
 ALLOWED = {
     "src/sidestep/core": (RULES, ()),
     "src/sidestep/support": (SUPPORT, ("boost/json",)),
@@ -66,14 +67,15 @@ ALLOWED = {
             "unistd.h",
         ),
     ),
+    UTIL: ((*SUPPORT, UTIL), ("boost/json",)),
     "tools/common": (
-        (*SUPPORT, "tools/common"),
+        (*SUPPORT, UTIL, "tools/common"),
         ("boost/", "fcntl.h", "pugixml.hpp", "sys/", "unistd.h"),
     ),
     "tools/test_cluster": ((*LIBRARY, "tools/test_cluster"), ("boost/",)),
-    "tools/conform": ((*SUPPORT, TESTING, "tools/common", "tools/conform"), ()),
+    "tools/conform": ((*SUPPORT, UTIL, TESTING, "tools/common", "tools/conform"), ()),
     "tools/check": (
-        (*LIBRARY, "tools/common", "tools/test_cluster", "tools/check"),
+        (*LIBRARY, UTIL, "tools/common", "tools/test_cluster", "tools/check"),
         (
             "boost/",
             "linux/filter.h",
@@ -84,7 +86,7 @@ ALLOWED = {
             "sys/resource.h",
         ),
     ),
-    "tools/simulator": ((*SUPPORT, "tools/simulator"), ("boost/json/",)),
+    "tools/simulator": ((*SUPPORT, UTIL, "tools/simulator"), ("boost/json/",)),
     "tools/cli": ((*LIBRARY, TESTING, "proptests/strict", "tools"), ("boost/", "CLI/")),
     "model": (("model", *RULES), ()),
 }

@@ -35,7 +35,7 @@ CASES = {
     "pause": {
         "rate": 20,
         "load": 60,
-        "faults": [{"kind": "pause", "brokers": ["a"], "from": FROM, "to": FROM + 1000}],
+        "faults": [{"kind": "frozen", "brokers": ["a"], "from": FROM, "to": FROM + 1000}],
     },
     "grey": {"faults": [{"kind": "grey", "brokers": ["a"], "from": FROM}]},
     "slow": {"faults": [{"kind": "slow", "brokers": ["a"], "from": FROM, "delay": 700}]},
@@ -47,7 +47,7 @@ CASES = {
         "rate": 12,
         "load": 80,
         "busy_after": 2000,
-        "faults": [{"kind": "pause", "brokers": ["a"], "from": FROM, "to": FROM + 5000}],
+        "faults": [{"kind": "frozen", "brokers": ["a"], "from": FROM, "to": FROM + 5000}],
     },
 }
 ROUTE = {
@@ -208,11 +208,7 @@ def start_ours(stack, sidestep, scenario, cluster, path):
 
 
 def cause_fault(fault, clusters, began):
-    down = {
-        "do": "down",
-        "how": "paused" if fault["kind"] == "pause" else fault["kind"],
-        "delay": fault.get("delay"),
-    }
+    down = {"do": "down", "how": fault["kind"], "delay": fault.get("delay")}
     for moment, event in (("from", down), ("to", {"do": "up"})):
         if moment in fault:
             time.sleep(max(0, began + fault[moment] / 1000 - time.monotonic()))

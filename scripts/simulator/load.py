@@ -27,7 +27,7 @@ CAUSES = {
         " simulated Java client accepts their responses afterwards."
     ),
     834: (
-        "Brokers need 1 s, so a hedge from the mute broker comes too late. Java's ten threads"
+        "Brokers need 1 s, so a hedge from the faulty broker comes too late. Java's ten threads"
         " happen to meet that broker only once."
     ),
     1447: (

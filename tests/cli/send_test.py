@@ -503,7 +503,7 @@ class Control(unittest.TestCase):
     def test_brokers_fail_as_told_and_recover(self):
         self.assertEqual(self.sends()[0], 0)
         for how, seen in (
-            ("refused", "refused"),
+            ("killed", "refused"),
             ("busy", "busy"),
             ("silent", "no response in time"),
         ):
@@ -514,11 +514,11 @@ class Control(unittest.TestCase):
             self.assertIn(seen, out)
             self.assertEqual(self.tell({"do": "up", "brokers": ["a", "b"]}), {})
             self.assertEqual(self.sends()[0], 0)
-        self.tell({"do": "down", "brokers": ["a"], "how": "refused"})
+        self.tell({"do": "down", "brokers": ["a"], "how": "killed"})
         self.assertEqual(self.sends()[0], 0, "b is up")
 
     def test_a_paused_broker_responds_later(self):
-        self.assertEqual(self.tell({"do": "down", "brokers": ["a", "b"], "how": "paused"}), {})
+        self.assertEqual(self.tell({"do": "down", "brokers": ["a", "b"], "how": "frozen"}), {})
         code, out = self.sends()
         self.assertEqual(code, 1, out)
         self.assertIn("no response in time", out)
@@ -545,7 +545,7 @@ class Control(unittest.TestCase):
     def test_a_wrong_event_is_reported(self):
         for event, words in (
             ({"do": "dance"}, "there is no event 'dance'"),
-            ({"do": "down", "brokers": ["a"], "how": "tired"}, "'tired'"),
+            ({"do": "down", "brokers": ["a"], "how": "paused"}, "'paused' is not killed, silent"),
             ({"do": "down", "brokers": ["a"], "how": "slow"}, "needs the member delay"),
             ({"do": "route", "topic": "T", "route": {"queueDatas": 1}}, "queueDatas"),
         ):

@@ -14,7 +14,7 @@ SHORT = {
     "rate": 50,
     "producers": 2,
     "end": 20000,
-    "faults": [{"kind": "pause", "brokers": ["a"], "from": 5000, "to": 6000}],
+    "faults": [{"kind": "frozen", "brokers": ["a"], "from": 5000, "to": 6000}],
 }
 
 

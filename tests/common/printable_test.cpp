@@ -18,12 +18,12 @@ TEST(Printable, KeepsValidText) {
 }
 
 TEST(Printable, InBriefCutsAndKeepsOneLine) {
-  EXPECT_EQ(in_brief("a\nb\x1b", 10), "a\\x0ab\\x1b");
-  EXPECT_EQ(in_brief("abcdef", 6), "abcdef");
-  EXPECT_EQ(in_brief("abcdef", 5), "abcde…");
-  EXPECT_EQ(in_brief("a\u4e16", 3), "a…");
-  EXPECT_EQ(in_brief("\x01\x01\x01", 10), "\\x01\\x01…");
-  EXPECT_EQ(in_brief("\u2028\u2029"), "\\u2028\\u2029");
+  EXPECT_EQ(printable_line("a\nb\x1b", 10), "a\\x0ab\\x1b");
+  EXPECT_EQ(printable_line("abcdef", 6), "abcdef");
+  EXPECT_EQ(printable_line("abcdef", 5), "abcde…");
+  EXPECT_EQ(printable_line("a\u4e16", 3), "a…");
+  EXPECT_EQ(printable_line("\x01\x01\x01", 10), "\\x01\\x01…");
+  EXPECT_EQ(printable_line("\u2028\u2029"), "\\u2028\\u2029");
 }
 
 TEST(Printable, EscapesControlCharacters) {

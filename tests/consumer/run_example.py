@@ -41,7 +41,7 @@ def check_blocking_producer(sidestep, program):
         address = servers.stdout.readline().strip()
         for event in {"do": "route", "topic": "T", "route": route}, {
             "do": "down",
-            "how": "refused",
+            "how": "killed",
             "brokers": ["a"],
         }:
             print(json.dumps(event), file=servers.stdin, flush=True)

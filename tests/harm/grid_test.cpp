@@ -27,9 +27,10 @@ bool is_harm(const Figures& ours, const Figures& java) {
 // ---- The grid ----
 
 std::vector<Cluster> clusters() {
-  const Cluster states{{Broker::stores, 5ms}, {Broker::stores, 300ms}, {Broker::stores, 1s},
-                       {Broker::stores, 2s},  {Broker::hung},          {Broker::refusing},
-                       {Broker::busy, 200ms}, {Broker::lossy, 5ms}};
+  const Cluster states{{Broker::stores, 5ms}, {Broker::stores, 300ms},
+                       {Broker::stores, 1s},  {Broker::stores, 2s},
+                       {Broker::silent},      {Broker::killed},
+                       {Broker::busy, 200ms}, {Broker::loses_responses, 5ms}};
   return small_clusters(states);
 }
 
@@ -54,14 +55,14 @@ std::vector<Configuration> grid() {
   return all;
 }
 
-bool has_lossy_broker(const Configuration& configuration) {
-  return std::ranges::count(configuration.second, Broker::lossy, &Broker::kind) > 0;
+bool loses_responses(const Configuration& configuration) {
+  return std::ranges::count(configuration.second, Broker::loses_responses, &Broker::kind) > 0;
 }
 
 // ---- The report ----
 
 std::string describe(const Cluster& cluster) {
-  constexpr std::array kKinds{"stores", "hung", "refusing", "busy", "lossy"};
+  constexpr std::array kKinds{"stores", "silent", "killed", "busy", "loses_responses"};
   std::string text;
   for (const auto& [kind, latency] : cluster) {
     text += text.empty() ? "[" : ", ";
@@ -127,22 +128,22 @@ int count_harm(bool (*is_included)(const Configuration&)) {
 
 TEST(Harm, TwoSteadyBrokersWithTheDefaultTimeout) {
   const auto is_included = [](const Configuration& c) {
-    return c.first.size() == 2 && c.first == c.second && c.timeout == 3s && !has_lossy_broker(c);
+    return c.first.size() == 2 && c.first == c.second && c.timeout == 3s && !loses_responses(c);
   };
   EXPECT_EQ(count_harm(is_included), 0);
 }
 
 // The rule counts speed, but not reliability. docs/simulator.md lists this loss.
 TEST(Harm, IsFoundWithALossyFastBrokerAndASlowOne) {
-  const Cluster cluster{{Broker::lossy, 5ms}, {Broker::stores, 1s}};
+  const Cluster cluster{{Broker::loses_responses, 5ms}, {Broker::stores, 1s}};
   const std::vector<std::string> reports = harm_in({cluster, cluster, Workload::eight_threads});
   ASSERT_FALSE(reports.empty());
   std::cout << reports.back();
 }
 
 TEST(Harm, WholeGrid) {
-  EXPECT_LE(count_harm([](const Configuration& c) { return !has_lossy_broker(c); }), 10);
-  EXPECT_LE(count_harm(has_lossy_broker), 600) << "the known loss must not grow";
+  EXPECT_LE(count_harm([](const Configuration& c) { return !loses_responses(c); }), 10);
+  EXPECT_LE(count_harm(loses_responses), 600) << "the known loss must not grow";
 }
 
 }  // namespace

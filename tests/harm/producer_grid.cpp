@@ -42,7 +42,7 @@ struct BrokerKind {
   Millis delay = 0, extra_cost = 0;
   unsigned busy_percent = 0;
   unsigned lost_percent = 0;  ///< the message is stored, but the response is lost
-  bool pauses = false, hangs = false, refuses = false;
+  bool frozen = false, silent = false, killed = false;
 };
 
 const std::vector<BrokerKind> kBrokerKinds = {
@@ -53,12 +53,12 @@ const std::vector<BrokerKind> kBrokerKinds = {
     {.name = "busy5s", .lasts = 5000, .busy_percent = 100},
     {.name = "queue", .cost = 1000 / kRate},
     {.name = "shed", .cost = 1000 / kRate, .max_wait = 200},
-    {.name = "pause5s", .cost = 1000 / kRate, .lasts = 5000, .pauses = true},
-    {.name = "pause9s", .cost = 1000 / kRate, .lasts = 9000, .pauses = true},
-    {.name = "crawl", .works = false, .extra_cost = 200},
-    {.name = "lossy", .works = false, .lost_percent = 20},
-    {.name = "hung", .works = false, .hangs = true},
-    {.name = "refusing", .works = false, .refuses = true}};
+    {.name = "frozen5s", .cost = 1000 / kRate, .lasts = 5000, .frozen = true},
+    {.name = "frozen9s", .cost = 1000 / kRate, .lasts = 9000, .frozen = true},
+    {.name = "weak", .works = false, .extra_cost = 200},
+    {.name = "loses_responses", .works = false, .lost_percent = 20},
+    {.name = "silent", .works = false, .silent = true},
+    {.name = "killed", .works = false, .killed = true}};
 
 struct Configuration {
   std::vector<BrokerKind> brokers;
@@ -117,8 +117,8 @@ struct Responder {
   Reaction operator()(const protocol::Command& request) {
     const Millis now = clock.now();
     const bool faulty = is_faulty(now);
-    if (faulty && kind.hangs) return {.kind = Reaction::Kind::silence};
-    const Millis awake = faulty && kind.pauses ? kFaultStart + kind.lasts : now;
+    if (faulty && kind.silent) return {.kind = Reaction::Kind::silence};
+    const Millis awake = faulty && kind.frozen ? kFaultStart + kind.lasts : now;
     if (!test_cluster::is_send(request)) return {.delay = awake - now};
     if (faulty && random() % 100 < kind.busy_percent) return test_cluster::busy(5);
     if (idle_at - now > kind.max_wait) return test_cluster::busy(kind.max_wait);
@@ -158,7 +158,7 @@ Figures run(const Configuration& configuration) {
     test_cluster::Broker& broker = sim.broker(i++);
     broker.discard_messages(true);
     broker.react(Responder{kind, sim.environment, random, copies});
-    if (!kind.refuses) continue;
+    if (!kind.killed) continue;
     sim.environment.at(kFaultStart, [&broker] { broker.stop(); });
     sim.environment.at(kFaultStart + kind.lasts, [&broker] { broker.start(); });
   }

@@ -130,9 +130,9 @@ class Run {
     ++message.attempts;
     const Cluster& cluster = (now_ - Time()) / phase() % 2 == 0 ? config_.first : config_.second;
     const auto [kind, latency] = cluster[static_cast<std::size_t>(name[0] - 'a')];
-    if (kind == Broker::stores || kind == Broker::lossy) ++message.copies;
-    if (kind == Broker::hung || (kind == Broker::lossy && below(5) == 0)) return;
-    if (kind == Broker::refusing) return schedule_response(message, 1ms, connect_refused);
+    if (kind == Broker::stores || kind == Broker::loses_responses) ++message.copies;
+    if (kind == Broker::silent || (kind == Broker::loses_responses && below(5) == 0)) return;
+    if (kind == Broker::killed) return schedule_response(message, 1ms, connect_refused);
     schedule_response(message, latency + 1ms + below(latency / 20 + 1ms),
                       kind == Broker::busy ? broker_error : response);
   }

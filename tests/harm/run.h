@@ -11,8 +11,8 @@ namespace sidestep::harm {
 using std::chrono::milliseconds;
 
 struct Broker {
-  /// `lossy`: stores every message, but loses one response in five.
-  enum Kind : std::uint8_t { stores, hung, refusing, busy, lossy };
+  /// `loses_responses`: stores every message, but loses one response in five.
+  enum Kind : std::uint8_t { stores, silent, killed, busy, loses_responses };
 
   Kind kind = stores;
   milliseconds latency{5};  ///< each response takes up to 5 % longer

@@ -47,7 +47,8 @@ TEST(Access, SignaturesAreThoseOfTheJavaClient) {
       signature_of(
           protocol::to_command(protocol::UnregisterRequest{"10.0.0.1@DEFAULT@7", "orders"}), ""),
       "Ic6YcnhZMUu7L+IagXgvEejdee8=");
-  EXPECT_EQ(signature_of({.code = kHeartbeat}, "{}"), "YaHekemal/fSZciKsXp0WNQnAE4=");
+  EXPECT_EQ(signature_of({.code = to_int(protocol::RequestCode::heart_beat)}, "{}"),
+            "YaHekemal/fSZciKsXp0WNQnAE4=");
 }
 
 // [PR-32]
@@ -93,10 +94,13 @@ TEST(Access, EveryRequestIsSigned) {
   sim.environment.run_for(2000);
   sim.producer->async_shutdown([] {});
   sim.environment.run_for(2000);
-  for (const std::int32_t code :
-       {kGetRouteInfo, kSendMessage, kSendBatchMessage, kUnregisterClient, kHeartbeat})
+  for (const std::int32_t code : {to_int(protocol::RequestCode::get_routeinfo_by_topic),
+                                  to_int(protocol::RequestCode::send_message_v2),
+                                  to_int(protocol::RequestCode::send_batch_message),
+                                  to_int(protocol::RequestCode::unregister_client),
+                                  to_int(protocol::RequestCode::heart_beat)})
     EXPECT_GT((*checker.counts)[code], 0) << code;
-  EXPECT_EQ((*checker.counts)[kSendMessage], 2);
+  EXPECT_EQ((*checker.counts)[to_int(protocol::RequestCode::send_message_v2)], 2);
 }
 
 std::string error_text_for(const std::string& remark, std::optional<Credentials> credentials) {

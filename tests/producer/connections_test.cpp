@@ -234,7 +234,8 @@ TEST(Connections, RespondsToRequestsOfTheServer) {
     environment.run_for(10);
   }
   ASSERT_EQ(replies.size(), 1U);
-  EXPECT_EQ(std::get<protocol::Command>(replies[0]).code, kRequestCodeNotSupported);
+  EXPECT_EQ(std::get<protocol::Command>(replies[0]).code,
+            to_int(protocol::ResponseCode::request_code_not_supported));
   EXPECT_EQ(server.connections.open_addresses().size(), 1U);
 }
 

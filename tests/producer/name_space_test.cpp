@@ -70,7 +70,7 @@ TEST(SharedCluster, AProducerStaysInItsNamespace) {
   sim.start({.group = "g", .name_space = "ns"});
   std::string groups;
   sim.broker(0).react([&groups](const protocol::Command& request) {
-    if (request.code == kHeartbeat)
+    if (request.code == to_int(protocol::RequestCode::heart_beat))
       groups = protocol::read_heartbeat(request)->producer_groups.at(0);
     return test_cluster::Reaction{};
   });

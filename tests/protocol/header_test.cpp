@@ -33,7 +33,9 @@ Error error_of_header(char type, const std::string& header) {
 }
 Error bad_json(const std::string& header) { return error_of_header(0, header); }
 
-std::string where(const Error& error) { return std::string(word(error.kind)) + " " + error.part; }
+std::string where(const Error& error) {
+  return std::string(name_of(error.kind)) + " " + error.part;
+}
 
 TEST(JsonHeader, ReadsMissingAndNullFieldsAsDefaults) {
   EXPECT_EQ(json("{}"), Command{});

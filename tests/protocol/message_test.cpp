@@ -18,7 +18,7 @@ using namespace std::string_literals;
 template <class T>
 std::string error_of(const Result<T>& result) {
   EXPECT_FALSE(result);
-  return result ? "" : std::string(word(result.error().kind)) + " " + result.error().part;
+  return result ? "" : std::string(name_of(result.error().kind)) + " " + result.error().part;
 }
 
 std::string body_of(const char* servers, const char* id) {

@@ -85,7 +85,7 @@ TEST(Recorded, EveryFrameDecodesOrFailsAsExpected) {
   for (const Recorded& frame : recorded()) {
     const DecodeOutcome expected = expected_of(frame), found = decode_outcome(frame);
     EXPECT_EQ(found.status, expected.status) << testing::PrintToString(frame);
-    EXPECT_EQ(word(found.kind), word(expected.kind)) << testing::PrintToString(frame);
+    EXPECT_EQ(name_of(found.kind), name_of(expected.kind)) << testing::PrintToString(frame);
   }
 }
 

@@ -17,7 +17,7 @@ using test::recorded;
 template <class T>
 std::string request_error(const Result<T>& result) {
   EXPECT_FALSE(result);
-  return result ? "" : std::string(word(result.error().kind)) + " " + result.error().part;
+  return result ? "" : std::string(name_of(result.error().kind)) + " " + result.error().part;
 }
 
 Command command_of(const char* servers, const char* id) {
@@ -199,22 +199,6 @@ TEST(Requests, ReadsAndWritesUnregisterRequests) {
             (UnregisterRequest{.client_id = "192.0.2.2@captx", .producer_group = "PG_TX"}));
   EXPECT_EQ(read_unregister_request(command_of("5.4.0", "broker/unregister-noid"))->client_id, "");
   EXPECT_EQ(to_command(UnregisterRequest{.client_id = "c"}).ext, (ExtFields{{"clientID", "c"}}));
-}
-
-TEST(Requests, ReadsAndWritesTopicSettings) {
-  const UpdateTopicRequest request{.topic = "T",
-                                   .default_topic = "TBW102",
-                                   .read_queue_nums = 8,
-                                   .write_queue_nums = 2,
-                                   .perm = 4,
-                                   .topic_sys_flag = 1,
-                                   .order = true};
-  const Command command = to_command(request);
-  EXPECT_EQ(command.code, 17);
-  EXPECT_EQ(command.ext.at("topicFilterType"), "SINGLE_TAG") << "brokers require this field";
-  EXPECT_EQ(*read_update_topic_request(command), request);
-  EXPECT_EQ(request_error(read_update_topic_request({.ext = {{"topic", "T"}}})),
-            "missing extFields.readQueueNums");
 }
 
 }  // namespace

@@ -73,7 +73,7 @@ TEST(Responses, ErrorsShowTheServersCodeItsNameAndItsRemark) {
 TEST(Responses, ErrorsNameTheMissingOrInvalidField) {
   const auto part = [](const ExtFields& ext) {
     const Result<SendResponse> result = read_send_response({.ext = ext});
-    return result ? "" : std::string(word(result.error().kind)) + " " + result.error().part;
+    return result ? "" : std::string(name_of(result.error().kind)) + " " + result.error().part;
   };
   EXPECT_EQ(part({}), "missing extFields.msgId");
   EXPECT_EQ(part({{"msgId", "m"}}), "missing extFields.queueId");

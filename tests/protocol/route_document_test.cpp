@@ -20,7 +20,7 @@ RouteData route(std::string_view document) {
 std::string bad(std::string_view document) {
   const Result<RouteData> read = read_route(document);
   EXPECT_FALSE(read) << document;
-  return read ? "" : std::string(word(read.error().kind)) + " " + read.error().part;
+  return read ? "" : std::string(name_of(read.error().kind)) + " " + read.error().part;
 }
 
 RouteData two_brokers(std::int32_t perm) {

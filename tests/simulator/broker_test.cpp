@@ -44,12 +44,12 @@ TEST(SimulatedBroker, RespondsBusyToMessagesThatWaitedTooLong) {
 }
 
 TEST(SimulatedBroker, ReadsNothingDuringAPause) {
-  BrokerFixture fixture({{.kind = FaultKind::pause, .from = 1000, .to = 3000}});
+  BrokerFixture fixture({{.kind = FaultKind::frozen, .from = 1000, .to = 3000}});
   EXPECT_EQ(fixture.send(2 * kSecond).at, 3 * kSecond + 2000 + kRoundTrip / 2);
 }
 
 TEST(SimulatedBroker, LosesQueuedMessagesInACrash) {
-  BrokerFixture fixture({{.kind = FaultKind::down, .from = 1000, .to = 3000}});
+  BrokerFixture fixture({{.kind = FaultKind::killed, .from = 1000, .to = 3000}});
   const BrokerReply lost = fixture.send(kSecond - 1000);
   EXPECT_EQ(lost.what, AttemptOutcome::closed_reused);
   EXPECT_EQ(fixture.send(2 * kSecond).what, AttemptOutcome::connect_refused);
@@ -92,8 +92,8 @@ TEST(SimulatedBroker, DelaysAllResponsesOrOneInN) {
 }
 
 TEST(SimulatedBroker, StoresButDoesNotRespondWhileMute) {
-  BrokerFixture fixture(
-      {{.kind = FaultKind::mute, .to = 1000}, {.kind = FaultKind::down, .from = 2000}});
+  BrokerFixture fixture({{.kind = FaultKind::loses_responses, .to = 1000},
+                         {.kind = FaultKind::killed, .from = 2000}});
   const BrokerReply reply = fixture.send(0);
   EXPECT_EQ(reply.stored_at, 2000 + kRoundTrip / 2);
   EXPECT_EQ(reply.at, 2 * kSecond + kRoundTrip / 2) << "only the crash ends the silence";
@@ -118,7 +118,7 @@ TEST(SimulatedBroker, StoresSlowlyWhileWeak) {
 
 TEST(SimulatedBroker, AFlappingFaultComesBackInEachPeriod) {
   BrokerFixture fixture(
-      {{.kind = FaultKind::down, .from = 1000, .to = 8000, .period = 3000, .lasts = 500}});
+      {{.kind = FaultKind::killed, .from = 1000, .to = 8000, .period = 3000, .lasts = 500}});
   for (const Time ms : {1000, 1499, 4000, 7499})
     EXPECT_FALSE(fixture.broker.registered(ms * kMillisecond)) << ms;
   for (const Time ms : {999, 1500, 3999, 10000})
@@ -128,8 +128,8 @@ TEST(SimulatedBroker, AFlappingFaultComesBackInEachPeriod) {
 }
 
 TEST(SimulatedBroker, PausesThatFillEachOthersGapsEndWithTheScenario) {
-  BrokerFixture fixture({{.kind = FaultKind::pause, .period = 1000, .lasts = 600},
-                         {.kind = FaultKind::pause, .from = 500, .period = 1000, .lasts = 600}});
+  BrokerFixture fixture({{.kind = FaultKind::frozen, .period = 1000, .lasts = 600},
+                         {.kind = FaultKind::frozen, .from = 500, .period = 1000, .lasts = 600}});
 }
 
 TEST(SimulatedBroker, HasTheRoundTripAndTheSpreadOfItsScenario) {
@@ -160,13 +160,13 @@ TEST(SimulatedBroker, HasOnlyItsOwnTopics) {
 
 TEST(SimulatedBroker, ForecastsWhenItConfirmsAMessage) {
   BrokerFixture slow(
-      {{.kind = FaultKind::slow, .delay = 700}, {.kind = FaultKind::pause, .to = 100}});
+      {{.kind = FaultKind::slow, .delay = 700}, {.kind = FaultKind::frozen, .to = 100}});
   for (int i = 0; i < 3; ++i) {
     const Time forecast = slow.broker.forecast(0);
     EXPECT_EQ(forecast, slow.send(0).at);
   }
-  for (const FaultKind kind :
-       {FaultKind::down, FaultKind::grey, FaultKind::mute, FaultKind::busy, FaultKind::read_only})
+  for (const FaultKind kind : {FaultKind::killed, FaultKind::grey, FaultKind::loses_responses,
+                               FaultKind::busy, FaultKind::read_only})
     EXPECT_EQ(BrokerFixture({{.kind = kind}}).broker.forecast(0), kNever);
 }
 

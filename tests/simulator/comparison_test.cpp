@@ -33,7 +33,7 @@ TEST(Comparison, TimeIsAGeometricMeanAndThreadsCountByThroughput) {
 TEST(Comparison, ListsTheLossesAboveTheNoiseWorstFirst) {
   const std::vector results{runs_with({}, {.failed = 15}), runs_with({}, {.failed = 11}),
                             runs_with({}, {.failed = 34, .stored_twice = 30})};
-  const Standing strict = compare(results).front();
+  const ClientScore strict = compare(results).front();
   EXPECT_DOUBLE_EQ(strict.failed_percent, 2);
   EXPECT_DOUBLE_EQ(strict.stored_twice_percent, 1);
   ASSERT_EQ(strict.more_failures.size(), 3U);

@@ -18,11 +18,11 @@ inline Scenario scenario_with(std::vector<Fault> faults) {
 /// Faults that end attempts in every way. Some of them overlap.
 inline std::vector<Fault> every_fault() {
   return {{.kind = FaultKind::grey, .brokers = {"a"}, .from = 2000, .to = 9000},
-          {.kind = FaultKind::down, .brokers = {"a"}, .from = 5000, .to = 8000},
-          {.kind = FaultKind::pause, .from = 10000, .to = 14000},
+          {.kind = FaultKind::killed, .brokers = {"a"}, .from = 5000, .to = 8000},
+          {.kind = FaultKind::frozen, .from = 10000, .to = 14000},
           {.kind = FaultKind::new_master, .brokers = {"b"}, .from = 15000, .to = 17000},
-          {.kind = FaultKind::mute, .brokers = {"c"}, .from = 18000, .to = 19000},
-          {.kind = FaultKind::down, .from = 20000, .to = 22000},
+          {.kind = FaultKind::loses_responses, .brokers = {"c"}, .from = 18000, .to = 19000},
+          {.kind = FaultKind::killed, .from = 20000, .to = 22000},
           {.kind = FaultKind::client_pause, .from = 23000, .to = 24000},
           {.kind = FaultKind::read_only, .from = 25000},
           {.kind = FaultKind::refused_messages, .every = 700, .code = core::kSystemError}};

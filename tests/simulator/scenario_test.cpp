@@ -16,7 +16,7 @@ namespace {
 std::string error_of(const std::string& text) {
   try {
     read_scenario(text);
-  } catch (const FormError& error) {
+  } catch (const InvalidInput& error) {
     return error.what();
   }
   return "no error";
@@ -105,14 +105,17 @@ TEST(Scenario, AnErrorNamesTheOffendingPart) {
             "load: must be an integer without fraction or exponent");
   EXPECT_EQ(error_of(R"({"about": "", "load": 0})"), "load: 0 is not from 1 to 1000");
   EXPECT_EQ(error_of(R"({"about": "", "brokers": 101})"), "brokers: 101 is not from 1 to 100");
-  EXPECT_EQ(error_of_fault(R"("kind": "sleep")"), "faults[0].kind: unknown word \"sleep\"");
-  EXPECT_EQ(error_of_fault(R"("kind": "pause", "brokers": ["a", "d"])"),
+  EXPECT_EQ(
+      error_of_fault(R"("kind": "pause")"),
+      "faults[0].kind: \"pause\" is not one of frozen, killed, new_master, grey, loses_responses, "
+      "busy, error, slow, weak, read_only, queues, refused_messages, surge, client_pause");
+  EXPECT_EQ(error_of_fault(R"("kind": "frozen", "brokers": ["a", "d"])"),
             "faults[0].brokers[1]: \"d\" is not a broker: the brokers are a to c");
-  EXPECT_EQ(error_of_fault(R"("kind": "pause", "from": 5, "to": 5)"),
+  EXPECT_EQ(error_of_fault(R"("kind": "frozen", "from": 5, "to": 5)"),
             "faults[0].to: 5 is not from 6 to 60000");
   EXPECT_EQ(error_of_fault(R"("kind": "slow")"), "faults[0].delay: is missing");
-  EXPECT_EQ(error_of_fault(R"("kind": "pause", "delay": 5)"),
-            "faults[0].delay: does not belong to a fault of kind pause");
+  EXPECT_EQ(error_of_fault(R"("kind": "frozen", "delay": 5)"),
+            "faults[0].delay: does not belong to a fault of kind frozen");
 }
 
 TEST(Scenario, BuiltInScenariosAreValid) {
@@ -146,8 +149,8 @@ TEST(RandomScenario, CoversSizesSendsAndFaults) {
                            R"("period")", "no fault", " far", "error 13", R"("retries":0)",
                            R"("timeout":30000,"hedging_delay":1000,"retry_until_timeout":true)"})
     EXPECT_NE(all.find(part), std::string::npos) << part;
-  for (const std::string kind : {"slow", "grey", "mute", "down", "pause", "busy", "error", "weak",
-                                 "refused_messages", "client_pause", "surge"})
+  for (const std::string kind : {"slow", "grey", "loses_responses", "killed", "frozen", "busy",
+                                 "error", "weak", "refused_messages", "client_pause", "surge"})
     EXPECT_NE(all.find(R"("kind":")" + kind), std::string::npos) << kind;
 }
 
@@ -161,9 +164,9 @@ TEST(ClientConfig, OnlyModernClosesAfterATimeout) {
 TEST(ClientConfig, IsNamedAfterItsRule) {
   EXPECT_TRUE(client_named("modern").settings.send_latency_fault_enable);
   EXPECT_FALSE(client_named("modern-off").settings.send_latency_fault_enable);
-  EXPECT_THROW(client_named("strict-off"), FormError);
-  EXPECT_THROW(client_named("5.5"), FormError);
-  EXPECT_THROW(client_named("kafka-off"), FormError);
+  EXPECT_THROW(client_named("strict-off"), InvalidInput);
+  EXPECT_THROW(client_named("5.5"), InvalidInput);
+  EXPECT_THROW(client_named("kafka-off"), InvalidInput);
 }
 
 }  // namespace

@@ -149,8 +149,8 @@ TEST(Simulation, ATopicGetsMessagesInProportionToItsBrokers) {
 }
 
 TEST(Simulation, AOnewayMessageFailsIfNoBrokerStoresIt) {
-  Scenario scenario = scenario_with(
-      {{.kind = FaultKind::grey, .brokers = {"a"}}, {.kind = FaultKind::mute, .brokers = {"b"}}});
+  Scenario scenario = scenario_with({{.kind = FaultKind::grey, .brokers = {"a"}},
+                                     {.kind = FaultKind::loses_responses, .brokers = {"b"}}});
   scenario.mode = core::Mode::oneway;
   for (const char* client : {"strict", "modern", "envoy"}) {
     const Summary summary = summary_of(scenario, client);
@@ -162,7 +162,7 @@ TEST(Simulation, AOnewayMessageFailsIfNoBrokerStoresIt) {
 }
 
 TEST(Simulation, ARetryAfterAMuteBrokerStoresADuplicate) {
-  Scenario scenario = scenario_with({{.kind = FaultKind::mute, .brokers = {"a"}}});
+  Scenario scenario = scenario_with({{.kind = FaultKind::loses_responses, .brokers = {"a"}}});
   scenario.load = 20;
   const Summary summary = summary_of(scenario, "round-robin");
   EXPECT_GT(summary.stored_twice_percent(), 30);

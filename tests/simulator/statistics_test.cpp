@@ -21,7 +21,7 @@ Summary summary_with(const Scenario& scenario, const std::vector<int>& bad) {
 }
 
 Scenario paused() {
-  return {.end = 20000, .faults = {{.kind = FaultKind::pause, .from = 5000, .to = 7000}}};
+  return {.end = 20000, .faults = {{.kind = FaultKind::frozen, .from = 5000, .to = 7000}}};
 }
 
 TEST(Percentile, ReturnsTheValueAtTheRank) {

@@ -12,7 +12,7 @@ add_library(sidestep_check STATIC
   report_html.cpp
   send_findings.cpp
   step_findings.cpp
-  vary.cpp
+  workload.cpp
   servers/cluster.cpp
   servers/grpc.cpp
   servers/refusals.cpp

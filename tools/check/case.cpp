@@ -4,9 +4,9 @@
 #include <boost/json/serialize.hpp>
 #include <set>
 
-#include "support/form.h"
-#include "support/json_document.h"
 #include "support/text.h"
+#include "util/json_codecs.h"
+#include "util/json_document.h"
 
 namespace sidestep {
 
@@ -16,7 +16,7 @@ using check::Role;
 using check::State;
 
 template <>
-inline constexpr auto kWords<State> = std::to_array<Word<State>>({
+inline constexpr auto kEnumNames<State> = std::to_array<EnumName<State>>({
     {State::healthy, "healthy"},
     {State::killed, "killed"},
     {State::gone, "gone"},
@@ -33,12 +33,13 @@ inline constexpr auto kWords<State> = std::to_array<Word<State>>({
     {State::loses_responses, "loses_responses"},
 });
 template <>
-inline constexpr auto kWords<Role> = std::to_array<Word<Role>>({{Role::master, "master"},
-                                                                {Role::write_only, "write_only"},
-                                                                {Role::read_only, "read_only"},
-                                                                {Role::slave, "slave"}});
+inline constexpr auto kEnumNames<Role> =
+    std::to_array<EnumName<Role>>({{Role::master, "master"},
+                                   {Role::write_only, "write_only"},
+                                   {Role::read_only, "read_only"},
+                                   {Role::slave, "slave"}});
 template <>
-inline constexpr auto kWords<Expect> = std::to_array<Word<Expect>>({
+inline constexpr auto kEnumNames<Expect> = std::to_array<EnumName<Expect>>({
     {Expect::stored, "stored"},
     {Expect::fast, "fast"},
     {Expect::one_copy, "one_copy"},
@@ -49,10 +50,11 @@ inline constexpr auto kWords<Expect> = std::to_array<Word<Expect>>({
     {Expect::clear_error, "clear_error"},
 });
 template <>
-inline constexpr auto kWords<Grade> = std::to_array<Word<Grade>>({{Grade::good, "good"},
-                                                                  {Grade::not_judged, "not judged"},
-                                                                  {Grade::weak, "weak"},
-                                                                  {Grade::broken, "broken"}});
+inline constexpr auto kEnumNames<Grade> =
+    std::to_array<EnumName<Grade>>({{Grade::good, "good"},
+                                    {Grade::not_judged, "not judged"},
+                                    {Grade::weak, "weak"},
+                                    {Grade::broken, "broken"}});
 
 template <>
 struct Members<check::RouteEntry> {
@@ -128,7 +130,7 @@ struct Members<check::Case> {
 namespace sidestep::check {
 namespace {
 
-constexpr auto kStepWords = std::to_array<const char*>({"start", "state", "route", "wait", "send"});
+constexpr auto kStepNames = std::to_array<const char*>({"start", "state", "route", "wait", "send"});
 
 void require_range(std::int64_t value, std::int64_t min, std::int64_t max,
                    const std::string& path) {
@@ -203,10 +205,10 @@ void validate(const SendMessages& send, const std::string& path) {
 
 template <std::size_t kIndex = 0>
 Step read_step(const std::string& kind, Fields& fields) {
-  if constexpr (kIndex == kStepWords.size()) {
+  if constexpr (kIndex == kStepNames.size()) {
     reject(fields.path_of("do"), "must be start, state, route, wait or send");
   } else {
-    if (kind != kStepWords[kIndex]) return read_step<kIndex + 1>(kind, fields);
+    if (kind != kStepNames[kIndex]) return read_step<kIndex + 1>(kind, fields);
     std::variant_alternative_t<kIndex, Step> step;
     read_members(fields, step);
     fields.done();
@@ -215,7 +217,7 @@ Step read_step(const std::string& kind, Fields& fields) {
   }
 }
 
-std::string in_words(const Start& start) {
+std::string to_text(const Start& start) {
   const std::string addresses = start.name_servers == 1 ? "" : " with two name servers";
   const auto messages = [](std::int32_t count) {
     return support::counted(static_cast<std::size_t>(count), "message");
@@ -227,9 +229,9 @@ std::string in_words(const Start& start) {
          ", and warms up with " + messages(start.warm_up) + ".";
 }
 
-std::string in_words(const Wait& wait) { return in_seconds(wait.ms) + " pass."; }
+std::string to_text(const Wait& wait) { return in_seconds(wait.ms) + " pass."; }
 
-std::string in_words(const SetState& set) {
+std::string to_text(const SetState& set) {
   const std::string names = support::join(set.servers, ", ");
   const std::string who = names == kNameServers[0]   ? "The name server"
                           : names == kNameServers[1] ? "The second name server"
@@ -241,7 +243,7 @@ std::string in_words(const SetState& set) {
          (set.once ? ", until one message has met this." : ".");
 }
 
-std::string in_words(const SetRoute& route) {
+std::string to_text(const SetRoute& route) {
   std::vector<std::string> brokers;
   for (const RouteEntry& entry : route.brokers)
     brokers.push_back(entry.broker + " (" + describe(entry) + ")");
@@ -250,7 +252,7 @@ std::string in_words(const SetRoute& route) {
          " has " + (brokers.empty() ? "no broker" : support::join(brokers, ", ")) + ".";
 }
 
-std::string in_words(const SendMessages& send) {
+std::string to_text(const SendMessages& send) {
   std::string amount = support::counted(static_cast<std::size_t>(send.count), "message") +
                        (send.at_once ? " at once" : "");
   if (send.seconds > 0) amount = "for " + std::to_string(send.seconds) + " s";
@@ -268,14 +270,14 @@ std::string in_words(const SendMessages& send) {
 }  // namespace sidestep::check
 
 template <>
-struct sidestep::Form<sidestep::check::Step> {
+struct sidestep::JsonCodec<sidestep::check::Step> {
   static check::Step read(const json::value& value, const std::string& path) {
     Fields fields(value, path);
-    return check::read_step(Form<std::string>::read(fields.require("do"), fields.path_of("do")),
-                            fields);
+    return check::read_step(
+        JsonCodec<std::string>::read(fields.require("do"), fields.path_of("do")), fields);
   }
   static json::value write(const check::Step& step) {
-    json::object out{{"do", check::kStepWords[step.index()]}};
+    json::object out{{"do", check::kStepNames[step.index()]}};
     std::visit([&out](const auto& one) { write_members(one, out); }, step);
     return out;
   }
@@ -289,7 +291,7 @@ std::vector<Case> read_cases(const std::vector<support::TextFile>& files) {
     try {
       const json::value document = support::parse_document(file.text);
       if (!document.is_array()) reject("", "must be an array of cases");
-      for (Case& c : Form<std::vector<Case>>::read(document, "")) {
+      for (Case& c : JsonCodec<std::vector<Case>>::read(document, "")) {
         require_names({c.id}, "id");
         if (std::ranges::count(cases, c.id, &Case::id) > 0)
           reject(c.id, "another case has this id");
@@ -299,20 +301,20 @@ std::vector<Case> read_cases(const std::vector<support::TextFile>& files) {
           reject(c.id, "needs a start step followed by a send step");
         cases.push_back(std::move(c));
       }
-    } catch (const FormError& error) {
-      throw FormError(file.name + ": " + error.what());
+    } catch (const InvalidInput& error) {
+      throw InvalidInput(file.name + ": " + error.what());
     }
   }
   return cases;
 }
 
 std::string write_case(const Case& c) {
-  return json::serialize(Form<std::vector<Case>>::write({c})) + "\n";
+  return json::serialize(JsonCodec<std::vector<Case>>::write({c})) + "\n";
 }
 
-std::string word(State state) { return std::string(sidestep::word(state)); }
+std::string enum_name(State state) { return std::string(sidestep::enum_name(state)); }
 
-std::string word(Grade grade) { return std::string(sidestep::word(grade)); }
+std::string enum_name(Grade grade) { return std::string(sidestep::enum_name(grade)); }
 
 std::string describe(State state) {
   switch (state) {
@@ -347,7 +349,7 @@ std::string describe(const RouteEntry& entry) {
 }
 
 std::string describe(const Step& step) {
-  return std::visit([](const auto& one) { return in_words(one); }, step);
+  return std::visit([](const auto& one) { return to_text(one); }, step);
 }
 
 std::string steps_of(const Case& c) {

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "strategy_types.h"
-#include "support/files.h"
+#include "util/files.h"
 
 namespace sidestep::check {
 
@@ -27,7 +27,7 @@ inline const std::string kTopic = "TopicTest", kSecondTopic = "SecondTopic",
 /// a proxy takes messages with a key only for a topic of the type FIFO
 inline const std::string kKeyTopic = "OrderedTopic";
 
-/// What a server does. describe() has the words. The states from `grey` on concern only messages.
+/// What a server does. describe() explains each. The states from `grey` on concern only messages.
 enum class State : std::uint8_t {
   healthy,
   killed,
@@ -134,15 +134,15 @@ inline const std::string kHostNameRequirement = "DL-27";
 
 /// [DL-5, DL-7] A client should follow a change within the first time, and must within the second.
 /// Clients read routes every 30 s.
-inline constexpr Millis kSoon = 40000, kLongestWait = 65000;
+inline constexpr Millis kExpectedWait = 40000, kMaxWait = 65000;
 
-/// Throws FormError that names the file and the invalid part.
+/// Throws InvalidInput that names the file and the invalid part.
 std::vector<Case> read_cases(const std::vector<support::TextFile>& files);
 /// The text of a file with this case.
 std::string write_case(const Case& c);
 
-std::string word(State state);
-std::string word(Grade grade);
+std::string enum_name(State state);
+std::string enum_name(Grade grade);
 /// Completes "broker a …".
 std::string describe(State state);
 std::string describe(const RouteEntry& entry);

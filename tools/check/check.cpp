@@ -35,7 +35,7 @@ bool takes_long(const Case& c) {
 
 /// An estimate: the steps that send for a fixed time, one change that shows late, and the start.
 Millis longest_good_run(const Case& c) {
-  Millis time = kSoon + 8000;
+  Millis time = kExpectedWait + 8000;
   for (const Step& step : c.steps)
     if (const auto* send = std::get_if<SendMessages>(&step)) time += Millis{send->seconds} * 1000;
   return time;
@@ -65,12 +65,12 @@ Check::Check(CheckOptions options) : options_(std::move(options)) {
   const Record record = run_case(
       {.id = "", .title = "", .requirement = "", .steps = {Start{.warm_up = 1}}}, options_.program);
   is_grpc_ = record.is_grpc;
-  const Sent& last = record.sends.back();
+  const SendRecord& last = record.sends.back();
   if (last.is_ok && last.copies() > 0) return;
-  if (last.results > 0 && goes_astray(last))
+  if (last.results > 0 && is_misrouted(last))
     return;  // [DL-1] the program works; its client is wrong
   const bool hangs = record.failure && record.failure->kind == ProgramFailure::Kind::hang;
-  if (hangs && was_held_up(record, last))
+  if (hangs && was_cpu_starved(record, last))
     throw ProgramError("the machine is too busy: the program " + record.failure->words +
                        ". Stop other programs, or raise --timeout");
   const std::string hint = last.results > 0 ? ""

@@ -43,7 +43,7 @@ class Check {
   /// Calls `work` with 0, 1, 2, … on several threads, until each thread has got false. Passes an
   /// exception on.
   void in_parallel(const std::function<bool(std::size_t)>& work) const;
-  /// Runs the case as often as it takes.
+  /// Repeats the case until its verdict is certain.
   Verdict decide(const Case& c) const;
 
  private:
@@ -51,10 +51,10 @@ class Check {
   bool is_grpc_ = false;
 };
 
-/// How often a known failure shows.
-enum class Shows : std::uint8_t { always, sometimes };
+/// How often a known failure occurs.
+enum class Frequency : std::uint8_t { always, sometimes };
 /// By the id of the case.
-using KnownFailures = std::map<std::string, Shows>;
+using KnownFailures = std::map<std::string, Frequency>;
 
 struct RandomOptions {
   std::uint64_t seed = 1;

@@ -12,13 +12,13 @@ namespace sidestep::check {
 namespace {
 
 /// No client gives up an attempt so soon, so a busy machine cannot have spoilt a faster send.
-constexpr Millis kShortestTimeout = 200;
+constexpr Millis kMinTimeout = 200;
 
 /// The requirement whose advice helps against the program's failure.
 std::string requirement_of_fault(const Case& c, const Record& record) {
   if (c.host_names && !record.has_success()) return kHostNameRequirement;  // [DL-27] unresolved
   if (record.failure->kind != ProgramFailure::Kind::no_success) return "DL-16";
-  const auto is_earlier_success = [&](const Sent& send) {
+  const auto is_earlier_success = [&](const SendRecord& send) {
     return send.is_ok && send.process == record.sends.back().process;
   };
   // If another topic works, the case's fault is not what keeps the program from sending.
@@ -27,23 +27,24 @@ std::string requirement_of_fault(const Case& c, const Record& record) {
 
 /// [DL-16] The witness is the first send without a result, or else the last send.
 Finding finding_of_failure(const Case& c, const Record& record) {
-  const auto open = std::ranges::find(record.sends, 0, &Sent::results);
-  const Sent& witness = open == record.sends.end() ? record.sends.back() : *open;
+  const auto open = std::ranges::find(record.sends, 0, &SendRecord::results);
+  const SendRecord& witness = open == record.sends.end() ? record.sends.back() : *open;
   return {"the program " + record.failure->words,
           {&witness},
           requirement_of_fault(c, record),
           Grade::broken,
-          record.failure->kind == ProgramFailure::Kind::crash ? Excuse::none : Excuse::slow_sends,
+          record.failure->kind == ProgramFailure::Kind::crash ? LoadTolerance::none
+                                                              : LoadTolerance::slow_sends,
           !witness.is_ok};
 }
 
 /// [DL-1] A send that goes to a slave fails for that reason. Any other advice would mislead.
 bool follows_from_wrong_queue(const Finding& finding) {
-  const auto has_failed_astray = [](const Sent* send) {
-    return send->has_failed() && goes_astray(*send);
+  const auto has_failed_misrouted = [](const SendRecord* send) {
+    return send->has_failed() && is_misrouted(*send);
   };
   return finding.requirement != "DL-1" && !finding.witnesses.empty() &&
-         std::ranges::all_of(finding.witnesses, has_failed_astray);
+         std::ranges::all_of(finding.witnesses, has_failed_misrouted);
 }
 
 /// The worst first.
@@ -55,7 +56,7 @@ std::vector<Finding> findings_of(const Case& c, const Record& record) {
   if (record.failure) add({finding_of_failure(c, record)});
   add(findings_of_burst(record));
   for (const auto& [index, counts] : record.steps) add(findings_of_step(c, index, record));
-  add(findings_of_ending(record));
+  add(findings_of_recovery(record));
   std::erase_if(findings, follows_from_wrong_queue);
   for (Finding& finding : findings) finding.grade = std::min(finding.grade, c.at_most);
   std::ranges::stable_sort(findings, std::greater(), &Finding::grade);
@@ -63,17 +64,18 @@ std::vector<Finding> findings_of(const Case& c, const Record& record) {
 }
 
 /// The witnesses that a busy machine does not explain.
-Sends sure_witnesses(const Finding& finding, const Record& record) {
-  return those(finding.witnesses, [&](const Sent& send) {
-    if (finding.excuse == Excuse::none) return true;
-    if (finding.excuse == Excuse::slow_sends && send.took() < kShortestTimeout) return true;
-    return !was_held_up(record, send);
+SendList reliable_witnesses(const Finding& finding, const Record& record) {
+  return filter(finding.witnesses, [&](const SendRecord& send) {
+    if (finding.load_tolerance == LoadTolerance::none) return true;
+    if (finding.load_tolerance == LoadTolerance::slow_sends && send.took() < kMinTimeout)
+      return true;
+    return !was_cpu_starved(record, send);
   });
 }
 
 /// The fault that the attempt has met, or the OK of a healthy broker.
-std::string note_on(const Attempt& attempt) {
-  if (attempt.met != State::healthy) return " (" + word(attempt.met) + ")";
+std::string annotation_of(const Attempt& attempt) {
+  if (attempt.met != State::healthy) return " (" + enum_name(attempt.met) + ")";
   return attempt.confirmed_at ? " (returned OK)" : "";
 }
 
@@ -89,7 +91,7 @@ Judgement judge(const Case& c, const Record& record) {
   std::vector<std::string> figures_of_violations, other_figures;
   bool was_too_busy = false;
   for (const Finding& finding : findings_of(c, record)) {
-    const Sends sure = sure_witnesses(finding, record);
+    const SendList sure = reliable_witnesses(finding, record);
     if (finding.witnesses.empty()) {
       if (std::ranges::count(other_figures, finding.figure) == 0)
         other_figures.push_back(finding.figure);
@@ -98,7 +100,8 @@ Judgement judge(const Case& c, const Record& record) {
     } else if (std::ranges::count(violations, finding.requirement, &Violation::requirement) == 0) {
       violations.push_back({finding.requirement, finding.grade, finding.figure});
       if (finding.shows_witnesses)
-        for (const Sent* send : sure) violations.back().sends.push_back(record.number_of(*send));
+        for (const SendRecord* send : sure)
+          violations.back().sends.push_back(record.number_of(*send));
       figures_of_violations.push_back(finding.figure);
     }
   }
@@ -108,7 +111,7 @@ Judgement judge(const Case& c, const Record& record) {
   return was_too_busy ? kTooBusy : Judgement{Grade::good, support::join(other_figures, "; ")};
 }
 
-bool was_held_up(const Record& record, const Sent& send) {
+bool was_cpu_starved(const Record& record, const SendRecord& send) {
   Millis overlap = 0;
   for (const Span& span : record.held_up)
     overlap +=
@@ -116,13 +119,13 @@ bool was_held_up(const Record& record, const Sent& send) {
   return 4 * overlap > send.took();
 }
 
-std::string describe(const Record& record, const Sent& send) {
+std::string describe(const Record& record, const SendRecord& send) {
   constexpr std::size_t kShown = 6;
   std::vector<std::string> attempts;
   for (const Attempt& attempt : send.attempts)
     attempts.push_back(attempt.queue.broker_name +
                        (record.is_grpc ? "" : "/" + std::to_string(attempt.queue.queue_id)) +
-                       note_on(attempt) + (attempt.is_in_route ? "" : " (not in the route)") +
+                       annotation_of(attempt) + (attempt.is_in_route ? "" : " (not in the route)") +
                        (attempt.topic == send.topic ? "" : " in " + attempt.topic) +
                        (attempt.is_intact ? "" : " with another body"));
   if (attempts.size() > kShown) {
@@ -148,7 +151,7 @@ std::string log_excerpt(const Record& record, const Span& time) {
     if (part.at < time.begin || part.at > time.end) continue;
     std::istringstream lines(part.lines);
     for (std::string line; std::getline(lines, line);) {
-      line = "log: " + in_brief(line, 200) + "\n";
+      line = "log: " + printable_line(line, 200) + "\n";
       first.size() < kAtEachEnd ? first.push_back(line) : last.push_back(line);
       if (last.size() <= kAtEachEnd) continue;
       last.pop_front();

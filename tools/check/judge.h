@@ -32,10 +32,10 @@ inline const Judgement kTooBusy{.grade = Grade::not_judged,
 Judgement judge(const Case& c, const Record& record);
 
 /// Whether the program or the servers waited for a processor during a quarter of the send.
-bool was_held_up(const Record& record, const Sent& send);
+bool was_cpu_starved(const Record& record, const SendRecord& send);
 
 /// "msg-17: a/2 (busy), b/0; ok after 0.1 s"
-std::string describe(const Record& record, const Sent& send);
+std::string describe(const Record& record, const SendRecord& send);
 
 /// The lines that the program has logged within this time. Of many lines, the first and the last
 /// ones.

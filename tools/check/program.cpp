@@ -7,8 +7,8 @@ namespace sidestep::check {
 namespace {
 
 const std::string kAddressVariable = "NAMESRV_ADDR";
-constexpr std::size_t kMostOutput = std::size_t{16} << 20U;
-constexpr Millis kInspection = 1000, kLongestSearchPause = 10000;
+constexpr std::size_t kMaxOutput = std::size_t{16} << 20U;
+constexpr Millis kInspection = 1000, kMaxSearchPause = 10000;
 
 /// Removes the first word from the line, and the space after it.
 std::string_view take_word(std::string_view& line) {
@@ -35,7 +35,7 @@ void Program::start() {
 }
 
 void Program::write_line() {
-  const Sent& send = record_.sends.back();
+  const SendRecord& send = record_.sends.back();
   const std::string line = send.topic + " " + record_.body_of(record_.sends.size() - 1) +
                            (send.key.empty() ? "" : " " + send.key) + "\n";
   boost::system::error_code ignored;  // a program that does not get the line prints no result
@@ -60,8 +60,8 @@ void Program::read(Output& output) {
           if (&output != &out_ || !take_result(line)) record_.note(line);
         }
         output.rest.erase(0, begin);
-        if ((output_size_ += size) > kMostOutput)
-          return fail("wrote more than " + std::to_string(kMostOutput >> 20U) + " MiB of output");
+        if ((output_size_ += size) > kMaxOutput)
+          return fail("wrote more than " + std::to_string(kMaxOutput >> 20U) + " MiB of output");
         read(output);
       });
 }
@@ -74,11 +74,11 @@ bool Program::take_result(std::string_view line) {
   const std::optional<std::size_t> number = send_named_in(body, record_);
   if (!number) return false;
   has_result_ = true;
-  Sent& send = record_.sends[*number];
+  SendRecord& send = record_.sends[*number];
   if (++send.results > 1) return true;
   send.ended = record_.now();
   send.is_ok = result == "ok";
-  if (!send.is_ok) send.error = in_brief(line, 300);
+  if (!send.is_ok) send.error = printable_line(line, 300);
   // Every client must support the other sends, so for them this result is an error.
   const bool is_optional =
       !send.key.empty() || record_.has_two_name_servers || record_.has_host_names;
@@ -97,15 +97,15 @@ void Program::inspect() {
   if (now >= next_search_) {
     // The search is expensive, and most programs start all their processes early.
     processes_ = support::members_of(child_.id());
-    next_search_ = now + std::min(now - started_at_, kLongestSearchPause);
+    next_search_ = now + std::min(now - started_at_, kMaxSearchPause);
   }
   if (support::memory_of(processes_) > options_.memory)
     return fail("used more than " + std::to_string(options_.memory >> 20U) + " MiB of memory");
   auto before = std::exchange(waits_, support::waits_for_processor(processes_));
-  const auto was_held_up = [&](const auto& wait) {
+  const auto was_cpu_starved = [&](const auto& wait) {
     return 2 * (wait.second - before[wait.first]) > std::chrono::milliseconds(now - inspected_at_);
   };
-  if (std::ranges::any_of(waits_, was_held_up)) record_.held_up.push_back({inspected_at_, now});
+  if (std::ranges::any_of(waits_, was_cpu_starved)) record_.held_up.push_back({inspected_at_, now});
   inspected_at_ = now;
 }
 

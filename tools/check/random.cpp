@@ -5,9 +5,9 @@
 #include <mutex>
 
 #include "check/check.h"
-#include "check/vary.h"
-#include "support/delete_parts.h"
+#include "check/workload.h"
 #include "support/text.h"
+#include "util/shrink.h"
 
 namespace sidestep::check {
 namespace {
@@ -61,19 +61,19 @@ Case case_of(const Episodes& episodes, const std::string& id) {
                    {episode.fault, episode.sends, SetState{.servers = episode.fault.servers}});
     if (episode.rest.ms > 0) c.steps.emplace_back(episode.rest);
   }
-  return with_varied_work(c);
+  return with_varied_workload(c);
 }
 
 /// Deletes episodes while the same requirement fails, with at least the same grade.
 Verdict shrink(const Check& check, Episodes episodes, Verdict failure) {
-  const auto still_fail = [&](const std::vector<Episodes>& rests) {
-    std::vector<Verdict> verdicts(rests.size());
+  const auto still_fail = [&](const std::vector<Episodes>& candidates) {
+    std::vector<Verdict> verdicts(candidates.size());
     check.in_parallel([&](std::size_t n) {
-      if (n < rests.size() && !rests[n].empty())
-        verdicts[n] = check.decide(case_of(rests[n], failure.definition.id));
-      return n < rests.size();
+      if (n < candidates.size() && !candidates[n].empty())
+        verdicts[n] = check.decide(case_of(candidates[n], failure.definition.id));
+      return n < candidates.size();
     });
-    std::vector<bool> fails(rests.size());
+    std::vector<bool> fails(candidates.size());
     const auto same = std::ranges::find_if(verdicts, [&](const Verdict& v) {
       return v.judgement.requirement() == failure.judgement.requirement() &&
              v.judgement.grade >= failure.judgement.grade;
@@ -85,7 +85,7 @@ Verdict shrink(const Check& check, Episodes episodes, Verdict failure) {
                              support::counted(failure.definition.steps.size(), "step"));
     return fails;
   };
-  support::delete_parts(episodes, still_fail, std::chrono::steady_clock::now() + kShrinkTime);
+  support::shrink_list(episodes, still_fail, std::chrono::steady_clock::now() + kShrinkTime);
   return failure;
 }
 
@@ -95,7 +95,8 @@ Verdict check_at_random(const Check& check, const RandomOptions& options,
                         const KnownFailures& known_failures) {
   std::vector<State> faults{State::killed, State::gone, State::frozen,      State::grey,
                             State::slow,   State::busy, State::unavailable, State::resets};
-  std::erase_if(faults, [&](State state) { return known_failures.contains("one-" + word(state)); });
+  std::erase_if(faults,
+                [&](State state) { return known_failures.contains("one-" + enum_name(state)); });
   faults.push_back(State::healthy);
   const std::uint64_t seed = options.seed;
   const auto begin = std::chrono::steady_clock::now();
@@ -111,7 +112,7 @@ Verdict check_at_random(const Check& check, const RandomOptions& options,
         check.decide(case_of(episodes, "random-" + std::to_string(seed) + "-" + std::to_string(n)));
     if (are_runs_interrupted()) return false;
     const std::lock_guard lock(mutex);
-    check.options().progress(verdict.definition.id + " is " + word(verdict.judgement.grade));
+    check.options().progress(verdict.definition.id + " is " + enum_name(verdict.judgement.grade));
     if (verdict.has_failed())
       (verdict.judgement.grade >= options.fail_on ? failures : tolerated)[n] = {episodes, verdict};
     ++(verdict.judgement.grade == Grade::not_judged ? not_judged : good);

@@ -31,10 +31,10 @@ struct Attempt {
 };
 
 /// The part of a run to which a send belongs.
-enum class Phase : std::uint8_t { burst, warm_up, step, ending };
+enum class Phase : std::uint8_t { burst, warm_up, step, recovery };
 
-/// One line for the program, and what became of it.
-struct Sent {
+/// One send that the program was asked to make, and its outcome.
+struct SendRecord {
   std::string topic, key;
   Phase phase = Phase::warm_up;
   std::optional<std::size_t> step{};  ///< its index, in the phase `step`
@@ -52,7 +52,7 @@ struct Sent {
 };
 
 /// Whether the broker has stored the message, in this queue or a higher one.
-inline bool has_reached(const Sent& send, const MessageQueue& queue) {
+inline bool has_reached(const SendRecord& send, const MessageQueue& queue) {
   return std::ranges::any_of(send.attempts, [&](const Attempt& a) {
     return a.is_stored && a.queue.broker_name == queue.broker_name &&
            a.queue.queue_id >= queue.queue_id;
@@ -60,17 +60,19 @@ inline bool has_reached(const Sent& send, const MessageQueue& queue) {
 }
 
 /// [DL-7] Whether an attempt went to a queue that only an earlier route had.
-inline bool uses_old_route(const Sent& send) {
+inline bool uses_old_route(const SendRecord& send) {
   return std::ranges::any_of(send.attempts, [](const Attempt& attempt) {
     return attempt.was_offered && !attempt.is_in_route;
   });
 }
 
 /// Whether the program's user would suffer from this send, even with healthy servers.
-inline bool does_harm(const Sent& send) { return send.has_failed() || uses_old_route(send); }
+inline bool is_failed_or_stale(const SendRecord& send) {
+  return send.has_failed() || uses_old_route(send);
+}
 
 /// [DL-1] Whether an attempt went to a slave, or to another queue that no route has offered.
-inline bool goes_astray(const Sent& send) {
+inline bool is_misrouted(const SendRecord& send) {
   return !std::ranges::all_of(send.attempts, &Attempt::was_offered);
 }
 
@@ -125,7 +127,7 @@ struct Record {
     if (!line.ends_with('\n')) log.back().lines += '\n';
   }
 
-  std::size_t number_of(const Sent& send) const {
+  std::size_t number_of(const SendRecord& send) const {
     return static_cast<std::size_t>(&send - sends.data());
   }
 
@@ -138,11 +140,11 @@ struct Record {
     return body;
   }
 
-  bool has_success() const { return std::ranges::any_of(sends, &Sent::is_ok); }
+  bool has_success() const { return std::ranges::any_of(sends, &SendRecord::is_ok); }
 
   bool is_grpc = false;
   bool has_two_name_servers = false, has_host_names = false;
-  std::vector<Sent> sends;
+  std::vector<SendRecord> sends;
   std::vector<StateChange> changes;
   std::vector<Millis> route_queries;
   /// The different routes that the client has read: their writable queues, in the route's order.

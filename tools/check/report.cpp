@@ -9,6 +9,7 @@
 #include "common/junit.h"
 #include "support/json/printable.h"
 #include "support/text.h"
+#include "util/text_layout.h"
 
 namespace sidestep::check {
 namespace {
@@ -35,7 +36,7 @@ std::string explanation_of(const Report& report, const Problem& problem) {
     std::vector<std::string> ids;
     for (const Occurrence& other : std::span(problem).subspan(1))
       if (other.violation->grade == grade) ids.push_back(other.verdict->definition.id);
-    if (!ids.empty()) text += "Also " + word(grade) + ": " + support::join(ids, ", ") + "\n";
+    if (!ids.empty()) text += "Also " + enum_name(grade) + ": " + support::join(ids, ", ") + "\n";
   }
   return text;
 }
@@ -46,14 +47,14 @@ std::string whole_log(const Record& record) {
   for (const StateChange& change : record.changes)
     entries.emplace(change.at, "sidestep: " + change.server + " " + describe(change.state) + "\n");
   for (const LogPart& part : record.log) entries.emplace(part.at, part.lines);
-  for (const Sent& send : record.sends)
+  for (const SendRecord& send : record.sends)
     entries.emplace(send.ended, "sidestep: " + describe(record, send) + "\n");
   std::string text;
   for (const auto& [at, lines] : entries) text += "[" + std::to_string(at) + " ms] " + lines;
   return text;
 }
 
-std::string stale_words(const Verdict& verdict) {
+std::string describe_stale(const Verdict& verdict) {
   const std::string& id = verdict.definition.id;
   return id + " is good now; remove it from the known failures, or write: " + id + " sometimes";
 }
@@ -63,7 +64,7 @@ std::vector<std::string> other_results(const Report& report) {
   std::vector<std::string> lines;
   std::map<std::string, std::vector<std::string>> ids;  // by result
   for (const Verdict& verdict : report.verdicts) {
-    if (report.is_stale(verdict)) lines.push_back(stale_words(verdict));
+    if (report.is_stale(verdict)) lines.push_back(describe_stale(verdict));
     if (verdict.has_failed() && !report.is_known(verdict)) continue;
     const bool has_reason = verdict.judgement.grade == Grade::not_judged;
     const std::string reason = has_reason ? " (" + verdict.judgement.figures + ")" : "";
@@ -74,7 +75,7 @@ std::vector<std::string> other_results(const Report& report) {
 }
 
 /// bytes; GitHub refuses a comment of more than 65,536 characters
-constexpr std::size_t kLongestBlock = 4000;
+constexpr std::size_t kMaxBlock = 4000;
 
 /// A block of text between fences that are longer than any in it.
 std::string fenced(const std::string& text) {
@@ -83,22 +84,21 @@ std::string fenced(const std::string& text) {
   return fence + "text\n" + text + "\n" + fence + "\n";
 }
 
-/// On one line, so that every character shows itself.
+/// On one line, with Markdown's special characters escaped.
 std::string in_markdown(const std::string& text) {
   std::string out;
-  for (const char c : in_brief(text, 1000)) {
+  for (const char c : printable_line(text, 1000)) {
     if (std::string_view("\\`*_[]<>#|~&").find(c) != std::string_view::npos) out += '\\';
     out += c;
   }
   return out;
 }
 
-/// A block that a reader can open.
+/// A collapsible block.
 std::string foldable(const std::string& title, const std::string& text) {
   const std::string whole = printable(text);
   return "\n<details><summary>" + title + "</summary>\n\n" +
-         fenced(whole.size() > kLongestBlock ? printable(whole.substr(0, kLongestBlock)) + "…"
-                                             : whole) +
+         fenced(whole.size() > kMaxBlock ? printable(whole.substr(0, kMaxBlock)) + "…" : whole) +
          "\n</details>\n";
 }
 
@@ -141,7 +141,7 @@ std::vector<Problem> Report::problems() const {
 
 bool Report::is_stale(const Verdict& verdict) const {
   const auto known = known_failures.find(verdict.definition.id);
-  const bool must_fail = known != known_failures.end() && known->second == Shows::always;
+  const bool must_fail = known != known_failures.end() && known->second == Frequency::always;
   return must_fail && verdict.judgement.grade == Grade::good;
 }
 
@@ -153,7 +153,7 @@ bool Report::has_unexpected_result() const {
 }
 
 std::string Report::grade_of(const Verdict& verdict) const {
-  return word(verdict.judgement.grade) + (is_known(verdict) ? " (known)" : "");
+  return enum_name(verdict.judgement.grade) + (is_known(verdict) ? " (known)" : "");
 }
 
 std::string Report::summary() const {
@@ -162,7 +162,7 @@ std::string Report::summary() const {
     const auto count = std::ranges::count(
         verdicts, grade, [](const Verdict& verdict) { return verdict.judgement.grade; });
     if (count > 0 || grade != Grade::not_judged)
-      counts.push_back(std::to_string(count) + " " + word(grade));
+      counts.push_back(std::to_string(count) + " " + enum_name(grade));
   }
   return support::join(counts, ", ");
 }
@@ -188,7 +188,7 @@ std::string evidence_of(const Violation& violation, const Record& record) {
   const std::string figure = "=> " + violation.figure + "\n";
   if (violation.sends.empty())
     return figure + (record.failure ? log_excerpt(record, {0, record.end}) : "");
-  const Sent& example = record.sends[violation.sends.front()];
+  const SendRecord& example = record.sends[violation.sends.front()];
   return figure + "=> For example, at " + in_seconds(example.began) + ": " +
          describe(record, example) + "\n" +
          log_excerpt(record, {example.began, example.ended + kLateLines});
@@ -198,7 +198,8 @@ std::string report_text(const Report& report) {
   std::string text;
   for (const Problem& problem : report.problems()) {
     const Case& example = problem[0].verdict->definition;
-    text += word(problem[0].violation->grade) + ": " + example.title + " (" + example.id + ")\n";
+    text +=
+        enum_name(problem[0].violation->grade) + ": " + example.title + " (" + example.id + ")\n";
     std::istringstream lines(explanation_of(report, problem));
     for (std::string line; std::getline(lines, line);) text += "  " + line + "\n";
     text += "\n";
@@ -214,7 +215,7 @@ void write_junit(const Report& report, const std::string& file) {
     support::JUnitTest test{"check", verdict.definition.id};
     const std::string result = report.grade_of(verdict) + ": " + verdict.judgement.figures;
     if (report.is_stale(verdict)) {
-      test.failure = stale_words(verdict);
+      test.failure = describe_stale(verdict);
     } else if (grade >= report.fail_on && !report.is_known(verdict)) {
       test.failure = result;
       test.details = explanation_of(report, verdict);
@@ -233,13 +234,13 @@ void write_json(const Report& report, const std::string& file) {
     for (const Violation& violation : verdict.judgement.violations)
       violations.push_back(
           json::object{{"requirement", violation.requirement},
-                       {"grade", word(violation.grade)},
+                       {"grade", enum_name(violation.grade)},
                        {"figure", violation.figure},
                        {"evidence", printable(evidence_of(violation, verdict.record))}});
     cases.push_back(
         json::object{{"id", verdict.definition.id},
                      {"title", printable(verdict.definition.title)},
-                     {"grade", word(verdict.judgement.grade)},
+                     {"grade", enum_name(verdict.judgement.grade)},
                      {"known", report.is_known(verdict)},
                      {"figures", printable(verdict.judgement.figures)},
                      {"violations", violations},
@@ -253,9 +254,9 @@ void write_markdown(const Report& report, const std::string& file) {
   std::string text = "### " + in_markdown(report.command) + ": " + report.summary() + "\n";
   for (const Problem& problem : report.problems()) {
     const auto& [verdict, violation] = problem[0];
-    text += foldable(
-        word(violation->grade) + ": " + violation->requirement + " in " + verdict->definition.id,
-        explanation_of(report, problem));
+    text += foldable(enum_name(violation->grade) + ": " + violation->requirement + " in " +
+                         verdict->definition.id,
+                     explanation_of(report, problem));
   }
   for (const std::string& line : other_results(report)) text += "\n" + in_markdown(line) + "\n";
   support::write_file(file, text);

@@ -74,7 +74,7 @@ class TimeLine {
     for (int lane = 0; lane < send_lane(); ++lane) draw_server(lane);
     for (const Millis at : record_.route_queries) mark(0, {at, at}, "good", "a route query");
     label(send_lane(), "sends");
-    for (const Sent& send : record_.sends) draw_send(send, false);
+    for (const SendRecord& send : record_.sends) draw_send(send, false);
     for (const Violation& violation : verdict.judgement.violations)  // on top of the others
       for (const std::size_t send : violation.sends) draw_send(record_.sends[send], true);
     label(send_lane() + 1, in_seconds(0));
@@ -84,7 +84,7 @@ class TimeLine {
 
  private:
   static constexpr int kLane = 40, kLabel = 18;  ///< pixels; a lane begins with its label
-  static constexpr int kPlaces = 400;            ///< on the time axis
+  static constexpr int kColumns = 400;           ///< on the time axis
   static constexpr int kWidestMark = 3;          ///< places for a moment
 
   int send_lane() const { return static_cast<int>(servers_.size()); }
@@ -97,7 +97,7 @@ class TimeLine {
     for (std::size_t i = 0; i < changes.size(); ++i) {
       const Span span{changes[i].at, i + 1 < changes.size() ? changes[i + 1].at : record_.end};
       if (span.begin == span.end) continue;
-      const auto [style, words] = look_of(changes[i]);
+      const auto [style, words] = style_and_label(changes[i]);
       box(lane, span, kLane - kLabel, style, server + ": " + words);
       if (style != "lane" && std::ranges::count(faults, words) == 0) faults.push_back(words);
     }
@@ -105,16 +105,16 @@ class TimeLine {
     label(lane, faults.empty() ? name : name + ": " + support::join(faults, ", "));
   }
 
-  /// The style of a server's lane after this change, and its words.
-  static std::pair<std::string, std::string> look_of(const StateChange& change) {
-    if (change.state != State::healthy) return {"fault", word(change.state)};
+  /// The style of a server's lane after this change, and its label.
+  static std::pair<std::string, std::string> style_and_label(const StateChange& change) {
+    if (change.state != State::healthy) return {"fault", enum_name(change.state)};
     if (is_name_server(change.server)) return {"lane", "healthy"};
     if (!change.entry) return {"absent", "not in the route"};
     if (!change.entry->is_writable()) return {"absent", "not writable"};
     return {"lane", describe(*change.entry)};
   }
 
-  void draw_send(const Sent& send, bool decides) {
+  void draw_send(const SendRecord& send, bool decides) {
     const std::string words = describe(record_, send);
     const auto style = [](bool is_bad, bool is_good) {
       return is_bad ? "bad" : is_good ? "good" : "other";
@@ -133,21 +133,21 @@ class TimeLine {
   /// A red mark is taller, for readers who cannot tell the colours apart. Of equal marks at one
   /// place, only the first is drawn.
   void mark(int lane, const Span& span, const std::string& style, const std::string& words) {
-    if (marks_.emplace(lane, place_of(span.begin), place_of(span.end), style).second)
+    if (marks_.emplace(lane, column_of(span.begin), column_of(span.end), style).second)
       box(lane, span, style == "bad" ? 18 : 8, style, words);
   }
 
   void box(int lane, const Span& span, int height, const std::string& style,
            const std::string& words) {
     const auto in_percent = [](int places) {
-      return std::to_string(100.0 * places / kPlaces) + "%";
+      return std::to_string(100.0 * places / kColumns) + "%";
     };
-    const int begin = place_of(span.begin);
+    const int begin = column_of(span.begin);
     const int least = style == "bad" ? kWidestMark : 1;
     pugi::xml_node rect = add_text(svg_, "rect", "", style.c_str());
     rect.append_attribute("x") = in_percent(begin).c_str();
     rect.append_attribute("width") =
-        in_percent(std::max(place_of(span.end) - begin, least)).c_str();
+        in_percent(std::max(column_of(span.end) - begin, least)).c_str();
     rect.append_attribute("y") = (lane + 1) * kLane - height;
     rect.append_attribute("height") = height;
     add_text(rect, "title", words);
@@ -162,8 +162,8 @@ class TimeLine {
   }
 
   /// Leaves room for a mark at the end.
-  int place_of(Millis at) const {
-    return static_cast<int>((kPlaces - kWidestMark - 1) * at / std::max<Millis>(record_.end, 1));
+  int column_of(Millis at) const {
+    return static_cast<int>((kColumns - kWidestMark - 1) * at / std::max<Millis>(record_.end, 1));
   }
 
   const Record& record_;

@@ -14,36 +14,35 @@ namespace {
 
 constexpr Millis kTick = 100, kLateTick = 450;
 /// for a client to notice closed connections, and for late duplicates to arrive
-constexpr Millis kSettle = 300;
+constexpr Millis kSettleTime = 300;
 /// a process that takes longer to start probably waits for something else than a processor
-constexpr Millis kLongestTurn = 5000;
+constexpr Millis kMaxStartupTime = 5000;
 constexpr int kFirstSends = 6;  ///< one of them must succeed
 /// So many good sends in a row show that a topic works. They pass each of 12 queues twice.
-constexpr std::size_t kGoodInARow = 24;
+constexpr std::size_t kConsecutiveSuccesses = 24;
 constexpr Millis kPauseAfterHarm = 200;
 /// the first send to an idle topic may start a route query, and use the old route meanwhile
-constexpr Millis kShortestEnding = 5000;
+constexpr Millis kMinRecoveryTime = 5000;
 
 std::atomic<bool> is_interrupted = false;
 
-/// The right to start a process. A start needs a whole processor, for Java for seconds. Runs get
-/// their turns in order.
-class StartTurn {
+/// A FIFO lock that serializes process starts, because a JVM needs a whole CPU for seconds.
+class StartupLock {
  public:
-  StartTurn() {
+  StartupLock() {
     std::unique_lock lock(mutex_);
     const std::size_t ticket = tickets_++;
     changed_.wait(lock, [ticket] {
       return ticket < ended_ + std::max(std::thread::hardware_concurrency() * 3 / 4, 1U);
     });
   }
-  ~StartTurn() {
+  ~StartupLock() {
     const std::lock_guard lock(mutex_);
     ++ended_;
     changed_.notify_all();
   }
-  StartTurn(const StartTurn&) = delete;
-  StartTurn& operator=(const StartTurn&) = delete;
+  StartupLock(const StartupLock&) = delete;
+  StartupLock& operator=(const StartupLock&) = delete;
 
  private:
   static inline std::mutex mutex_;
@@ -64,11 +63,11 @@ class CaseRunner {
   Record run() {
     for (; step_ < case_.steps.size() && !has_ended(); ++step_)
       std::visit([this](const auto& step) { perform(step); }, case_.steps[step_]);
-    if (!has_ended() && !record_.steps.empty()) run_ending();
-    wait(kSettle);
+    if (!has_ended() && !record_.steps.empty()) run_recovery();
+    wait(kSettleTime);
     stop_program();
     record_.end = record_.now();
-    for (Sent& send : record_.sends)
+    for (SendRecord& send : record_.sends)
       if (send.results == 0) send.ended = record_.end;
     return std::move(record_);
   }
@@ -76,7 +75,7 @@ class CaseRunner {
  private:
   void perform(const Start& start) {
     stop_program();
-    turn_.emplace();
+    startup_lock_.emplace();
     if (record_.sends.empty()) begin_record();
     if (has_ended()) return;
     started_at_ = record_.now();
@@ -98,10 +97,10 @@ class CaseRunner {
   void send_until_success(const std::string& topic) {
     for (int tries = 1; !has_ended() && !send_one({topic, ""}).is_ok; ++tries) {
       if (tries == kFirstSends)
-        give_up(ProgramFailure::Kind::no_success, "fails each of its first " +
-                                                      std::to_string(kFirstSends) + " sends" +
-                                                      (topic == kTopic ? "" : " to " + topic));
-      wait(kSettle);
+        abort_run(ProgramFailure::Kind::no_success, "fails each of its first " +
+                                                        std::to_string(kFirstSends) + " sends" +
+                                                        (topic == kTopic ? "" : " to " + topic));
+      wait(kSettleTime);
     }
   }
 
@@ -111,7 +110,7 @@ class CaseRunner {
       if (set.new_address) sockets_.move(server);
       sockets_.follow_state(server);
     }
-    if (program_) wait(kSettle);
+    if (program_) wait(kSettleTime);
   }
 
   void perform(const SetRoute& route) { cluster_.apply(route); }
@@ -125,7 +124,7 @@ class CaseRunner {
       const Millis passed = record_.now() - began;
       if (step.seconds > 0) return passed > Millis{step.seconds} * 1000;
       // Also for a count: a client may rightly try each of many sends for half a minute.
-      if (passed > kLongestWait) return true;
+      if (passed > kMaxWait) return true;
       return step.until ? sends > 0 && has_reached(record_.sends.back(), *step.until)
                         : std::cmp_equal(sends, step.count);
     };
@@ -147,25 +146,27 @@ class CaseRunner {
                             .left_open = after.left_open - before.left_open};
   }
 
-  /// [DL-29] Ends when each topic works, or with a send that does harm although the time is over.
-  void run_ending() {
+  /// [DL-29] Ends when each topic works, or with a failed or stale send after the deadline.
+  void run_recovery() {
     std::map<std::string, std::vector<std::string>> keys = keys_by_topic();
     if (const auto unhealthy = cluster_.unhealthy_servers(); !unhealthy.empty())
       perform(SetState{.servers = unhealthy});
     for (const auto& [topic, own] : keys) cluster_.make_writable(topic);
     const Millis deadline =
-        std::max(record_.changes.back().at + kLongestWait, record_.now() + kShortestEnding);
+        std::max(record_.changes.back().at + kMaxWait, record_.now() + kMinRecoveryTime);
     std::map<std::string, std::size_t> in_a_row;
     while (!keys.empty()) {
       for (const auto& [topic, own] : keys) {
         if (has_ended()) return;
-        const Sent& send = send_one({topic, own[in_a_row[topic]++ % own.size()], Phase::ending});
-        if (!does_harm(send)) continue;
+        const SendRecord& send =
+            send_one({topic, own[in_a_row[topic]++ % own.size()], Phase::recovery});
+        if (!is_failed_or_stale(send)) continue;
         if (send.began > deadline) return;
         in_a_row[topic] = 0;
         wait(kPauseAfterHarm);
       }
-      std::erase_if(keys, [&](const auto& one) { return in_a_row[one.first] == kGoodInARow; });
+      std::erase_if(keys,
+                    [&](const auto& one) { return in_a_row[one.first] == kConsecutiveSuccesses; });
     }
   }
 
@@ -173,7 +174,7 @@ class CaseRunner {
   /// never worked is absent: no fault is its cause.
   std::map<std::string, std::vector<std::string>> keys_by_topic() const {
     std::map<std::string, std::vector<std::string>> keys;
-    for (const Sent& send : record_.sends) {
+    for (const SendRecord& send : record_.sends) {
       if (send.process != processes_ || (!send.key.empty() && !send.is_ok)) continue;
       if (std::ranges::count(keys[send.topic], send.key) == 0) keys[send.topic].push_back(send.key);
     }
@@ -189,13 +190,13 @@ class CaseRunner {
             sockets_.open()};
   }
 
-  /// The wait for the first turn is not part of the run.
+  /// The first wait for the startup lock is not part of the run.
   void begin_record() {
     record_.origin = std::chrono::steady_clock::now();
     for (StateChange& change : record_.changes) change.at = 0;
   }
 
-  void write(Sent send) {
+  void write(SendRecord send) {
     send.began = record_.now();
     send.process = processes_;
     record_.sends.push_back(std::move(send));
@@ -203,7 +204,7 @@ class CaseRunner {
   }
 
   /// Waits for the result. The reference is valid until the next send.
-  const Sent& send_one(Sent send) {
+  const SendRecord& send_one(SendRecord send) {
     write(std::move(send));
     wait_for_results();
     return record_.sends.back();
@@ -212,12 +213,12 @@ class CaseRunner {
   /// The time limit begins anew with each result, because a program may send one message after the
   /// other.
   void wait_for_results() {
-    const auto open = [this] { return std::ranges::count(record_.sends, 0, &Sent::results); };
+    const auto open = [this] { return std::ranges::count(record_.sends, 0, &SendRecord::results); };
     for (std::ptrdiff_t before = 0; !has_ended() && (before = open()) > 0;) {
       run_until(record_.now() + options_.timeout, [&] { return open() < before; });
       if (open() == before)
-        give_up(ProgramFailure::Kind::hang,
-                "prints no result within " + in_seconds(options_.timeout));
+        abort_run(ProgramFailure::Kind::hang,
+                  "prints no result within " + in_seconds(options_.timeout));
     }
   }
 
@@ -231,7 +232,8 @@ class CaseRunner {
       if (program_) program_->inspect();
       const Millis before = std::exchange(now, record_.now());
       if (now - before > kLateTick) record_.held_up.push_back({before, now});
-      if (turn_ && (program_->has_result() || now - started_at_ > kLongestTurn)) turn_.reset();
+      if (startup_lock_ && (program_->has_result() || now - started_at_ > kMaxStartupTime))
+        startup_lock_.reset();
     }
   }
 
@@ -239,12 +241,12 @@ class CaseRunner {
     return record_.failure || record_.unsupported || is_cancelled_ || is_interrupted;
   }
 
-  void give_up(ProgramFailure::Kind kind, const std::string& words) {
+  void abort_run(ProgramFailure::Kind kind, const std::string& words) {
     if (!has_ended()) record_.failure = {kind, words};
   }
 
   void stop_program() {
-    turn_.reset();
+    startup_lock_.reset();
     if (program_) std::exchange(program_, nullptr)->stop();
   }
 
@@ -258,7 +260,7 @@ class CaseRunner {
       io_.get_executor()};
   Sockets sockets_{io_, cluster_, case_.host_names};
   std::shared_ptr<Program> program_;
-  std::optional<StartTurn> turn_;
+  std::optional<StartupLock> startup_lock_;
   Millis started_at_ = 0;
   int processes_ = 0;
   std::size_t step_ = 0;

@@ -4,16 +4,16 @@
 namespace sidestep::check {
 namespace {
 
-constexpr Millis kSafelyInTime = 1000;     ///< [DL-11] no client's timeout is so short
-constexpr std::size_t kMostAttempts = 30;  ///< [DL-15] ten for each broker …
-constexpr Millis kStormTime = 3000;        ///< … within the usual timeout
+constexpr Millis kSafelyInTime = 1000;    ///< [DL-11] no client's timeout is so short
+constexpr std::size_t kMaxAttempts = 30;  ///< [DL-15] ten for each broker …
+constexpr Millis kStormTime = 3000;       ///< … within the usual timeout
 
-SendTest has_attempt(const std::function<bool(const Attempt&)>& test) {
-  return [test](const Sent& send) { return std::ranges::any_of(send.attempts, test); };
+SendPredicate has_attempt(const std::function<bool(const Attempt&)>& test) {
+  return [test](const SendRecord& send) { return std::ranges::any_of(send.attempts, test); };
 }
 
 /// Whether the attempt may have waited in a socket, long after the client has given it up.
-bool may_be_stale(const Record& record, const Sent& send, const Attempt& attempt) {
+bool may_be_stale(const Record& record, const SendRecord& send, const Attempt& attempt) {
   bool was_unresponsive = false;
   for (const StateChange& change : record.changes) {
     if (change.server != attempt.queue.broker_name || change.at > attempt.at) continue;
@@ -29,7 +29,7 @@ bool is_prompt_ok(const Attempt& attempt) {
 }
 
 /// [DL-11] A false success hides a lost message from the application.
-bool is_ok_unconfirmed(const Sent& send) {
+bool is_ok_unconfirmed(const SendRecord& send) {
   const auto is_confirmed = [&](const Attempt& attempt) {
     return attempt.confirmed_at && *attempt.confirmed_at <= send.ended;
   };
@@ -37,7 +37,7 @@ bool is_ok_unconfirmed(const Sent& send) {
 }
 
 /// [DL-11] The warm-up may fail: the client's first response can take long to read.
-bool fails_though_confirmed(const Sent& send) {
+bool fails_though_confirmed(const SendRecord& send) {
   const Millis in_time = std::min(send.ended, send.began + kSafelyInTime);
   const auto is_confirmed = [&](const Attempt& attempt) {
     return is_prompt_ok(attempt) && attempt.at <= in_time;
@@ -47,7 +47,7 @@ bool fails_though_confirmed(const Sent& send) {
 }
 
 /// [DL-14] Another attempt after a prompt OK stores a needless duplicate.
-bool goes_on_after_ok(const Record& record, const Sent& send) {
+bool retries_after_ok(const Record& record, const SendRecord& send) {
   bool is_confirmed = false;
   for (const Attempt& attempt : send.attempts) {
     if (may_be_stale(record, send, attempt)) continue;
@@ -58,25 +58,25 @@ bool goes_on_after_ok(const Record& record, const Sent& send) {
 }
 
 /// [DL-15] A client with a long timeout may make more attempts, if it pauses between them.
-bool is_retry_storm(const Sent& send) {
-  for (std::size_t i = kMostAttempts; i < send.attempts.size(); ++i) {
-    if (send.attempts[i].at - send.attempts[i - kMostAttempts].at < kStormTime) return true;
+bool is_retry_storm(const SendRecord& send) {
+  for (std::size_t i = kMaxAttempts; i < send.attempts.size(); ++i) {
+    if (send.attempts[i].at - send.attempts[i - kMaxAttempts].at < kStormTime) return true;
   }
   return false;
 }
 
 /// [DL-19] Whether a request named a different topic than the caller did.
-bool is_in_other_topic(const Sent& send) {
+bool is_in_other_topic(const SendRecord& send) {
   return std::ranges::any_of(send.attempts,
                              [&](const Attempt& attempt) { return attempt.topic != send.topic; });
 }
 
 /// [DL-19] Consumers that deduplicate by id would drop such a message.
-SendTest has_id_of_earlier_message(const Record& record) {
-  std::map<std::string, const Sent*> owners;
-  for (const Sent& send : record.sends)
+SendPredicate has_id_of_earlier_message(const Record& record) {
+  std::map<std::string, const SendRecord*> owners;
+  for (const SendRecord& send : record.sends)
     for (const Attempt& attempt : send.attempts) owners.emplace(attempt.id, &send);
-  return [owners](const Sent& send) {
+  return [owners](const SendRecord& send) {
     return std::ranges::any_of(send.attempts, [&](const Attempt& attempt) {
       return !attempt.id.empty() && owners.at(attempt.id) != &send;
     });
@@ -85,11 +85,11 @@ SendTest has_id_of_earlier_message(const Record& record) {
 
 /// [DL-9] Whether an attempt has another queue than the first one with its topic, key and route.
 /// With `in_any_order`, routes are the same if they offer the same queues.
-SendTest leaves_queue_of_key(const Record& record, bool in_any_order) {
+SendPredicate leaves_queue_of_key(const Record& record, bool in_any_order) {
   std::map<std::tuple<std::string, std::string, std::vector<MessageQueue>>, MessageQueue>
       first_queues;
-  std::set<const Sent*> moved;
-  for (const Sent& send : record.sends) {
+  std::set<const SendRecord*> moved;
+  for (const SendRecord& send : record.sends) {
     for (const Attempt& attempt : send.attempts) {
       if (send.key.empty() || !attempt.route) continue;
       std::vector<MessageQueue> route = record.routes[*attempt.route];
@@ -99,19 +99,20 @@ SendTest leaves_queue_of_key(const Record& record, bool in_any_order) {
       if (first->second != attempt.queue) moved.insert(&send);
     }
   }
-  return [moved](const Sent& send) { return moved.contains(&send); };
+  return [moved](const SendRecord& send) { return moved.contains(&send); };
 }
 
 }  // namespace
 
 std::vector<Finding> findings_of_every_send(const Record& record) {
   std::vector<Finding> findings;
-  Sends sends = all_sends(record);
-  const auto forbid = [&](const char* requirement, const char* words, const SendTest& test,
-                          Grade grade = Grade::broken, Excuse excuse = Excuse::none) {
+  SendList sends = all_sends(record);
+  const auto forbid = [&](const char* requirement, const char* words, const SendPredicate& test,
+                          Grade grade = Grade::broken,
+                          LoadTolerance load_tolerance = LoadTolerance::none) {
     const Finding counted = count_of(sends, test, words);
     if (!counted.witnesses.empty())
-      findings.push_back({counted.figure, counted.witnesses, requirement, grade, excuse});
+      findings.push_back({counted.figure, counted.witnesses, requirement, grade, load_tolerance});
   };
   forbid("DL-19", "messages go to another topic", is_in_other_topic);
   forbid("DL-19", "messages arrive with another body",
@@ -119,16 +120,17 @@ std::vector<Finding> findings_of_every_send(const Record& record) {
   forbid("DL-19", "messages have the id of another one", has_id_of_earlier_message(record));
   forbid("DL-11", "sends say ok, but no broker has confirmed them", is_ok_unconfirmed);
   forbid("DL-11", "sends fail, but were confirmed", fails_though_confirmed, Grade::broken,
-         Excuse::slow_sends);
-  forbid("DL-11", "sends have several results", [](const Sent& send) { return send.results > 1; });
+         LoadTolerance::slow_sends);
+  forbid("DL-11", "sends have several results",
+         [](const SendRecord& send) { return send.results > 1; });
   forbid(
       "DL-14", "messages are sent again after an OK",
-      [&](const Sent& send) { return goes_on_after_ok(record, send); }, Grade::broken,
-      Excuse::slow_sends);
+      [&](const SendRecord& send) { return retries_after_ok(record, send); }, Grade::broken,
+      LoadTolerance::slow_sends);
   forbid("DL-15", "sends make more than 30 attempts", is_retry_storm);
-  forbid("DL-1", "sends go to a queue that no route offers", goes_astray);
+  forbid("DL-1", "sends go to a queue that no route offers", is_misrouted);
 
-  sends = those(sends, [](const Sent& send) { return !send.key.empty(); });
+  sends = filter(sends, [](const SendRecord& send) { return !send.key.empty(); });
   forbid("DL-9", "messages leave their key's queue", leaves_queue_of_key(record, false));
   forbid("DL-9", "messages leave their key's queue if the route has another order",
          leaves_queue_of_key(record, true), Grade::weak);
@@ -137,19 +139,19 @@ std::vector<Finding> findings_of_every_send(const Record& record) {
 
 /// [DL-26] This is weak, because a client may want its user to wait until it is ready.
 std::vector<Finding> findings_of_burst(const Record& record) {
-  const Sends burst =
-      those(all_sends(record), [](const Sent& send) { return send.phase == Phase::burst; });
-  const Finding failed = count_of(burst, &Sent::has_failed, "first sends fail");
+  const SendList burst =
+      filter(all_sends(record), [](const SendRecord& send) { return send.phase == Phase::burst; });
+  const Finding failed = count_of(burst, &SendRecord::has_failed, "first sends fail");
   if (failed.witnesses.empty()) return {};
   return {{failed.figure, failed.witnesses, "DL-26", Grade::weak}};
 }
 
-/// [DL-7, DL-29] The ending stops at a send that does harm only if its time is over.
-std::vector<Finding> findings_of_ending(const Record& record) {
-  const Sent& last = record.sends.back();
-  if (record.failure || last.phase != Phase::ending || !does_harm(last)) return {};
+/// [DL-7, DL-29] The recovery phase ends on a failed or stale send only after its deadline.
+std::vector<Finding> findings_of_recovery(const Record& record) {
+  const SendRecord& last = record.sends.back();
+  if (record.failure || last.phase != Phase::recovery || !is_failed_or_stale(last)) return {};
   const std::string sends = "sends to " + last.topic + " still ";
-  const std::string time = std::to_string(kLongestWait / 1000) + " s";
+  const std::string time = std::to_string(kMaxWait / 1000) + " s";
   if (uses_old_route(last)) return {{sends + "use the old route after " + time, {&last}, "DL-7"}};
   return {{sends + "fail " + time + " after the fault has ended", {&last}, "DL-29"}};
 }

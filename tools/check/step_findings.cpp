@@ -11,95 +11,99 @@ constexpr Millis kLongWait = 500;  ///< [DL-13] a healthy broker responds much s
 /// [DL-20] connections that a client may keep, eight for a broker
 constexpr std::ptrdiff_t kPool = 24;
 
-Millis duration_of(const Sends& sends) { return sends.back()->ended - sends.front()->began; }
+Millis duration_of(const SendList& sends) { return sends.back()->ended - sends.front()->began; }
 
 /// A design may accept this violation, so it is weak whatever the step says.
-Finding at_most_weak(Finding finding, const char* requirement, Excuse excuse) {
-  return {finding.figure, finding.witnesses, requirement, Grade::weak, excuse};
+Finding at_most_weak(Finding finding, const char* requirement, LoadTolerance load_tolerance) {
+  return {finding.figure, finding.witnesses, requirement, Grade::weak, load_tolerance};
 }
 
-Finding with_slowest(Finding finding, const Sends& sends) {
-  finding.figure += ", slowest " + in_seconds(std::ranges::max(sends, {}, &Sent::took)->took());
+Finding with_slowest(Finding finding, const SendList& sends) {
+  finding.figure +=
+      ", slowest " + in_seconds(std::ranges::max(sends, {}, &SendRecord::took)->took());
   return finding;
 }
 
 /// Many requirements differ only in their fault, and all demand that no send fails:
 /// [DL-2, DL-3, DL-4, DL-18, DL-21, DL-22, DL-23, DL-24, DL-26, DL-27, DL-28]
-Finding are_stored(const Sends& sends) {
-  return with_slowest(count_of(sends, &Sent::has_failed, "sends fail"), sends);
+Finding are_stored(const SendList& sends) {
+  return with_slowest(count_of(sends, &SendRecord::has_failed, "sends fail"), sends);
 }
 
 /// [DL-13] A sender with one thread cannot send while it waits.
-Finding are_fast(const Sends& sends) {
+Finding are_fast(const SendList& sends) {
   Finding finding =
-      count_of(sends, [](const Sent& send) { return send.took() > kLongWait; }, "sends wait");
+      count_of(sends, [](const SendRecord& send) { return send.took() > kLongWait; }, "sends wait");
   Millis lost = 0;
-  for (const Sent* send : finding.witnesses) lost += send->took();
+  for (const SendRecord* send : finding.witnesses) lost += send->took();
   const Millis percent = 100 * lost / std::max<Millis>(duration_of(sends), 1);
   finding.figure += ", " + std::to_string(percent) + " % of the throughput is lost";
   if (percent <= 25) finding.witnesses.clear();
-  return at_most_weak(finding, "DL-13", Excuse::slow_sends);
+  return at_most_weak(finding, "DL-13", LoadTolerance::slow_sends);
 }
 
 /// [DL-23] A slow or unflushed response is not a reason to send again.
-Finding have_one_copy(const Sends& sends) {
-  const auto is_duplicated = [](const Sent& send) { return send.copies() > 1; };
+Finding have_one_copy(const SendList& sends) {
+  const auto is_duplicated = [](const SendRecord& send) { return send.copies() > 1; };
   return at_most_weak(count_of(sends, is_duplicated, "messages are stored twice"), "DL-23",
-                      Excuse::slow_sends);
+                      LoadTolerance::slow_sends);
 }
 
 /// [DL-25] Consumers recognize a duplicate by its id.
-Finding have_one_id(const Sends& sends) {
-  const auto changes_its_id = [](const Sent& send) {
+Finding have_one_id(const SendList& sends) {
+  const auto changes_its_id = [](const SendRecord& send) {
     return std::ranges::any_of(
         send.attempts, [&](const Attempt& attempt) { return attempt.id != send.attempts[0].id; });
   };
   return at_most_weak(count_of(sends, changes_its_id, "messages change their id"), "DL-25",
-                      Excuse::none);
+                      LoadTolerance::none);
 }
 
 /// The sends that each queue has stored. Queues without a message are absent.
-std::map<MessageQueue, Sends> by_queue(const Sends& sends) {
-  std::map<MessageQueue, Sends> stored;
-  for (const Sent* send : sends)
+std::map<MessageQueue, SendList> by_queue(const SendList& sends) {
+  std::map<MessageQueue, SendList> stored;
+  for (const SendRecord* send : sends)
     for (const Attempt& attempt : send->attempts)
       if (attempt.is_stored) stored[attempt.queue].push_back(send);
   return stored;
 }
 
 /// [DL-12] For the sends to one topic. The witnesses are those in the fullest queue.
-Finding are_spread(const Sends& sends, const std::set<MessageQueue>& usable,
+Finding are_spread(const SendList& sends, const std::set<MessageQueue>& usable,
                    const std::string& noun) {
   std::size_t used = 0;
-  Sends fullest;
+  SendList fullest;
   for (const auto& [queue, stored] : by_queue(sends)) {
     if (!usable.contains(queue)) continue;
     ++used;
     if (stored.size() > fullest.size()) fullest = stored;
   }
   // While a client goes on trying an unhealthy broker, all its retries may go to the next queue.
-  const Sends retried = those(sends, [](const Sent& send) { return send.attempts.size() > 1; });
+  const SendList retried =
+      filter(sends, [](const SendRecord& send) { return send.attempts.size() > 1; });
   const bool keeps_trying = 10 * retried.size() > sends.size();
   const bool is_uneven = !keeps_trying && fullest.size() * usable.size() > 3 * sends.size();
   const std::string figure = std::to_string(used) + " of " + support::counted(usable.size(), noun) +
                              " are used, the fullest gets " +
                              std::to_string(100 * fullest.size() / sends.size()) + " %";
-  return without_example(at_most_weak(
-      {figure, used < usable.size() || is_uneven ? fullest : Sends{}}, "DL-12", Excuse::all_sends));
+  return without_example(
+      at_most_weak({figure, used < usable.size() || is_uneven ? fullest : SendList{}}, "DL-12",
+                   LoadTolerance::all_sends));
 }
 
 /// [DL-9] A few keys cannot fill all queues, but chance does not put them all into one.
-Finding keys_are_spread(const Sends& sends, const std::string& noun) {
+Finding keys_are_spread(const SendList& sends, const std::string& noun) {
   const std::size_t used = by_queue(sends).size();
   const std::string figure = "the keys go to " + support::counted(used, noun);
-  return without_example(at_most_weak({figure, used == 1 ? sends : Sends{}}, "DL-9", Excuse::none));
+  return without_example(
+      at_most_weak({figure, used == 1 ? sends : SendList{}}, "DL-9", LoadTolerance::none));
 }
 
 /// [DL-10] Looks at the first send of each process.
-Finding start_elsewhere(const Record& record) {
-  Sends first;
+Finding start_queues_differ(const Record& record) {
+  SendList first;
   std::set<MessageQueue> queues;
-  for (const Sent& send : record.sends) {
+  for (const SendRecord& send : record.sends) {
     const bool is_new_process = first.empty() || first.back()->process != send.process;
     if (send.attempts.empty() || !is_new_process) continue;
     first.push_back(&send);
@@ -107,12 +111,13 @@ Finding start_elsewhere(const Record& record) {
   }
   const std::string figure = std::to_string(first.size()) + " new processes start at " +
                              support::counted(queues.size(), "queue");
-  return without_example(at_most_weak(
-      {figure, queues.size() == 1 && first.size() > 1 ? first : Sends{}}, "DL-10", Excuse::none));
+  return without_example(
+      at_most_weak({figure, queues.size() == 1 && first.size() > 1 ? first : SendList{}}, "DL-10",
+                   LoadTolerance::none));
 }
 
 /// [DL-8] An empty text or a runtime error does not tell the user why the send failed.
-bool has_unclear_error(const Sent& send) {
+bool has_unclear_error(const SendRecord& send) {
   static const std::regex kRuntimeError(
       "by zero|divisor of zero|ZeroDivision|properties of (undefined|null)|index ?(out|error)|"
       "null ?pointer|nil pointer|NoneType|TypeError|panic",
@@ -127,8 +132,8 @@ class StepJudge {
         step_(std::get<SendMessages>(c.steps[index])),
         counts_(record.steps.at(index)),
         requirement_(step_.requirement.value_or(c.requirement)),
-        sends_(those(all_sends(record), [index](const Sent& send) { return send.step == index; })) {
-  }
+        sends_(filter(all_sends(record),
+                      [index](const SendRecord& send) { return send.step == index; })) {}
 
   std::vector<Finding> findings() && {
     if (sends_.empty()) return {};
@@ -156,7 +161,7 @@ class StepJudge {
       case Expect::spread: return judge_spread();
       case Expect::current_route:
         return add(count_of(sends_, uses_old_route, "sends use the old route"));
-      case Expect::other_start: return findings_.push_back(start_elsewhere(record_));
+      case Expect::other_start: return findings_.push_back(start_queues_differ(record_));
       case Expect::clear_error:
         return add(with_slowest(count_of(sends_, has_unclear_error, "errors are unclear"), sends_));
     }
@@ -166,7 +171,8 @@ class StepJudge {
     const std::string noun = record_.is_grpc ? "broker" : "queue";
     if (!step_.keys.empty()) return findings_.push_back(keys_are_spread(sends_, noun));
     for (const std::string& topic : step_.topics) {
-      const Sends sends = those(sends_, [&](const Sent& send) { return send.topic == topic; });
+      const SendList sends =
+          filter(sends_, [&](const SendRecord& send) { return send.topic == topic; });
       if (!sends.empty()) findings_.push_back(are_spread(sends, counts_.usable, noun));
     }
   }
@@ -174,21 +180,22 @@ class StepJudge {
   /// [DL-5, DL-6, DL-7, DL-17] The witnesses are the sends that came too late, and went elsewhere.
   void judge_arrival(const MessageQueue& goal) {
     const std::string what = goal.queue_id > 0 ? "a new queue" : "broker " + goal.broker_name;
-    const Millis due = sends_.front()->began + kSoon;
-    const Sends late = those(sends_, [due](const Sent& send) { return send.ended > due; });
+    const Millis due = sends_.front()->began + kExpectedWait;
+    const SendList late =
+        filter(sends_, [due](const SendRecord& send) { return send.ended > due; });
     const bool has_arrived = has_reached(*sends_.back(), goal);
-    const std::string figure =
-        has_arrived ? " gets a message after " + in_seconds(duration_of(sends_))
-                    : " gets nothing in " + std::to_string(kLongestWait / 1000) + " s";
+    const std::string figure = has_arrived
+                                   ? " gets a message after " + in_seconds(duration_of(sends_))
+                                   : " gets nothing in " + std::to_string(kMaxWait / 1000) + " s";
     // A client whose sends succeed within the current route may merely prefer another broker.
-    const Sends harmful = those(late, does_harm);
+    const SendList harmful = filter(late, is_failed_or_stale);
     if (harmful.empty())
-      return findings_.push_back(
-          without_example({what + figure, late, requirement_, Grade::weak, Excuse::all_sends}));
+      return findings_.push_back(without_example(
+          {what + figure, late, requirement_, Grade::weak, LoadTolerance::all_sends}));
     // A busy machine does not make a client keep an old route, or fail at once, for so long.
     findings_.push_back({what + figure, harmful, requirement_,
                          has_arrived ? Grade::weak : step_.grade,
-                         has_arrived ? Excuse::all_sends : Excuse::slow_sends});
+                         has_arrived ? LoadTolerance::all_sends : LoadTolerance::slow_sends});
   }
 
   /// [DL-4] A step that expects something else must not pass because nothing was sent.
@@ -198,7 +205,7 @@ class StepJudge {
         sends_.size() >= 10 && 10 * failed.witnesses.size() >= 9 * sends_.size();
     const bool expects_success = std::ranges::count(step_.expect, Expect::stored) > 0;
     if (nearly_all_fail && !expects_success && !counts_.usable.empty())
-      findings_.push_back(at_most_weak(failed, "DL-4", Excuse::slow_sends));
+      findings_.push_back(at_most_weak(failed, "DL-4", LoadTolerance::slow_sends));
   }
 
   void limit(std::ptrdiff_t count, std::ptrdiff_t most, const char* words, const char* requirement,
@@ -206,7 +213,7 @@ class StepJudge {
     if (count <= most) return;
     const std::string figure =
         std::to_string(sends_.size()) + " sends " + words + ": " + std::to_string(count);
-    findings_.push_back(without_example({figure, sends_, requirement, grade, Excuse::none}));
+    findings_.push_back(without_example({figure, sends_, requirement, grade, LoadTolerance::none}));
   }
 
   /// [DL-30] Ten requests for each send, and twenty a second for timers.
@@ -222,7 +229,7 @@ class StepJudge {
     // After a fault or a failure, a client has reasons to connect and to ask again.
     const bool met_fault = std::ranges::any_of(
         record_.changes, [](const StateChange& change) { return change.state != State::healthy; });
-    const auto is_plain = [](const Sent* send) {
+    const auto is_plain = [](const SendRecord* send) {
       return send->is_ok && send->attempts.size() == 1;
     };
     if (met_fault || !std::ranges::all_of(sends_, is_plain)) return;
@@ -236,7 +243,7 @@ class StepJudge {
   const SendMessages& step_;
   const StepCounts& counts_;
   const std::string requirement_;
-  const Sends sends_;
+  const SendList sends_;
   std::vector<Finding> findings_;
 };
 

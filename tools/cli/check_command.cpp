@@ -5,11 +5,12 @@
 #include <memory>
 
 #include "check/report.h"
-#include "check/vary.h"
+#include "check/workload.h"
 #include "cli/built_in.h"
 #include "cli/commands.h"
 #include "cli/options.h"
 #include "support/text.h"
+#include "util/text_layout.h"
 
 namespace sidestep::cli {
 namespace {
@@ -40,7 +41,7 @@ struct ReportFile {
   void (*write)(const check::Report&, const std::string&);
 };
 
-/// Throws FormError if one of the files cannot be written.
+/// Throws InvalidInput if one of the files cannot be written.
 std::vector<ReportFile> report_files(const CheckArguments& arguments) {
   std::vector<ReportFile> all = {{"--junit", arguments.junit, check::write_junit},
                                  {"--json", arguments.json, check::write_json},
@@ -51,8 +52,8 @@ std::vector<ReportFile> report_files(const CheckArguments& arguments) {
     support::check_writable_file(target.file);
     for (const ReportFile& other : all)
       if (&other < &target && support::same_file(other.file, target.file))
-        throw FormError(target.file + ": " + other.option + " and " + target.option +
-                        " name the same file");
+        throw InvalidInput(target.file + ": " + other.option + " and " + target.option +
+                           " name the same file");
   }
   return all;
 }
@@ -64,8 +65,9 @@ check::KnownFailures known_failures(const CheckArguments& arguments) {
     const std::string id = line.substr(0, line.find_first_of(" \t"));
     const std::string rest = CLI::detail::trim_copy(line.substr(id.size()));
     if (!rest.empty() && rest != "sometimes")
-      throw FormError("--known-failures: " + line + ": only the word `sometimes` may follow an id");
-    known[id] = rest.empty() ? check::Shows::always : check::Shows::sometimes;
+      throw InvalidInput("--known-failures: " + line +
+                         ": only the word `sometimes` may follow an id");
+    known[id] = rest.empty() ? check::Frequency::always : check::Frequency::sometimes;
   }
   return known;
 }
@@ -77,12 +79,12 @@ std::vector<check::Case> cases_to_run(const CheckArguments& arguments,
   std::vector<check::Case> cases = check::read_cases(
       built_in ? built_in_check_cases()
                : support::without_empty_files(support::read_json_files(arguments.saved)));
-  if (built_in) std::ranges::transform(cases, cases.begin(), check::with_varied_work);
+  if (built_in) std::ranges::transform(cases, cases.begin(), check::with_varied_workload);
   std::vector<std::string> ids;
   for (const check::Case& c : cases) ids.push_back(c.id);
   const auto unknown = [&ids](const std::string& option, const std::string& id) {
-    return FormError(option + ": unknown case " + id +
-                     ". The cases are: " + support::join(ids, ", "));
+    return InvalidInput(option + ": unknown case " + id +
+                        ". The cases are: " + support::join(ids, ", "));
   };
   for (const std::string& id : arguments.only)
     if (std::ranges::count(ids, id) == 0) throw unknown("--only", id);
@@ -92,7 +94,7 @@ std::vector<check::Case> cases_to_run(const CheckArguments& arguments,
   std::erase_if(cases, [&](const check::Case& c) {
     return !arguments.only.empty() && std::ranges::count(arguments.only, c.id) == 0;
   });
-  if (cases.empty()) throw FormError("--cases: the files contain no cases");
+  if (cases.empty()) throw InvalidInput("--cases: the files contain no cases");
   return cases;
 }
 
@@ -104,7 +106,7 @@ void require_advice(const check::Report& report, const check::Case& c) {
   }
   for (const std::string& id : ids)
     if (report.advice(id).empty())
-      throw FormError(c.id + ".requirement: " + id + " is not in spec/check.md");
+      throw InvalidInput(c.id + ".requirement: " + id + " is not in spec/check.md");
 }
 
 /// The first Ctrl-C ends the runs, so that the report so far is written. The second one ends this

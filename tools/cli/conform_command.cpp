@@ -72,7 +72,7 @@ conform::VerdictOptions verdict_options(const ConformArguments& arguments) {
   conform::VerdictOptions options;
   options.adapter = adapter_options(arguments);
   if (arguments.rule == "round-robin") {
-    if (!arguments.tables.empty()) throw FormError("--tables: round-robin has no tables");
+    if (!arguments.tables.empty()) throw InvalidInput("--tables: round-robin has no tables");
     options.release = testing::java_release("modern");  // which has no defect to inherit
   } else {
     options.release = testing::java_release(arguments.rule);
@@ -101,8 +101,8 @@ int run_conform(const ConformArguments& arguments) {
   for (const std::string& name : known) {
     if (name != conform::kTablesFinding &&
         std::ranges::count(testing::kGuarantees, name, &testing::GuaranteeText::name) == 0)
-      throw FormError(arguments.known_failures_file + ": " + name +
-                      " is neither a guarantee nor `tables`");
+      throw InvalidInput(arguments.known_failures_file + ": " + name +
+                         " is neither a guarantee nor `tables`");
   }
   Progress progress;
   options.progress = [&](std::uint64_t done) {
@@ -164,7 +164,8 @@ void choose_parts(const CLI::App& command, ConformArguments& arguments) {
   for (const char* option : {"--random", "--time", "--seed", "--from"}) {
     if (option == std::string_view("--seed") && std::getenv(kSeedVariable) != nullptr) continue;
     if (command.count(option) > 0 && !arguments.has_part("random"))
-      throw FormError(std::string(option) + " applies only to random scenarios; add --part random");
+      throw InvalidInput(std::string(option) +
+                         " applies only to random scenarios; add --part random");
   }
   if (arguments.time && command.count("--random") == 0) arguments.random = kMaxRandomScenarios;
 }

@@ -7,7 +7,7 @@
 #include "cli/commands.h"
 #include "cli/options.h"
 #include "simulator/simulate.h"
-#include "support/text.h"
+#include "util/text_layout.h"
 
 namespace sidestep::cli {
 namespace {
@@ -25,7 +25,7 @@ simulator::Scenario slow_broker_scenario() {
   return {.about = "the demo", .producers = 1, .load = 8, .end = kEnd * 1000, .faults = {slow}};
 }
 
-std::string what_happens(std::size_t second) {
+std::string phase_label(std::size_t second) {
   if (second == kSlowFrom) return "b responds " + std::to_string(kDelay) + " ms late";
   return second == kSlowTo ? "b responds promptly again" : "";
 }
@@ -40,7 +40,7 @@ std::vector<std::string> row(const std::vector<simulator::SecondStats>& seconds,
       slow += time >= kDelay * simulator::kMillisecond ? 1U : 0U;
     failed += seconds[i].failed.size();
   }
-  std::vector<std::string> cells{std::to_string(from) + " s", what_happens(from)};
+  std::vector<std::string> cells{std::to_string(from) + " s", phase_label(from)};
   for (const std::int64_t count : attempts) cells.push_back(std::to_string(count));
   cells.insert(cells.end(), {std::to_string(slow), std::to_string(failed)});
   return cells;

@@ -17,6 +17,7 @@
 #include "simulator/balancers.h"
 #include "support/text.h"
 #include "testing/judge.h"
+#include "util/text_layout.h"
 
 namespace sidestep::cli {
 namespace {
@@ -48,7 +49,7 @@ std::string check_case_text(const check::Case& c) {
 
 /// Reports write the name of a property with spaces, and without the underscore that ends a
 /// keyword.
-std::string in_words(std::string name) {
+std::string to_text(std::string name) {
   std::ranges::replace(name, '_', ' ');
   return CLI::detail::trim_copy(name);
 }
@@ -99,7 +100,7 @@ std::vector<std::string> texts_about(const std::string& id, std::uint64_t seed) 
   for (const check::Case& c : check::read_cases(built_in_check_cases()))
     if (c.id == id) texts.push_back(check_case_text(c));
   for (const proptests::Property& property : proptests::documented_properties())
-    if (in_words(std::string(property.name)) == in_words(id))
+    if (to_text(std::string(property.name)) == to_text(id))
       texts.push_back(property_text(property));
   if (const std::optional<simulator::NamedScenario> named = find_scenario(id, seed))
     texts.push_back(
@@ -121,10 +122,10 @@ bool names_a_file(const std::string& subject) {
 
 int explain_file(const std::string& name) {
   if (name.ends_with(".txt"))
-    throw FormError(name + ": a saved scenario needs its port; replay it with " +
-                    "`sidestep conform --part saved`");
+    throw InvalidInput(name + ": a saved scenario needs its port; replay it with " +
+                       "`sidestep conform --part saved`");
   const std::vector<check::Case> cases = check::read_cases({{name, support::read_file(name)}});
-  if (cases.empty()) throw FormError(name + ": contains no case");
+  if (cases.empty()) throw InvalidInput(name + ": contains no case");
   for (const check::Case& c : cases) std::cout << check_case_text(c);
   return kExitSuccess;
 }
@@ -133,8 +134,8 @@ int run_explain(const ExplainArguments& arguments) {
   if (names_a_file(arguments.subject)) return explain_file(arguments.subject);
   const std::vector<std::string> texts = texts_about(arguments.subject, arguments.seed);
   if (texts.empty())
-    throw FormError(arguments.subject +
-                    ": unknown file, id or Java name; see: sidestep list --help");
+    throw InvalidInput(arguments.subject +
+                       ": unknown file, id or Java name; see: sidestep list --help");
   std::cout << support::join(texts, "\n");
   return kExitSuccess;
 }

@@ -18,6 +18,7 @@
 #include "support/json/printable.h"
 #include "support/text.h"
 #include "testing/judge.h"
+#include "util/text_layout.h"
 
 namespace sidestep::cli {
 namespace {
@@ -51,7 +52,7 @@ TextTable requirements_table() {
   std::smatch match;
   for (std::string line; std::getline(lines, line);)
     if (std::regex_search(line, match, beginning))
-      rows.push_back({match.str(1), in_brief(without_markup(match.suffix()), 88)});
+      rows.push_back({match.str(1), printable_line(without_markup(match.suffix()), 88)});
   return rows;
 }
 
@@ -100,7 +101,7 @@ void run_list(const ListArguments& arguments) {
       {"cases", cases_table},
       {"scenarios", scenarios_table}};
   if (!tables.contains(arguments.what))
-    throw FormError(arguments.what + ": no such list; see: sidestep list --help");
+    throw InvalidInput(arguments.what + ": no such list; see: sidestep list --help");
   const TextTable rows = tables.at(arguments.what)();
   if (arguments.json) {
     std::cout << boost::json::serialize(objects(rows)) << "\n";

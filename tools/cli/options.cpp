@@ -5,8 +5,8 @@
 #include <sstream>
 
 #include "common/process_groups.h"
-#include "support/files.h"
 #include "support/json/parse.h"
+#include "util/files.h"
 
 namespace sidestep::cli {
 
@@ -69,9 +69,9 @@ void JudgeArguments::prepare() const {
   if (!junit.empty()) support::check_writable_file(junit);
   try {
     if (!out.empty()) support::check_writable_folder(out);
-  } catch (const FormError& error) {
+  } catch (const InvalidInput& error) {
     // The folder may be a default that the user has never typed.
-    throw FormError(std::string(error.what()) + ". Choose another folder with --out");
+    throw InvalidInput(std::string(error.what()) + ". Choose another folder with --out");
   }
   support::start_adapter_watchdog();
 }

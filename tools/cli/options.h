@@ -63,7 +63,7 @@ struct JudgeArguments {
   /// The values that the members have now are shown as the defaults.
   void add_to(CLI::App& app);
   /// Reports an unwritable file before the run, so that no result is lost. From now on a watchdog
-  /// ends the user's program together with this one. Throws FormError.
+  /// ends the user's program together with this one. Throws InvalidInput.
   void prepare() const;
   std::set<std::string> known_failures() const;
 };

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "support/text.h"
+#include "util/text_layout.h"
 
 namespace sidestep::cli {
 namespace {

@@ -78,7 +78,8 @@ class SendResults {
     if (result.error)
       file_ << "error " << producer::text(result.error->kind) << '\n';
     else
-      file_ << "ok " << in_brief(result.queue.broker_name) << '/' << result.queue.queue_id << '\n';
+      file_ << "ok " << printable_line(result.queue.broker_name) << '/' << result.queue.queue_id
+            << '\n';
   }
   void flush() {
     if (!file_.flush()) throw std::runtime_error(path_ + ": cannot be written");

@@ -5,6 +5,7 @@
 
 #include "support/json/printable.h"
 #include "support/text.h"
+#include "util/text_layout.h"
 
 namespace sidestep::cli {
 
@@ -26,7 +27,7 @@ std::string kind_of(const producer::SendError& error) {
 }
 
 /// Limits text that a server chose.
-std::string abbreviated(const std::string& text) { return in_brief(text, 300); }
+std::string abbreviated(const std::string& text) { return printable_line(text, 300); }
 
 constexpr std::size_t kMaxBrokers = 100;  ///< a name server may invent brokers without end
 

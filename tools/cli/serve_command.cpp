@@ -12,8 +12,8 @@
 #include "cli/options.h"
 #include "cli/serve_control.h"
 #include "cli/terminal.h"
-#include "support/text.h"
 #include "test_cluster/cluster.h"
+#include "util/text_layout.h"
 #include "validation.h"
 
 namespace sidestep::cli {
@@ -129,10 +129,10 @@ address is replaced with the real one. For example:
    "queueDatas":[{"brokerName":"a","readQueueNums":4,"writeQueueNums":4,"perm":6}]}
 
 HOW is one of:
-  "refused"  the broker refuses connections
+  "killed"   the broker refuses connections
   "silent"   it reads requests but never responds
   "busy"     it rejects sends as busy
-  "paused"   it stops reading, and processes the backlog after "up"
+  "frozen"   it stops reading, and processes the backlog after "up"
   "grey"     it responds to everything except sends
   "slow"     it confirms each message late; add "delay", in ms, to the event)");
   command->callback([arguments, &exit_code] { exit_code = run_serve(*arguments); });

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "protocol/route_document.h"
-#include "support/json_document.h"
+#include "util/json_document.h"
 
 namespace sidestep::cli {
 namespace {
@@ -25,13 +25,13 @@ Reaction is_grey(const protocol::Command& request) {
 
 void bring_down(test_cluster::Broker& broker, const boost::json::object& event) {
   const std::string how(event.at("how").as_string());
-  if (how == "refused") {
+  if (how == "killed") {
     broker.stop();
   } else if (how == "silent") {
     broker.react(stays_silent);
   } else if (how == "busy") {
     broker.react(is_busy);
-  } else if (how == "paused") {
+  } else if (how == "frozen") {
     broker.freeze(true);
   } else if (how == "grey") {
     broker.react(is_grey);
@@ -41,7 +41,7 @@ void bring_down(test_cluster::Broker& broker, const boost::json::object& event) 
     broker.slow_down(event.at("delay").to_number<std::int32_t>());
   } else {
     throw std::invalid_argument("how: '" + how +
-                                "' is not refused, silent, busy, paused, grey or slow");
+                                "' is not killed, silent, busy, frozen, grey or slow");
   }
 }
 

@@ -74,7 +74,7 @@ NamedScenario scenario_named(const std::string& name, std::uint64_t seed) {
   std::error_code error;
   if (fs::is_regular_file(name, error)) return {name_of(name), simulator::load_scenario(name)};
   if (std::optional<NamedScenario> found = find_scenario(name, seed)) return std::move(*found);
-  throw FormError(name + ": neither a file nor a scenario; see: sidestep list scenarios");
+  throw InvalidInput(name + ": neither a file nor a scenario; see: sidestep list scenarios");
 }
 
 /// Whether a fault names a broker that the scenario does not have.
@@ -128,7 +128,7 @@ void write_csv(const std::string& file,
   if (file.empty()) return;
   std::ofstream out(file);
   write(out, results);
-  if (!out.flush()) throw FormError(file + ": cannot be written");
+  if (!out.flush()) throw InvalidInput(file + ": cannot be written");
 }
 
 void print_scenarios(const std::vector<NamedScenario>& scenarios) {

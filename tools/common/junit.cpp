@@ -4,8 +4,8 @@
 #include <pugixml.hpp>
 #include <sstream>
 
-#include "support/files.h"
 #include "support/json/printable.h"
+#include "util/files.h"
 
 namespace sidestep::support {
 namespace {

@@ -16,7 +16,7 @@ struct JUnitTest {
   std::vector<std::pair<std::string, std::string>> properties{};
 };
 
-/// The suites are in the order of their first tests. Throws FormError if the file cannot be
+/// The suites are in the order of their first tests. Throws InvalidInput if the file cannot be
 /// written.
 void write_junit(const std::string& title, const std::vector<JUnitTest>& tests,
                  const std::string& file);

@@ -6,6 +6,7 @@
 #include <thread>
 
 #include "support/text.h"
+#include "util/text_layout.h"
 
 namespace sidestep::conform {
 
@@ -163,7 +164,7 @@ std::string LineAdapter::next_answer(milliseconds timeout) {
   return "the adapter did not respond within " + std::to_string(timeout.count()) + " ms";
 }
 
-void LineAdapter::check_that_the_clock_stands_still(const IsolationRule& rule) {
+void LineAdapter::require_manual_clock(const IsolationRule& rule) {
   constexpr std::size_t kSelections = 32;
   std::string selections;
   for (std::size_t i = 0; i < kSelections; ++i) selections += line_of(Select{"T"}) + "\n";

@@ -38,7 +38,7 @@ class LineAdapter {
   Transcript run(const testing::Script& script, std::chrono::milliseconds timeout);
 
   /// Throws AdapterError if an isolation ends although no line `wait` has moved the clock.
-  void check_that_the_clock_stands_still(const testing::IsolationRule& rule);
+  void require_manual_clock(const testing::IsolationRule& rule);
 
   /// Closes the adapter's stdin. Returns how it has failed then, or an empty text.
   std::string finish();

@@ -16,8 +16,8 @@ namespace {
 /// This many selections reveal an available broker, even if the port chooses at random.
 constexpr std::size_t kSelectionsPerProbe = 32;
 /// Above this latency, no tables are expected to have a further level.
-constexpr Millis kLongestLatency = 1'000'000;
-constexpr std::size_t kMostLevels = 32;
+constexpr Millis kMaxLatency = 1'000'000;
+constexpr std::size_t kMaxLevels = 32;
 
 /// The answers fit no tables.
 struct NoTables {};
@@ -41,7 +41,7 @@ class Measurement {
 
   IsolationRule run() {
     if (avoids_a(runner_, {})) throw NoTables{};
-    std::set<Millis> latencies{0, kLongestLatency};
+    std::set<Millis> latencies{0, kMaxLatency};
     for (const auto& level : expected_.levels)
       latencies.insert({std::max<Millis>(level.first - 1, 0), level.first});
 
@@ -70,8 +70,8 @@ class Measurement {
     if (!has_clock_) return std::max(guess, shortest_isolation(expected_));
     const auto lasts_beyond = [&](Millis time) { return avoids_a(runner_, {update, Wait{time}}); };
     if (guess > 0 && lasts_beyond(guess - 1) && !lasts_beyond(guess)) return guess;
-    if (lasts_beyond(kLongestWait)) throw NoTables{};
-    Millis isolated = 0, available = kLongestWait;
+    if (lasts_beyond(kMaxWait)) throw NoTables{};
+    Millis isolated = 0, available = kMaxWait;
     while (available - isolated > 1) {
       const Millis middle = (isolated + available) / 2;
       (lasts_beyond(middle) ? isolated : available) = middle;
@@ -84,7 +84,7 @@ class Measurement {
     if (isolation_at_low == isolation_at_high) return;
     if (high - low == 1) {
       measured_.levels[high] = isolation_at_high;
-      if (measured_.levels.size() > kMostLevels) throw NoTables{};
+      if (measured_.levels.size() > kMaxLevels) throw NoTables{};
       return;
     }
     const Millis middle = (low + high) / 2;
@@ -110,7 +110,7 @@ IsolationRule parse_tables(const std::string& text, model::Behaviour release) {
   for (std::string entry; std::getline(entries, entry, ',');) {
     std::smatch parts;
     if (!std::regex_match(entry, parts, kEntry)) {
-      throw FormError(
+      throw InvalidInput(
           "--tables: \"" + entry +
           "\" is neither LATENCY:ISOLATION nor failure:ISOLATION, in ms. Example: --tables " +
           tables_as_text(isolation_rule_of(release)));
@@ -119,10 +119,10 @@ IsolationRule parse_tables(const std::string& text, model::Behaviour release) {
     const bool is_new = parts[1] == "failure"
                             ? !std::exchange(after_failure, isolation)
                             : rule.levels.emplace(std::stoll(parts[1]), isolation).second;
-    if (!is_new) throw FormError("--tables: " + parts[1].str() + " occurs twice");
+    if (!is_new) throw InvalidInput("--tables: " + parts[1].str() + " occurs twice");
     if (parts[1] != "failure" && std::stoll(parts[1]) < rule.levels.rbegin()->first)
-      throw FormError("--tables: the latencies must ascend, but " + parts[1].str() + " follows " +
-                      std::to_string(rule.levels.rbegin()->first));
+      throw InvalidInput("--tables: the latencies must ascend, but " + parts[1].str() +
+                         " follows " + std::to_string(rule.levels.rbegin()->first));
   }
   rule.after_failure = after_failure.value_or(rule.after_latency(latency_of_a_failure(release)));
   return rule;
@@ -145,7 +145,7 @@ IsolationRule measure_tables(const Runner& runner, const IsolationRule& expected
 
 bool isolates_forever(const Runner& runner) {
   try {
-    return !avoids_a(runner, {}) && avoids_a(runner, {Update{"a", 0, true}, Wait{kLongestWait}});
+    return !avoids_a(runner, {}) && avoids_a(runner, {Update{"a", 0, true}, Wait{kMaxWait}});
   } catch (const NoTables&) {
     return false;
   }
@@ -154,7 +154,7 @@ bool isolates_forever(const Runner& runner) {
 bool never_isolates(const Runner& runner) {
   try {
     // If a gets no message while b has failed, the port isolates the wrong broker.
-    return !avoids_a(runner, {Update{"a", kLongestLatency}}) &&
+    return !avoids_a(runner, {Update{"a", kMaxLatency}}) &&
            !avoids_a(runner, {Update{"a", 0, true, false}}) &&
            !avoids_a(runner, {Update{"b", 0, true, false}});
   } catch (const NoTables&) {
@@ -185,7 +185,7 @@ std::optional<std::string> first_difference(const IsolationRule& port,
 }
 
 Millis shortest_isolation(const IsolationRule& rule) {
-  Millis shortest = rule.after_failure > 0 ? rule.after_failure : kLongestWait;
+  Millis shortest = rule.after_failure > 0 ? rule.after_failure : kMaxWait;
   for (const auto& level : rule.levels)
     if (level.second > 0) shortest = std::min(shortest, level.second);
   return shortest;

@@ -6,7 +6,8 @@
 namespace sidestep::conform {
 
 /// Reads the value of --tables, such as "550:30000,1000:60000,failure:600000". Without `failure`, a
-/// failure counts as the same latency as in the release. Throws FormError that names the bad part.
+/// failure counts as the same latency as in the release. Throws InvalidInput that names the bad
+/// part.
 testing::IsolationRule parse_tables(const std::string& text, model::Behaviour release);
 /// What parse_tables() reads.
 std::string tables_as_text(const testing::IsolationRule& rule);
@@ -27,7 +28,7 @@ bool never_isolates(const testing::Runner& runner);
 std::optional<std::string> first_difference(const testing::IsolationRule& port,
                                             const testing::IsolationRule& expected, bool has_clock);
 
-/// The shortest isolation that the tables give, in ms; kLongestWait if they give none.
+/// The shortest isolation that the tables give, in ms; kMaxWait if they give none.
 testing::Millis shortest_isolation(const testing::IsolationRule& rule);
 
 }  // namespace sidestep::conform

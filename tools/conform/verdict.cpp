@@ -16,7 +16,7 @@ namespace {
 /// A scenario is too slow only if it is so in each of these runs.
 constexpr int kRunsOnASlowMachine = 3;
 /// Each crash or hang costs a new start of the adapter.
-constexpr std::size_t kMostFailuresToShrink = 30, kMostFailuresAfterAFinding = 20;
+constexpr std::size_t kMaxFailuresToShrink = 30, kMaxFailuresAfterAFinding = 20;
 /// The timeout once the port is known to hang. A finding is confirmed with the user's timeout.
 constexpr std::chrono::milliseconds kShortTimeout{250};
 
@@ -27,9 +27,10 @@ constexpr std::pair<Guarantee, Guarantee> kConsequences[] = {
     {Guarantee::returns, Guarantee::shares},
     {Guarantee::avoids, Guarantee::last_resort}};
 
-class Trial {
+class ConformanceRun {
  public:
-  explicit Trial(const VerdictOptions& options) : options_(options), adapter_(options.adapter) {
+  explicit ConformanceRun(const VerdictOptions& options)
+      : options_(options), adapter_(options.adapter) {
     verdict_.rule = options.rule;
     verdict_.next = options.from;
   }
@@ -38,17 +39,17 @@ class Trial {
     const std::vector<NamedScenario> saved = saved_scenarios();
     verdict_.never_isolates = options_.rule.isolates() && never_isolates(runner_);
     if (verdict_.never_isolates) return verdict_;
-    if (options_.has_clock) adapter_.check_that_the_clock_stands_still(options_.rule);
+    if (options_.has_clock) adapter_.require_manual_clock(options_.rule);
     verdict_.ignores_the_clock = options_.has_clock && isolates_forever(runner_);
     compare_tables();
     if (verdict_.better_rule) return verdict_;
 
     auto& judged = verdict_.judged;
     for (const auto& [file, scenario] : saved)
-      judged.saved += examine(scenario, file, kRunsOfASavedScenario);
+      judged.saved += examine(scenario, file, kRunsPerSavedScenario);
     if (options_.runs_fixed_scenarios) {
       for (const auto& [name, scenario] : fixed_scenarios(verdict_.rule, options_.has_clock))
-        judged.fixed += examine(scenario, "the scenario \"" + name + "\"", kRunsOfAFixedScenario);
+        judged.fixed += examine(scenario, "the scenario \"" + name + "\"", kRunsPerFixedScenario);
     }
     if (options_.runs_corpus) {
       for (const CorpusFile& file : corpus_files())
@@ -78,7 +79,7 @@ class Trial {
         else
           scenarios.push_back({file, scenario_of(script)});
       } catch (const InputError& error) {
-        throw FormError(file + ": " + error.what());
+        throw InvalidInput(file + ": " + error.what());
       }
     return scenarios;
   }
@@ -154,13 +155,13 @@ class Trial {
         return done > 0;
       }
       const bool has_hung = adapter_.has_hung();
-      const std::vector<Breach> breaches =
+      const std::vector<GuaranteeViolation> violations =
           judge(verdict_.rule, script, *answers, &verdict_.exercised);
-      for (const Breach& breach : breaches) {
-        if (breach.guarantee != Guarantee::answers)
-          note_breach(scenario, script, breach, source);
+      for (const GuaranteeViolation& violation : violations) {
+        if (violation.guarantee != Guarantee::answers)
+          record_violation(scenario, script, violation, source);
         else if (!has_finding(Guarantee::answers, false))
-          note_failure(scenario, {script, *answers, breach}, has_hung, source);
+          record_failure(scenario, {script, *answers, violation}, has_hung, source);
       }
       if (!queue_of(answers->back())) break;
     }
@@ -169,14 +170,14 @@ class Trial {
 
   /// Java's defect must not hide an own bug that breaks the same guarantee. So an own finding
   /// replaces an inherited one, and shrinking keeps the origin.
-  void note_breach(const Scenario& scenario, const Script& script, const Breach& breach,
-                   const std::string& source) {
-    const Guarantee guarantee = breach.guarantee;
+  void record_violation(const Scenario& scenario, const Script& script,
+                        const GuaranteeViolation& violation, const std::string& source) {
+    const Guarantee guarantee = violation.guarantee;
     if (has_finding(guarantee, false)) return;
     const model::Behaviour java = options_.release.behaviour;
-    const bool inherited = is_inherited(java, verdict_.rule, script, breach);
+    const bool inherited = is_inherited(java, verdict_.rule, script, violation);
     if (has_finding(guarantee, inherited)) return;
-    const auto has_same_origin = [&](const Script& other, const Breach& found) {
+    const auto has_same_origin = [&](const Script& other, const GuaranteeViolation& found) {
       return is_inherited(java, verdict_.rule, other, found) == inherited;
     };
     const Search search{runner_, verdict_.rule, guarantee, has_same_origin};
@@ -204,13 +205,13 @@ class Trial {
 
   std::optional<Evidence> failure_in_a_new_process(const Script& script) {
     adapter_.restart();
-    return Search{runner_, verdict_.rule, Guarantee::answers}.in(script, kRunsOfASavedScenario);
+    return Search{runner_, verdict_.rule, Guarantee::answers}.in(script, kRunsPerSavedScenario);
   }
 
   /// A crash is always a finding. A hang must come again, because a paused machine looks the same.
-  void note_failure(const Scenario& scenario, const Evidence& first, bool has_hung,
-                    const std::string& source) {
-    const std::size_t most_failures = adapter_.failures() + kMostFailuresToShrink;
+  void record_failure(const Scenario& scenario, const Evidence& first, bool has_hung,
+                      const std::string& source) {
+    const std::size_t most_failures = adapter_.failures() + kMaxFailuresToShrink;
     const Runner for_a_while = [&](const Script& script) {
       return adapter_.failures() < most_failures ? run_script(script) : std::nullopt;
     };
@@ -227,24 +228,24 @@ class Trial {
     }
     if (!confirmed) {
       confirmed = first;
-      confirmed->breach.why +=
+      confirmed->violation.why +=
           "\nA new process did not fail in this scenario, so earlier scenarios may be the cause.";
     }
     verdict_.findings.push_back({*confirmed, false, source});
     is_impatient_ = has_hung;
-    most_failures_ = adapter_.failures() + kMostFailuresAfterAFinding;
+    most_failures_ = adapter_.failures() + kMaxFailuresAfterAFinding;
   }
 
   const VerdictOptions& options_;
   LineAdapter adapter_;
   const Runner runner_ = [this](const Script& script) { return run_script(script); };
   Verdict verdict_;
-  std::size_t most_failures_ = kMostFailuresToShrink + kMostFailuresAfterAFinding;
+  std::size_t most_failures_ = kMaxFailuresToShrink + kMaxFailuresAfterAFinding;
   bool is_impatient_ = false;
 };
 
 }  // namespace
 
-Verdict judge_port(const VerdictOptions& options) { return Trial(options).run(); }
+Verdict judge_port(const VerdictOptions& options) { return ConformanceRun(options).run(); }
 
 }  // namespace sidestep::conform

@@ -4,9 +4,9 @@
 #include <functional>
 
 #include "conform/line_adapter.h"
-#include "support/files.h"
 #include "testing/evidence.h"
 #include "testing/java_release.h"
+#include "util/files.h"
 
 namespace sidestep::conform {
 
@@ -31,7 +31,7 @@ struct PortFinding {
   bool is_inherited = false;
   std::string source;  ///< such as "scenario 7 of seed 1"
 
-  testing::Guarantee guarantee() const { return evidence.breach.guarantee; }
+  testing::Guarantee guarantee() const { return evidence.violation.guarantee; }
 };
 
 struct Verdict {
@@ -55,12 +55,12 @@ struct Verdict {
   std::uint64_t next = 0;          ///< the number of the next random scenario
   std::uint64_t too_slow = 0;      ///< scenarios that were not judged, because real time had passed
   std::uint64_t need_a_clock = 0;  ///< saved scenarios that were not run
-  std::uint64_t not_repeated = 0;  ///< breaches that no replay has shown again
+  std::uint64_t not_repeated = 0;  ///< violations that no replay has shown again
   bool ignores_the_clock = false;  ///< an isolation outlasts the longest `wait`
   bool was_cut_short = false;      ///< the adapter failed too often
 };
 
-/// Throws AdapterError, and FormError for a saved file.
+/// Throws AdapterError, and InvalidInput for a saved file.
 Verdict judge_port(const VerdictOptions& options);
 
 }  // namespace sidestep::conform

@@ -8,6 +8,7 @@
 #include "support/text.h"
 #include "testing/java_defects.h"
 #include "testing/java_release.h"
+#include "util/text_layout.h"
 
 namespace sidestep::conform {
 
@@ -81,7 +82,7 @@ std::string VerdictReport::later_releases(const PortFinding& finding) const {
     const IsolationRule own = isolation_rule_of(later->behaviour);
     const IsolationRule& rule = own.is_modern == verdict_.rule.is_modern ? verdict_.rule : own;
     const bool has_it =
-        is_inherited(later->behaviour, rule, finding.evidence.script, finding.evidence.breach);
+        is_inherited(later->behaviour, rule, finding.evidence.script, finding.evidence.violation);
     if (!has_it && without.empty()) without = later->name;
     if (has_it && !without.empty() && again.empty()) again = later->name;
   }
@@ -91,7 +92,7 @@ std::string VerdictReport::later_releases(const PortFinding& finding) const {
 }
 
 std::string VerdictReport::finding_text(const PortFinding& finding) const {
-  std::vector<std::string> lines = in_words(finding.evidence, verdict_.rule);
+  std::vector<std::string> lines = to_text(finding.evidence, verdict_.rule);
   const Search in_java{java_runner(options_.release.behaviour, verdict_.rule), verdict_.rule,
                        finding.guarantee()};
   if (finding.is_inherited && !in_java.in(finding.evidence.script, kReplays)) {
@@ -191,7 +192,7 @@ std::vector<std::string> VerdictReport::save(const std::string& folder) const {
 
 void VerdictReport::write_junit(const std::string& suite, const std::string& file) const {
   std::vector<support::JUnitTest> tests;
-  const auto note_failure = [&](support::JUnitTest& test, const std::string& reason) {
+  const auto record_failure = [&](support::JUnitTest& test, const std::string& reason) {
     (known_.contains(test.name) ? test.skipped : test.failure) = reason;
   };
   for (const GuaranteeText& one : kGuarantees) {
@@ -202,16 +203,16 @@ void VerdictReport::write_junit(const std::string& suite, const std::string& fil
     for (const PortFinding& finding : verdict_.findings) {
       if (finding.guarantee() != one.guarantee) continue;
       if (finding.is_inherited)
-        test.properties.emplace_back("inherited", finding.evidence.breach.why);
+        test.properties.emplace_back("inherited", finding.evidence.violation.why);
       if (!counts(finding)) continue;
-      note_failure(test, "broken: " + std::string(one.sentence));
+      record_failure(test, "broken: " + std::string(one.sentence));
       test.details += finding_text(finding);
     }
   }
   if (verdict_.other_tables) {
     support::JUnitTest& test =
         tests.emplace_back(support::JUnitTest{suite, std::string(kTablesFinding)});
-    note_failure(test, *verdict_.other_tables);
+    record_failure(test, *verdict_.other_tables);
     test.details = tables_text();
   }
   support::write_junit("sidestep conform", tests, file);

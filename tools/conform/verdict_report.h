@@ -28,9 +28,9 @@ class VerdictReport {
   std::vector<std::string> stale() const;
 
   /// Writes the lines of each finding that fails the run to a file NAME.txt, unless the folder has
-  /// them. Returns the new files. Throws FormError.
+  /// them. Returns the new files. Throws InvalidInput.
   std::vector<std::string> save(const std::string& folder) const;
-  /// One test for each guarantee. Throws FormError.
+  /// One test for each guarantee. Throws InvalidInput.
   void write_junit(const std::string& suite, const std::string& file) const;
 
  private:
@@ -51,7 +51,8 @@ class VerdictReport {
   std::set<std::string> known_;
 };
 
-/// The files that VerdictReport::save() has written. The folder need not exist. Throws FormError.
+/// The files that VerdictReport::save() has written. The folder need not exist. Throws
+/// InvalidInput.
 std::vector<support::TextFile> load_findings(const std::string& folder);
 
 }  // namespace sidestep::conform

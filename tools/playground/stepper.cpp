@@ -12,9 +12,9 @@ using std::chrono::milliseconds;
 namespace {
 
 constexpr const char* kTopic = "the topic";
-constexpr std::int32_t kQueuesOfABroker = 2;
+constexpr std::int32_t kQueuesPerBroker = 2;
 const std::vector<testing::Broker> kBrokers = {
-    {"a", kQueuesOfABroker}, {"b", kQueuesOfABroker}, {"c", kQueuesOfABroker}};
+    {"a", kQueuesPerBroker}, {"b", kQueuesPerBroker}, {"c", kQueuesPerBroker}};
 
 // Boost.JSON would be most of this module. No text here has a character that needs an escape.
 std::string json_text(std::string_view text) { return '"' + std::string(text) + '"'; }
@@ -67,7 +67,7 @@ class Stepper {
   std::string state() const {
     const auto queue = [](const MessageQueue& entry) { return json_text(name_of(entry)); };
     const auto item = [&](const testing::Broker& broker) { return fault_item(broker.name); };
-    const auto breach = [&](const testing::Breach& found) {
+    const auto violation = [&](const testing::GuaranteeViolation& found) {
       const testing::GuaranteeText& text = testing::text_of(found.guarantee);
       return json_object({{"name", json_text(text.name)},
                           {"sentence", json_text(text.sentence)},
@@ -83,7 +83,8 @@ class Stepper {
          {"latencyMax", json_array(strategy_.latency_max(), json_number)},
          {"notAvailableDuration", json_array(strategy_.not_available_duration(), json_number)},
          {"errorLatency", json_number(kErrorLatency)},
-         {"breaches", json_array(testing::judge(isolation_rule(), script_, answers_), breach)}});
+         {"violations",
+          json_array(testing::judge(isolation_rule(), script_, answers_), violation)}});
   }
 
  private:

@@ -61,10 +61,10 @@ function showTables({ faultItems, now, latencyMax, notAvailableDuration }, appli
   part("levels").replaceChildren(...levels);
 }
 
-function showBreaches(breaches) {
-  const lines = breaches.map(({ name, sentence, why, time }) => {
+function showViolations(violations) {
+  const lines = violations.map(({ name, sentence, why, time }) => {
     const text = `The guarantee \`${name}\` broke at ${seconds(time)}: ${why}. It says: ${sentence}.`;
-    return element("div", "breach", ...withCode(text));
+    return element("div", "violation", ...withCode(text));
   });
   if (lines.length === 0) lines.push("No guarantee is broken so far.");
   else if (scenario && producer.rule === "classic") lines.push("Choose the rule modern to compare.");
@@ -77,7 +77,7 @@ function show() {
   const { state, event } = producer;
   showQueues(state, event.search);
   showTables(state, event.row);
-  showBreaches(state.breaches);
+  showViolations(state.violations);
   part("reason").replaceChildren(...withCode(event.reason));
   part("result").replaceChildren(...withCode(event.result));
   for (const button of fields.broker) {

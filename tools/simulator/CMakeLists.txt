@@ -22,5 +22,5 @@ add_library(sidestep_simulator STATIC
 add_library(sidestep::simulator ALIAS sidestep_simulator)
 target_include_directories(sidestep_simulator PUBLIC ${PROJECT_SOURCE_DIR}/tools)
 target_link_libraries(sidestep_simulator
-  PUBLIC sidestep_support
+  PUBLIC sidestep_util
   PRIVATE Threads::Threads sidestep_warnings)

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "simulator/chance.h"
+#include "simulator/random_stream.h"
 
 namespace sidestep::simulator {
 

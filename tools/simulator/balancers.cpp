@@ -85,13 +85,13 @@ class Envoy final : public BalancerWith<Outlier> {
   }
 
  private:
-  static constexpr std::int32_t kFailuresInARow = 5;
+  static constexpr std::int32_t kConsecutiveFailures = 5;
   static constexpr Time kBaseEjection = 30 * kSecond;
 
   void learn(Time now, std::int32_t broker, bool stored, Time) override {
     Outlier& outlier = record(broker);
     outlier.failures = stored ? 0 : outlier.failures + 1;
-    if (outlier.failures < kFailuresInARow || now < outlier.ejected_until || !may_eject(now))
+    if (outlier.failures < kConsecutiveFailures || now < outlier.ejected_until || !may_eject(now))
       return;
     outlier.failures = 0;
     outlier.ejected_until = now + kBaseEjection * ++outlier.ejections;
@@ -130,7 +130,7 @@ class PeakEwma final : public BalancerWith<PeakLatency> {
   static constexpr double kDecayTime = 10.0 * kSecond;
   /// keeps further messages from a broker until its first attempt has ended
   static constexpr double kUnknownLatency = 1e12;
-  static constexpr std::int32_t kFailuresInARow = 5, kMaxDoublings = 6;
+  static constexpr std::int32_t kConsecutiveFailures = 5, kMaxDoublings = 6;
   static constexpr Time kFirstRemoval = 5 * kSecond;
 
   /// The weight that the average has left at `now`.
@@ -153,7 +153,7 @@ class PeakEwma final : public BalancerWith<PeakLatency> {
     peak.updated_at = now;
     peak.failures = stored ? 0 : peak.failures + 1;
     if (stored) peak.removals = 0;
-    if (peak.failures >= kFailuresInARow && now >= peak.removed_until)
+    if (peak.failures >= kConsecutiveFailures && now >= peak.removed_until)
       peak.removed_until = now + (kFirstRemoval << std::min(peak.removals++, kMaxDoublings));
   }
 };

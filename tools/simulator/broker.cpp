@@ -4,14 +4,14 @@
 #include <utility>
 
 #include "core/common/codes.h"
-#include "simulator/chance.h"
+#include "simulator/random_stream.h"
 
 namespace sidestep::simulator {
 
 namespace {
 
-/// What an error costs in a forecast. The price is high, because the send may have no retry left.
-constexpr Time kErrorPrice = kSecond;
+/// What an error costs in a forecast. The penalty is high, because the send may have no retry left.
+constexpr Time kErrorPenalty = kSecond;
 
 }  // namespace
 
@@ -42,7 +42,7 @@ BrokerReply SimulatedBroker::send(Time now, std::int32_t address, const BrokerRe
   if (!registered(arrived) || address != this->address(arrived))
     return {arrived + network_delay(), core::AttemptOutcome::connect_refused};
   BrokerReply reply = process(arrived, request);
-  if (has(FaultKind::mute, arrived)) reply.at = kNever;
+  if (has(FaultKind::loses_responses, arrived)) reply.at = kNever;
   return deliver(arrived, reply);
 }
 
@@ -57,7 +57,7 @@ Time SimulatedBroker::forecast(Time now) const {
     time += *slow->delay * kMillisecond / slow->one_in.value_or(1);
   const Fault* error = faults_.active(FaultKind::error, read);
   if (error == nullptr) return time;
-  return error->one_in.value_or(1) == 1 ? kNever : time + kErrorPrice / *error->one_in;
+  return error->one_in.value_or(1) == 1 ? kNever : time + kErrorPenalty / *error->one_in;
 }
 
 BrokerReply SimulatedBroker::process(Time arrived, const BrokerRequest& request) {
@@ -101,7 +101,7 @@ BrokerReply SimulatedBroker::store(Time start) {
 }
 
 BrokerReply SimulatedBroker::deliver(Time arrived, BrokerReply reply) const {
-  const Time crash = std::min(faults_.next_start(FaultKind::down, arrived),
+  const Time crash = std::min(faults_.next_start(FaultKind::killed, arrived),
                               faults_.next_start(FaultKind::new_master, arrived));
   if (crash < reply.at)
     return {crash + network_delay(), core::AttemptOutcome::closed_reused, 0,

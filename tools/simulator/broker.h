@@ -41,12 +41,12 @@ class SimulatedBroker {
   Time forecast(Time now) const;
   /// Whether the broker leaves sends without a response.
   bool unresponsive(Time now) const {
-    return has(FaultKind::grey, now) || has(FaultKind::mute, now);
+    return has(FaultKind::grey, now) || has(FaultKind::loses_responses, now);
   }
 
   /// Whether the name server lists the broker.
   bool registered(Time now) const {
-    return !has(FaultKind::down, now) && !has(FaultKind::new_master, now);
+    return !has(FaultKind::killed, now) && !has(FaultKind::new_master, now);
   }
   /// The number of the broker's current address: each new master has another address.
   std::int32_t address(Time now) const { return faults_.ended(FaultKind::new_master, now); }
@@ -56,8 +56,8 @@ class SimulatedBroker {
 
  private:
   bool has(FaultKind kind, Time now) const { return faults_.active(kind, now) != nullptr; }
-  /// The first moment from `now` on at which the process runs.
-  Time resumes_at(Time now) const { return faults_.free_of(FaultKind::pause, now); }
+  /// The earliest time from `now` on at which the process runs.
+  Time resumes_at(Time now) const { return faults_.next_inactive(FaultKind::frozen, now); }
   /// From a producer to the broker, or back.
   Time network_delay() const { return scenario_->round_trip_us / 2; }
   Time max_wait() const { return scenario_->busy_after * kMillisecond; }

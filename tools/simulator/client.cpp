@@ -4,9 +4,9 @@
 
 #include "simulator/balancers.h"
 #include "simulator/rule.h"
-#include "simulator/scenario_form.h"
-#include "support/json_document.h"
+#include "simulator/scenario_json.h"
 #include "support/text.h"
+#include "util/json_document.h"
 
 namespace sidestep::simulator {
 
@@ -31,7 +31,7 @@ void check_settings(const ClientConfig& client, const std::string& path) {
   try {
     check_rule_settings(client);
   } catch (const FaultStrategyError& error) {
-    throw FormError(path + "." + error.what());
+    throw InvalidInput(path + "." + error.what());
   }
 }
 
@@ -70,7 +70,7 @@ std::string isolation_note(const ClientConfig& client) {
 }
 
 std::vector<ClientConfig> read_clients(std::string_view text) {
-  auto clients = Form<std::vector<ClientConfig>>::read(support::parse_document(text), "");
+  auto clients = JsonCodec<std::vector<ClientConfig>>::read(support::parse_document(text), "");
   for (std::size_t i = 0; i < clients.size(); ++i)
     check_client(clients[i], "[" + std::to_string(i) + "]");
   return clients;

@@ -37,13 +37,13 @@ struct ClientConfig {
 };
 
 /// `name`: a rule or a balancer. `classic-off` and `modern-off` disable isolation. Throws
-/// FormError.
+/// InvalidInput.
 ClientConfig client_named(const std::string& name);
 
 /// A line that says so if the client has sendLatencyFaultEnable on. Otherwise empty.
 std::string isolation_note(const ClientConfig& client);
 
-/// Reads a JSON array of clients. Throws FormError naming the offending part.
+/// Reads a JSON array of clients. Throws InvalidInput naming the offending part.
 std::vector<ClientConfig> read_clients(std::string_view text);
 /// The same from a file. An error starts with the file's name.
 std::vector<ClientConfig> load_clients(const std::string& file);

@@ -31,33 +31,33 @@ std::optional<double> median(std::vector<double> values) {
   return values[values.size() / 2];
 }
 
-void add_losses(Standing& standing, const ScenarioRuns& results, const Summary& mine,
+void add_losses(ClientScore& score, const ScenarioRuns& results, const Summary& mine,
                 const char* java) {
   const Summary& theirs = summary_of(results, java);
   const double more_failed = mine.failed_percent() - theirs.failed_percent();
   const double saved = std::max(0.0, -more_failed);
   const double needless = mine.stored_twice_percent() - theirs.stored_twice_percent() - saved;
-  if (more_failed > kNoise) standing.more_failures.push_back({&results, java, more_failed});
-  if (needless > kNoise) standing.needless_duplicates.push_back({&results, java, needless});
+  if (more_failed > kNoise) score.more_failures.push_back({&results, java, more_failed});
+  if (needless > kNoise) score.needless_duplicates.push_back({&results, java, needless});
 }
 
-Standing standing_of(const std::vector<ScenarioRuns>& results, std::size_t client) {
-  Standing standing{results.front().runs[client].client.name};
+ClientScore score_of(const std::vector<ScenarioRuns>& results, std::size_t client) {
+  ClientScore score{results.front().runs[client].client.name};
   const double weight = 1 / static_cast<double>(results.size());
   std::vector<double> differences;
   for (const ScenarioRuns& one : results) {
     const Summary& mine = one.runs[client].summary;
-    standing.time *= std::pow(times_slower(one.scenario, mine, summary_of(one, kOracle)), weight);
-    standing.failed_percent += weight * mine.failed_percent();
-    standing.stored_twice_percent += weight * mine.stored_twice_percent();
-    for (const char* java : kJavaClients) add_losses(standing, one, mine, java);
+    score.time *= std::pow(times_slower(one.scenario, mine, summary_of(one, kOracle)), weight);
+    score.failed_percent += weight * mine.failed_percent();
+    score.stored_twice_percent += weight * mine.stored_twice_percent();
+    for (const char* java : kJavaClients) add_losses(score, one, mine, java);
     if (is_fault_free(one.scenario) && mine.queues_differ)
       differences.push_back(*mine.queues_differ);
   }
-  std::ranges::stable_sort(standing.more_failures, std::greater(), &Loss::points);
-  std::ranges::stable_sort(standing.needless_duplicates, std::greater(), &Loss::points);
-  standing.queues_differ = median(differences);
-  return standing;
+  std::ranges::stable_sort(score.more_failures, std::greater(), &Loss::points);
+  std::ranges::stable_sort(score.needless_duplicates, std::greater(), &Loss::points);
+  score.queues_differ = median(differences);
+  return score;
 }
 
 }  // namespace
@@ -68,11 +68,11 @@ std::vector<ClientConfig> with_baselines(std::vector<ClientConfig> clients) {
   return clients;
 }
 
-std::vector<Standing> compare(const std::vector<ScenarioRuns>& results) {
-  std::vector<Standing> standings;
+std::vector<ClientScore> compare(const std::vector<ScenarioRuns>& results) {
+  std::vector<ClientScore> scores;
   for (std::size_t client = 0; client < results.front().runs.size(); ++client)
-    standings.push_back(standing_of(results, client));
-  return standings;
+    scores.push_back(score_of(results, client));
+  return scores;
 }
 
 }  // namespace sidestep::simulator

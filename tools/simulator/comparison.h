@@ -25,7 +25,7 @@ struct Loss {
 };
 
 /// How one client did. Each scenario has the same weight.
-struct Standing {
+struct ClientScore {
   std::string client;
   /// The client's mean time divided by the oracle's, as a geometric mean. With threads: the
   /// oracle's throughput divided by the client's.
@@ -42,8 +42,8 @@ struct Standing {
 /// Adds kJavaClients and kOracle to the clients that lack them.
 std::vector<ClientConfig> with_baselines(std::vector<ClientConfig> clients);
 
-/// A standing for each client; its losses point into `results`. `results` must not be empty, and
+/// A score for each client; its losses point into `results`. `results` must not be empty, and
 /// its clients must be with_baselines().
-std::vector<Standing> compare(const std::vector<ScenarioRuns>& results);
+std::vector<ClientScore> compare(const std::vector<ScenarioRuns>& results);
 
 }  // namespace sidestep::simulator

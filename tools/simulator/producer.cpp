@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "simulator/chance.h"
+#include "simulator/random_stream.h"
 
 namespace sidestep::simulator {
 
@@ -50,7 +50,8 @@ SimulatedProducer::SimulatedProducer(SimulationContext& context, std::uint32_t n
 }
 
 void SimulatedProducer::run_task(Time now, const Task& task) {
-  if (const Time resumes = context_->faults.free_of(FaultKind::client_pause, now); resumes > now)
+  if (const Time resumes = context_->faults.next_inactive(FaultKind::client_pause, now);
+      resumes > now)
     return context_->tasks.add(resumes, task);
   switch (task.kind) {
     case TaskKind::message: return send_message(now);

@@ -4,8 +4,8 @@
 #include <cmath>
 
 #include "core/common/codes.h"
-#include "simulator/chance.h"
-#include "simulator/scenario_form.h"
+#include "simulator/random_stream.h"
+#include "simulator/scenario_json.h"
 #include "support/text.h"
 
 namespace sidestep::simulator {
@@ -14,9 +14,9 @@ namespace {
 
 constexpr std::int64_t kWarmUp = 5000, kRandomEnd = 43000;  ///< ms
 /// A scenario with more messages a second is drawn again, because its runs take long.
-constexpr std::int64_t kMostMessages = 1800;
+constexpr std::int64_t kMaxMessages = 1800;
 /// The same with the async defaults, where an overload keeps each send alive ten times as long.
-constexpr std::int64_t kMostAsyncMessages = 300;
+constexpr std::int64_t kMaxAsyncMessages = 300;
 constexpr std::int64_t kUsualLoadOfThreads = 70;  ///< %
 
 /// The brokers, and the load that the producers put on them.
@@ -27,7 +27,7 @@ void draw_size(support::Random& random, Scenario& scenario) {
     scenario.rate = random.of({100, 300, 1000});
     scenario.threads = random.percent(25) ? random.of({1, 2, 8}) : 0;
     load = scenario.threads > 0 ? kUsualLoadOfThreads : random.of({5, 10, 20, 30, 45, 60, 75, 90});
-  } while (scenario.brokers * scenario.rate * load > 100 * kMostMessages);
+  } while (scenario.brokers * scenario.rate * load > 100 * kMaxMessages);
   if (scenario.threads == 0) scenario.load = load;
   scenario.producers =
       scenario.threads > 0 ? random.of({1, 3, 10}) : random.of({1, 3, 10, 50, 300});
@@ -39,7 +39,7 @@ void draw_settings(support::Random& random, Scenario& scenario) {
   scenario.round_trip_us = random.of({300, 300, 2000, 10'000, 40'000});
   scenario.spread = random.of({0, 50, 100});
   if (random.percent(30)) scenario.busy_after = random.of({500, 1000, 3000});
-  // Few retries hide no bad choice.
+  // With few retries, a bad choice shows as a failed send.
   if (random.percent(40)) scenario.retries = random.of({0, 0, 1, 1, 4});
   if (random.percent(25)) scenario.timeout = random.of({1000, 10'000});
 }
@@ -77,7 +77,7 @@ void draw_times(support::Random& random, Fault& fault) {
   if (fault.kind != refused_messages && random.percent(20)) {
     fault.period = random.between(3000, 12'000);
     fault.lasts = random.between(200, 2000);
-  } else if (fault.kind == pause || fault.kind == client_pause || fault.kind == surge) {
+  } else if (fault.kind == frozen || fault.kind == client_pause || fault.kind == surge) {
     fault.to = fault.from + random.between(300, 4000);
   } else if (one_in(random, 3)) {
     fault.to = fault.from + random.between(3000, 20'000);
@@ -111,11 +111,11 @@ Fault draw_fault(support::Random& random, const Scenario& scenario) {
   using enum FaultKind;
   Fault fault;
   do {
-    fault.kind = random.of({slow, slow, slow, grey, mute, down, down, pause, busy, error, weak,
-                            refused_messages, client_pause, surge});
+    fault.kind = random.of({slow, slow, slow, grey, loses_responses, killed, killed, frozen, busy,
+                            error, weak, refused_messages, client_pause, surge});
   } while (fault.kind == surge && scenario.threads > 0);
-  const bool of_all = of_producers(fault.kind) ||
-                      ((fault.kind == slow || fault.kind == pause) && random.percent(15));
+  const bool of_all = affects_producers(fault.kind) ||
+                      ((fault.kind == slow || fault.kind == frozen) && random.percent(15));
   if (!of_all)
     fault.brokers = draw_brokers(random, scenario,
                                  random.percent(50) ? 1 : random.between(1, scenario.brokers / 2));
@@ -145,8 +145,7 @@ void slow_down_cluster(support::Random& random, Scenario& scenario) {
 
 /// [PR-70] [PR-71] Gives some scenarios the settings of the producer's async sends.
 void draw_async_defaults(support::Random& random, Scenario& scenario) {
-  const bool is_small =
-      scenario.brokers * scenario.rate * scenario.load <= 100 * kMostAsyncMessages;
+  const bool is_small = scenario.brokers * scenario.rate * scenario.load <= 100 * kMaxAsyncMessages;
   if (scenario.threads > 0 || !is_small || !random.percent(25)) return;
   scenario.timeout = 30'000;
   scenario.retries = 2;
@@ -154,16 +153,17 @@ void draw_async_defaults(support::Random& random, Scenario& scenario) {
   scenario.retry_until_timeout = true;
 }
 
-/// "2 of 8 slow, 1 of 8 down (flapping), surge".
+/// "2 of 8 slow, 1 of 8 killed (flapping), surge".
 std::string describe(const Scenario& scenario) {
   std::vector<std::string> parts;
   for (const Fault& fault : scenario.faults) {
     const std::int64_t brokers =
         fault.brokers.empty() ? scenario.brokers : std::ssize(fault.brokers);
-    const std::string who = of_producers(fault.kind) ? ""
-                                                     : std::to_string(brokers) + " of " +
-                                                           std::to_string(scenario.brokers) + " ";
-    const std::string what(fault.from == 0 ? "far" : sidestep::word(fault.kind));
+    const std::string who =
+        affects_producers(fault.kind)
+            ? ""
+            : std::to_string(brokers) + " of " + std::to_string(scenario.brokers) + " ";
+    const std::string what(fault.from == 0 ? "far" : sidestep::enum_name(fault.kind));
     const std::string code = fault.code ? " " + std::to_string(*fault.code) : "";
     parts.push_back(who + what + code + (fault.period ? " (flapping)" : ""));
   }

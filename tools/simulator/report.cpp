@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "support/text.h"
+#include "util/text_layout.h"
 
 namespace sidestep::simulator {
 
@@ -144,17 +145,16 @@ std::string scenario_report(const ScenarioRuns& results) {
   return report;
 }
 
-std::string comparison_report(const std::vector<Standing>& standings) {
+std::string comparison_report(const std::vector<ClientScore>& scores) {
   std::vector<std::vector<std::string>> rows{
       {"client", "time x oracle", "failed %", "twice %", "fails more", "needless", "queues %"}};
-  for (const Standing& standing : standings) {
-    rows.push_back({standing.client, with_digits(standing.time, 2),
-                    with_digits(standing.failed_percent, 2),
-                    with_digits(standing.stored_twice_percent, 2),
-                    counts_of(standing.more_failures), counts_of(standing.needless_duplicates),
-                    standing.queues_differ ? with_digits(standing.queues_differ, 1) : "-"});
+  for (const ClientScore& score : scores) {
+    rows.push_back({score.client, with_digits(score.time, 2), with_digits(score.failed_percent, 2),
+                    with_digits(score.stored_twice_percent, 2), counts_of(score.more_failures),
+                    counts_of(score.needless_duplicates),
+                    score.queues_differ ? with_digits(score.queues_differ, 1) : "-"});
   }
-  const Standing& first = standings.front();
+  const ClientScore& first = scores.front();
   return support::table(rows, 1) +
          losses_report(first.client + " fails more messages", first.more_failures) +
          losses_report(first.client + " stores needless duplicates", first.needless_duplicates);

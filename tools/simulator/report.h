@@ -12,8 +12,8 @@ namespace sidestep::simulator {
 
 /// What happens in a scenario, and its clients side by side.
 std::string scenario_report(const ScenarioRuns& results);
-/// A line for each client, and then the losses of the first client. `standings` must not be empty.
-std::string comparison_report(const std::vector<Standing>& standings);
+/// A line for each client, and then the losses of the first client. `scores` must not be empty.
+std::string comparison_report(const std::vector<ClientScore>& scores);
 
 /// A line for each run.
 void write_summaries(std::ostream& out, const std::vector<ScenarioRuns>& all);

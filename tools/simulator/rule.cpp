@@ -4,7 +4,7 @@
 
 #include "fault_strategy.h"
 #include "simulator/balancer_rule.h"
-#include "simulator/chance.h"
+#include "simulator/random_stream.h"
 #include "strict.h"
 
 namespace sidestep::simulator {

@@ -23,7 +23,7 @@ class SimulatedRule {
   virtual Step on_route(Time now, std::int32_t slot, std::optional<RouteQueryFailure> failure) = 0;
 };
 
-/// A moment as the rules see it, in whole ms.
+/// A time point as the rules see it, in whole ms.
 inline sidestep::Time rule_time(Time now) { return detail::time_of(now / kMillisecond); }
 
 /// Throws FaultStrategyError if the client's rule refuses its settings.

@@ -14,8 +14,8 @@ namespace {
 ScenarioRuns prepare(const NamedScenario& named, const std::vector<ClientConfig>& clients) {
   try {
     check_ranges(named.scenario);
-  } catch (const FormError& error) {
-    throw FormError(named.name + ": " + error.what());
+  } catch (const InvalidInput& error) {
+    throw InvalidInput(named.name + ": " + error.what());
   }
   ScenarioRuns results{named, {}};
   for (const ClientConfig& client : clients) results.runs.push_back({client});

@@ -34,7 +34,7 @@ struct RunOptions {
   std::function<void(std::size_t done, std::size_t all)> progress{};
 };
 
-/// Runs each scenario with each client. Throws FormError that starts with the name of a
+/// Runs each scenario with each client. Throws InvalidInput that starts with the name of a
 /// scenario that is out of range.
 std::vector<ScenarioRuns> run_all(const std::vector<NamedScenario>& scenarios,
                                   const std::vector<ClientConfig>& clients,

@@ -6,8 +6,8 @@
 #include <limits>
 
 #include "core/common/codes.h"
-#include "simulator/scenario_form.h"
-#include "support/json_document.h"
+#include "simulator/scenario_json.h"
+#include "util/json_document.h"
 
 namespace sidestep::simulator {
 
@@ -58,7 +58,7 @@ constexpr FaultMember kFaultMembers[] = {
 };
 
 [[noreturn]] void reject_for_kind(const std::string& path, FaultKind kind) {
-  reject(path, "does not belong to a fault of kind " + std::string(sidestep::word(kind)));
+  reject(path, "does not belong to a fault of kind " + std::string(sidestep::enum_name(kind)));
 }
 
 void check_members(const Fault& fault, const std::string& path) {
@@ -103,7 +103,7 @@ void check_brokers(const Scenario& scenario, const std::vector<std::string>& nam
 void check_fault(const Scenario& scenario, const Fault& fault, const std::string& path) {
   check_range(path + ".from", fault.from, 0, scenario.end - 1);
   if (fault.to) check_range(path + ".to", *fault.to, fault.from + 1, scenario.end);
-  if (of_producers(fault.kind) && !fault.brokers.empty())
+  if (affects_producers(fault.kind) && !fault.brokers.empty())
     reject_for_kind(path + ".brokers", fault.kind);
   check_brokers(scenario, fault.brokers, path + ".brokers");
   check_members(fault, path);
@@ -177,7 +177,7 @@ void check_ranges(const Scenario& scenario) {
 }
 
 Scenario read_scenario(std::string_view text) {
-  auto scenario = Form<Scenario>::read(support::parse_document(text), "");
+  auto scenario = JsonCodec<Scenario>::read(support::parse_document(text), "");
   check_ranges(scenario);
   return scenario;
 }
@@ -185,7 +185,7 @@ Scenario read_scenario(std::string_view text) {
 Scenario load_scenario(const std::string& file) { return read_from(file, read_scenario); }
 
 std::string write_scenario(const Scenario& scenario) {
-  return json::serialize(Form<Scenario>::write(scenario));
+  return json::serialize(JsonCodec<Scenario>::write(scenario));
 }
 
 }  // namespace sidestep::simulator

@@ -14,19 +14,19 @@ namespace sidestep::simulator {
 
 enum class FaultKind : std::uint8_t {
   // Faults of brokers.
-  pause,  ///< the process stops, and goes on later
+  frozen,  ///< the process stops, and goes on later
   /// no process: connections are refused, and the name server forgets the broker; with `from` 0 the
   /// broker joins later
-  down,
-  new_master,  ///< as `down`; afterwards the broker has another address
-  grey,        ///< responds to heartbeats, but ignores sends
-  mute,        ///< stores messages and responds to heartbeats, but not to sends
-  busy,        ///< responds to every send with "system busy"
-  error,       ///< responds with `code`: every send, or one in `one_in`
-  slow,        ///< responds `delay` ms late: every response, or one in `one_in`
-  weak,        ///< stores only `rate` messages a second
-  read_only,   ///< no topic can be written on these brokers
-  queues,      ///< each topic has `queues` queues on these brokers
+  killed,
+  new_master,       ///< as `killed`; afterwards the broker has another address
+  grey,             ///< responds to heartbeats, but ignores sends
+  loses_responses,  ///< stores messages and responds to heartbeats, but not to sends
+  busy,             ///< responds to every send with "system busy"
+  error,            ///< responds with `code`: every send, or one in `one_in`
+  slow,             ///< responds `delay` ms late: every response, or one in `one_in`
+  weak,             ///< stores only `rate` messages a second
+  read_only,        ///< no topic can be written on these brokers
+  queues,           ///< each topic has `queues` queues on these brokers
   // Faults of all producers.
   /// every broker refuses some messages with `code`: one in `one_in`, or one more of each producer
   /// every `every` ms
@@ -35,11 +35,11 @@ enum class FaultKind : std::uint8_t {
   client_pause,  ///< the processes of the producers stop, and go on later
 };
 
-constexpr bool of_producers(FaultKind kind) { return kind >= FaultKind::refused_messages; }
+constexpr bool affects_producers(FaultKind kind) { return kind >= FaultKind::refused_messages; }
 
 /// Times in ms from the simulation's start.
 struct Fault {
-  FaultKind kind = FaultKind::pause;
+  FaultKind kind = FaultKind::frozen;
   std::vector<std::string> brokers{};  ///< empty: all
   std::int64_t from = 0;
   std::optional<std::int64_t> to{};  ///< absent: until the end
@@ -97,14 +97,14 @@ std::int32_t broker_number(const std::string& name);
 /// Whether the `brokers` of a fault or of a topic include this broker.
 bool includes(const std::vector<std::string>& brokers, const std::string& name);
 
-/// Throws FormError naming the offending part: an unknown or missing member, a wrong type,
+/// Throws InvalidInput naming the offending part: an unknown or missing member, a wrong type,
 /// a value out of range.
 Scenario read_scenario(std::string_view text);
 /// Reads a scenario from a file. An error starts with the file's name.
 Scenario load_scenario(const std::string& file);
 /// One line of JSON that read_scenario() accepts. Members with their default are left out.
 std::string write_scenario(const Scenario& scenario);
-/// Throws FormError naming the first member that is out of range.
+/// Throws InvalidInput naming the first member that is out of range.
 void check_ranges(const Scenario& scenario);
 
 }  // namespace sidestep::simulator

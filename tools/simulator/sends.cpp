@@ -13,7 +13,7 @@ constexpr std::int32_t kThreads = 10;  ///< in the pool of a Java application, a
 /// (4.9.7) and after 44 (5.5.0).
 constexpr Time kTimerDelay = 700;
 /// A thread backs off after a failed send. Otherwise it would spin if sends fail at once.
-constexpr Time kRestAfterFailure = 10 * kMillisecond;
+constexpr Time kFailureBackoff = 10 * kMillisecond;
 
 Time deadline_of(const Step& step, Time now) {
   return now + (step.deadline - rule_time(now)) / std::chrono::microseconds(1);
@@ -130,7 +130,7 @@ std::optional<Step> SimulatedSends::attempt(Time now, std::int32_t slot, const S
   const std::optional<std::int32_t> address = routes_->address(broker);
   if (!address) return ends_with(AttemptOutcome::no_address);
   const BrokerReply reply =
-      as_noticed(transmit(now, send, broker, *address, step.queue->queue_id), send.oneway);
+      as_seen_by_client(transmit(now, send, broker, *address, step.queue->queue_id), send.oneway);
   if (reply.what != AttemptOutcome::connect_refused) {
     if (send.oneway) return ends_with(AttemptOutcome::written);
     if (java_) send.connection = broker;
@@ -142,7 +142,7 @@ std::optional<Step> SimulatedSends::attempt(Time now, std::int32_t slot, const S
   return std::nullopt;
 }
 
-BrokerReply SimulatedSends::as_noticed(BrokerReply reply, bool oneway) const {
+BrokerReply SimulatedSends::as_seen_by_client(BrokerReply reply, bool oneway) const {
   // Java 4.2.0 misses that a connection was closed, and waits for the timeout.
   if (java_ && !modern_ && reply.what == AttemptOutcome::closed_reused) reply.at = kNever;
   // Java 5.5.1 connects in the background, so a oneway send misses a refused connection.
@@ -177,7 +177,7 @@ void SimulatedSends::finish(Time now, std::int32_t slot, bool is_confirmed) {
   if (send.message.refusal == 0)
     context_->statistics.ended(send.began, oneway_stored ? send.stored_at : now, stored);
   idle_.push_back(slot);
-  const Time next = stored ? now : now + kRestAfterFailure;
+  const Time next = stored ? now : now + kFailureBackoff;
   if (send.message.awaited && next < context_->scenario.end * kMillisecond)
     context_->tasks.add(next, {.kind = TaskKind::message, .producer = producer_});
 }

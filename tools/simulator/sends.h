@@ -55,7 +55,7 @@ class SimulatedSends {
   /// Starts an attempt. Returns the rule's next step if the attempt ended at once.
   std::optional<Step> attempt(Time now, std::int32_t slot, const Step& step);
   /// What the client's transport notices of a reply.
-  BrokerReply as_noticed(BrokerReply reply, bool oneway) const;
+  BrokerReply as_seen_by_client(BrokerReply reply, bool oneway) const;
   /// Hands the message to a broker, and counts the copy if the broker stores it.
   BrokerReply transmit(Time now, Send& send, std::int32_t broker, std::int32_t address,
                        std::int32_t queue);

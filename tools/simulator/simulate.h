@@ -9,7 +9,7 @@
 
 namespace sidestep::simulator {
 
-/// The same arguments give the same result. Throws FormError if the scenario is out of
+/// The same arguments give the same result. Throws InvalidInput if the scenario is out of
 /// range.
 Statistics simulate(Scenario scenario, const ClientConfig& client, std::uint64_t seed);
 

@@ -7,8 +7,8 @@ namespace sidestep::simulator {
 Timeline::Timeline(const Scenario& scenario, const std::string& broker) {
   for (const Fault& fault : scenario.faults) {
     if (!includes(fault.brokers, broker)) continue;
-    // Flapping stops with the scenario. Otherwise free_of() would never return if two flapping
-    // faults fill each other's gaps.
+    // Flapping stops with the scenario. Otherwise next_inactive() would never return if two
+    // flapping faults fill each other's gaps.
     const Time to =
         fault.to || fault.period ? fault.to.value_or(scenario.end) * kMillisecond : kNever;
     entries_.push_back({&fault, fault.from * kMillisecond, to,
@@ -22,7 +22,7 @@ Time Timeline::Entry::holds_until(Time now) const {
   return period == 0 ? to : std::clamp(period_start(now) + lasts, now, to);
 }
 
-Time Timeline::free_of(FaultKind kind, Time now) const {
+Time Timeline::next_inactive(FaultKind kind, Time now) const {
   while (active(kind, now) != nullptr) {
     for (const Entry& entry : entries_)
       if (entry.fault->kind == kind) now = entry.holds_until(now);

@@ -21,9 +21,9 @@ class Timeline {
       if (entry.fault->kind == kind && entry.holds_until(now) > now) return entry.fault;
     return nullptr;
   }
-  /// The first moment from `now` on at which no fault of this kind holds; kNever if there is
+  /// The earliest time from `now` on at which no fault of this kind holds; kNever if there is
   /// none.
-  Time free_of(FaultKind kind, Time now) const;
+  Time next_inactive(FaultKind kind, Time now) const;
   /// The next moment after `now` at which a fault of this kind begins or comes back; kNever if
   /// there is none.
   Time next_start(FaultKind kind, Time now) const;

@@ -39,7 +39,8 @@ Settings normalized(Settings settings) {
     settings.log = [log = std::move(settings.log),
                     level = settings.log_level](const LogRecord& record) {
       if (record.level < level) return;
-      log({record.level, in_brief(record.text), in_brief(record.broker), in_brief(record.address)});
+      log({record.level, printable_line(record.text), printable_line(record.broker),
+           printable_line(record.address)});
     };
   return settings;
 }

@@ -6,6 +6,8 @@
 #include <cstdint>
 #include <string_view>
 
+#include "../core/common/codes.h"
+
 namespace sidestep::protocol {
 
 /// Requests that producers and their tools send, and requests that servers send to producers.
@@ -27,21 +29,22 @@ enum class RequestCode : std::int32_t {
   send_batch_message = 320,
 };
 
-/// Response codes, except those of controllers and of access control.
+/// Response codes, except those of controllers and of access control. The core defines the values
+/// on which the rules depend.
 enum class ResponseCode : std::int32_t {
-  success = 0,
-  system_error = 1,
-  system_busy = 2,
+  success = core::kSuccess,
+  system_error = core::kSystemError,
+  system_busy = core::kSystemBusy,
   request_code_not_supported = 3,
   transaction_failed = 4,
-  flush_disk_timeout = 10,
-  slave_not_available = 11,
-  flush_slave_timeout = 12,
-  message_illegal = 13,
-  service_not_available = 14,
+  flush_disk_timeout = core::kFlushDiskTimeout,
+  slave_not_available = core::kSlaveNotAvailable,
+  flush_slave_timeout = core::kFlushSlaveTimeout,
+  message_illegal = core::kMessageIllegal,
+  service_not_available = core::kServiceNotAvailable,
   version_not_supported = 15,
-  no_permission = 16,
-  topic_not_exist = 17,
+  no_permission = core::kNoPermission,
+  topic_not_exist = core::kTopicNotExist,
   topic_exist_already = 18,
   pull_not_found = 19,
   pull_retry_immediately = 20,
@@ -53,13 +56,13 @@ enum class ResponseCode : std::int32_t {
   subscription_group_not_exist = 26,
   filter_data_not_exist = 27,
   filter_data_not_latest = 28,
-  invalid_parameter = 29,
+  invalid_parameter = core::kInvalidParameter,
   transaction_should_commit = 200,
   transaction_should_rollback = 201,
   transaction_state_unknow = 202,
   transaction_state_group_wrong = 203,
-  no_buyer_id = 204,
-  not_in_current_unit = 205,
+  no_buyer_id = core::kNoBuyerId,
+  not_in_current_unit = core::kNotInCurrentUnit,
   consumer_not_online = 206,
   consume_msg_timeout = 207,
   no_message = 208,
@@ -68,10 +71,10 @@ enum class ResponseCode : std::int32_t {
   broker_not_exist = 211,
   broker_dispatch_not_complete = 212,
   broadcast_consumption = 213,
-  flow_control = 215,
-  not_leader_for_queue = 501,
+  flow_control = core::kFlowControl,
+  not_leader_for_queue = core::kNotLeaderForQueue,
   illegal_operation = 604,
-  go_away = 1500,
+  go_away = core::kGoAway,
 };
 
 /// The code as a command holds it.

@@ -4,7 +4,7 @@
 
 namespace sidestep::protocol {
 
-std::string_view word(ErrorKind kind) {
+std::string_view name_of(ErrorKind kind) {
   switch (kind) {
     case ErrorKind::frame_too_short: return "frame_too_short";
     case ErrorKind::frame_too_long: return "frame_too_long";

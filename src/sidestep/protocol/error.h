@@ -28,7 +28,7 @@ enum class ErrorKind : std::uint8_t {
 };
 
 /// The kind's name, as in messages and tests: `frame_too_short`.
-std::string_view word(ErrorKind kind);
+std::string_view name_of(ErrorKind kind);
 
 struct Error {
   ErrorKind kind = ErrorKind::not_json;

@@ -1,18 +1,19 @@
-// Reads the JSON bodies of commands with src/sidestep/support/json/form.h. Private to this library.
+// Reads the JSON bodies of commands with src/sidestep/support/json/codec.h. Private to this
+// library.
 #pragma once
 
 #include <string_view>
 
 #include "protocol/error.h"
-#include "support/json/form.h"
+#include "support/json/codec.h"
 
 namespace sidestep::protocol {
 
 /// Throws JsonError and ValueError.
 template <class T>
 T read_json_body(std::string_view body, std::size_t name_limit = ReadOptions{}.name_limit) {
-  return Form<T>::read(parse_json(body, DuplicateKeys::last_counts), "",
-                       {.lenient = true, .name_limit = name_limit});
+  return JsonCodec<T>::read(parse_json(body, DuplicateKeys::last_wins), "",
+                            {.lenient = true, .name_limit = name_limit});
 }
 
 constexpr ErrorKind error_kind_of(ValueError::Kind kind) {

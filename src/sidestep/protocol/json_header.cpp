@@ -18,7 +18,7 @@ namespace {
 namespace json = boost::json;
 using boost::system::error_code;
 
-constexpr std::size_t kUsualSize = 512;  ///< in bytes; most headers are smaller
+constexpr std::size_t kTypicalSize = 512;  ///< in bytes; most headers are smaller
 
 enum class ValueType : std::uint8_t { string, number, boolean, null };
 enum class Member : std::uint8_t { code, version, opaque, flag, language, remark, ext, other };
@@ -219,7 +219,7 @@ Command read_json_header(std::string_view bytes, ResponseFields* fields) {
 
 std::string write_json_header(const Command& command) {
   std::string out;
-  out.reserve(kUsualSize);
+  out.reserve(kTypicalSize);
   out.append("{\"code\":").append(std::to_string(command.code)).append(",\"extFields\":{");
   for (const auto& [name, value] : command.ext) {
     if (out.back() != '{') out += ',';

@@ -79,17 +79,6 @@ SendRequest send_request(const Command& command) {
   return request;
 }
 
-UpdateTopicRequest update_topic_request(const ExtReader& ext) {
-  UpdateTopicRequest request{.topic = ext.text("topic")};
-  request.default_topic = ext.optional_text("defaultTopic").value_or("");
-  request.read_queue_nums = ext.integer<std::int32_t>("readQueueNums");
-  request.write_queue_nums = ext.integer<std::int32_t>("writeQueueNums");
-  request.perm = ext.integer<std::int32_t>("perm");
-  request.topic_sys_flag = ext.integer<std::int32_t>("topicSysFlag", 0);
-  request.order = ext.boolean("order");
-  return request;
-}
-
 }  // namespace
 
 Command to_command(SendRequest request) {
@@ -201,23 +190,6 @@ Result<UnregisterRequest> read_unregister_request(const Command& command) {
     return UnregisterRequest{.client_id = ext.optional_text("clientID").value_or(""),
                              .producer_group = ext.optional_text("producerGroup")};
   });
-}
-
-Command to_command(const UpdateTopicRequest& request) {
-  Command command = command_of(RequestCode::update_and_create_topic);
-  command.ext = {{"topic", request.topic},
-                 {"defaultTopic", request.default_topic},
-                 {"readQueueNums", std::to_string(request.read_queue_nums)},
-                 {"writeQueueNums", std::to_string(request.write_queue_nums)},
-                 {"perm", std::to_string(request.perm)},
-                 {"topicFilterType", "SINGLE_TAG"},
-                 {"topicSysFlag", std::to_string(request.topic_sys_flag)},
-                 {"order", boolean(request.order)}};
-  return command;
-}
-
-Result<UpdateTopicRequest> read_update_topic_request(const Command& command) {
-  return attempt([&] { return update_topic_request(ExtReader(command.ext)); });
 }
 
 }  // namespace sidestep::protocol

@@ -96,18 +96,4 @@ struct UnregisterRequest {
 Command to_command(const UnregisterRequest& request);
 Result<UnregisterRequest> read_unregister_request(const Command& command);
 
-/// Creates or changes a topic on one broker.
-struct UpdateTopicRequest {
-  std::string topic;
-  std::string default_topic{};
-  std::int32_t read_queue_nums = 4;
-  std::int32_t write_queue_nums = 4;
-  std::int32_t perm = 6;  ///< sum of 4 (read) and 2 (write)
-  std::int32_t topic_sys_flag = 0;
-  bool order = false;
-  bool operator==(const UpdateTopicRequest&) const = default;
-};
-Command to_command(const UpdateTopicRequest& request);
-Result<UpdateTopicRequest> read_update_topic_request(const Command& command);
-
 }  // namespace sidestep::protocol

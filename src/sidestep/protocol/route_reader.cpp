@@ -4,7 +4,7 @@
 #include "protocol/integer_keys.h"
 #include "protocol/json_body.h"
 #include "protocol/route_document.h"
-#include "support/json/route_members.h"
+#include "protocol/route_members.h"
 
 namespace sidestep::protocol {
 namespace {

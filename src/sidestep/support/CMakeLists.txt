@@ -1,10 +1,7 @@
-# JSON, text, files and random choices: what the protocol, the reference and the tools share.
-# This library has no public header.
+# Internals of the installed libraries: JSON for the protocol, and header-only text and random
+# helpers for sidestep::testing. This library has no public header.
 sidestep_library(support
-  files.cpp
-  json/form.cpp
+  json/codec.cpp
   json/parse.cpp
-  json/printable.cpp
-  json_document.cpp
-  text.cpp)
+  json/printable.cpp)
 target_link_libraries(sidestep_support PUBLIC sidestep_core Boost::json)

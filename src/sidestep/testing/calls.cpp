@@ -10,7 +10,7 @@ namespace sidestep::testing {
 
 namespace {
 
-constexpr std::int64_t kMostQueuesOfABroker = 1024;
+constexpr std::int64_t kMaxQueuesPerBroker = 1024;
 
 using Words = std::vector<std::string>;
 
@@ -29,7 +29,7 @@ SetRoute route_in(const Words& words) {
   for (std::size_t i = 2; i < words.size(); i += 2) {
     if (!route.brokers.empty() && route.brokers.back().name >= words[i])
       throw InputError("the brokers must be sorted by name");
-    const std::int64_t queues = number_in(words[i + 1], 1, kMostQueuesOfABroker);
+    const std::int64_t queues = number_in(words[i + 1], 1, kMaxQueuesPerBroker);
     route.brokers.push_back({words[i], static_cast<std::int32_t>(queues)});
   }
   return route;
@@ -39,10 +39,10 @@ Call call_in(const Words& words) {
   const std::string& kind = words[0];
   if (kind == "route" && words.size() >= 4 && words.size() % 2 == 0) return route_in(words);
   if (kind == "update" && words.size() == 5) {
-    return Update{words[1], number_in(words[2], 0, kLongestWait), number_in(words[3], 0, 1) == 1,
+    return Update{words[1], number_in(words[2], 0, kMaxWait), number_in(words[3], 0, 1) == 1,
                   number_in(words[4], 0, 1) == 1};
   }
-  if (kind == "wait" && words.size() == 2) return Wait{number_in(words[1], 0, kLongestWait)};
+  if (kind == "wait" && words.size() == 2) return Wait{number_in(words[1], 0, kMaxWait)};
   if (kind == "select" && words.size() == 3)
     return Select{words[1], words[2] == "-" ? "" : words[2]};
   throw InputError("expected a line route, update, wait or select, with all its words");

@@ -45,7 +45,7 @@ struct Wait {
   bool operator==(const Wait&) const = default;
 };
 /// An adapter may read the time of a Wait as an int32.
-inline constexpr Millis kLongestWait = 1'000'000'000;
+inline constexpr Millis kMaxWait = 1'000'000'000;
 
 /// selectOneMessageQueue. Only this call has an answer.
 struct Select {

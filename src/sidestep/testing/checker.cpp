@@ -49,8 +49,9 @@ struct Checker::Impl {
       if (!selector) throw InputError("factory: returned no selector");
       return run_script(*selector, script, kStartTime);
     };
-    const BreachFilter counts = [this](const Script& script, const Breach& breach) {
-      return fail_on_inherited || !is_inherited(java, rule, script, breach);
+    const ViolationFilter counts = [this](const Script& script,
+                                          const GuaranteeViolation& violation) {
+      return fail_on_inherited || !is_inherited(java, rule, script, violation);
     };
     for (std::size_t run = 0; run < runs; ++run) check_scenario(runner, rule, scenario, counts);
   }
@@ -70,13 +71,13 @@ void Checker::check(std::span<const std::uint8_t> input) const {
 
 void Checker::replay_corpus() const {
   for (const NamedScenario& named : fixed_scenarios(impl_->rule, true))
-    impl_->check(named.scenario, kRunsOfAFixedScenario);
+    impl_->check(named.scenario, kRunsPerFixedScenario);
   for (const CorpusFile& file : corpus_files())
     impl_->check(scenario_of(file.input(), impl_->rule, true), 1);
 }
 
 void Checker::replay(const std::string& script) const {
-  impl_->check(scenario_of(script_of(script)), kRunsOfASavedScenario);
+  impl_->check(scenario_of(script_of(script)), kRunsPerSavedScenario);
 }
 
 }  // namespace sidestep::testing

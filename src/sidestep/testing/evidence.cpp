@@ -9,24 +9,24 @@ namespace sidestep::testing {
 
 namespace {
 
-constexpr std::size_t kTriesOfAVariant = 6;
+constexpr std::size_t kTriesPerVariant = 6;
 constexpr std::size_t kShownAnswers = 6;
-/// A turn of Rounds has a selection for each of up to three topics, and an update.
-constexpr std::size_t kLongestTurn = 4;
+/// One period of Rounds has a selection for each of up to three topics, and an update.
+constexpr std::size_t kMaxPeriod = 4;
 
-/// The fewest calls at the start that come again at once, or else 1.
-std::size_t turn_at_start(std::span<const Call> calls) {
-  for (std::size_t turn = 1; turn <= kLongestTurn && turn < calls.size(); ++turn) {
-    const auto again = calls.subspan(turn, std::min(turn, calls.size() - turn));
-    if (std::ranges::equal(calls.first(again.size()), again)) return turn;
-    const auto* update = std::get_if<Update>(&calls[turn]);
+/// The length of the shortest prefix that is immediately repeated, or else 1.
+std::size_t leading_period(std::span<const Call> calls) {
+  for (std::size_t period = 1; period <= kMaxPeriod && period < calls.size(); ++period) {
+    const auto again = calls.subspan(period, std::min(period, calls.size() - period));
+    if (std::ranges::equal(calls.first(again.size()), again)) return period;
+    const auto* update = std::get_if<Update>(&calls[period]);
     const bool is_fast_response = update != nullptr && *update == Update{update->broker, kFast};
-    if (!is_fast_response && !std::holds_alternative<Select>(calls[turn])) break;
+    if (!is_fast_response && !std::holds_alternative<Select>(calls[period])) break;
   }
   return 1;
 }
 
-std::string words_for(const Call& call, const IsolationRule& rule) {
+std::string describe_call(const Call& call, const IsolationRule& rule) {
   if (const auto* select = std::get_if<Select>(&call))
     return (select->last.empty() ? "send to " : "retry after " + select->last + " in ") +
            select->topic;
@@ -59,22 +59,22 @@ std::optional<Evidence> Search::in(const Script& script, std::size_t tries) cons
   for (std::size_t done = 0; done < tries; ++done) {
     const std::optional<Answers> answers = runner(script);
     if (!answers) continue;
-    for (const Breach& breach : judge(rule, script, *answers))
-      if (breach.guarantee == guarantee && (!accepts || accepts(script, breach)))
-        return Evidence{script, *answers, breach};
+    for (const GuaranteeViolation& violation : judge(rule, script, *answers))
+      if (violation.guarantee == guarantee && (!accepts || accepts(script, violation)))
+        return Evidence{script, *answers, violation};
   }
   return std::nullopt;
 }
 
-Evidence Search::shrink(Scenario scenario, Evidence evidence, std::size_t most_scenarios) const {
+Evidence Search::shrink(Scenario scenario, Evidence evidence, std::size_t max_scenarios) const {
   std::vector<Scenario> variants = simpler_scenarios(scenario);
-  // After a success the search goes on at the same place, since the earlier variants mostly fail
+  // After a success the search resumes at the same index, since the earlier variants mostly fail
   // again.
-  for (std::size_t next = 0, in_vain = 0; in_vain < variants.size() && most_scenarios > 0;) {
+  for (std::size_t next = 0, in_vain = 0; in_vain < variants.size() && max_scenarios > 0;) {
     const Scenario& variant = variants[next %= variants.size()];
     const std::optional<Script> script = script_of(variant);
-    if (script) --most_scenarios;
-    if (std::optional<Evidence> found = script ? in(*script, kTriesOfAVariant) : std::nullopt) {
+    if (script) --max_scenarios;
+    if (std::optional<Evidence> found = script ? in(*script, kTriesPerVariant) : std::nullopt) {
       evidence = std::move(*found);
       scenario = variant;
       variants = simpler_scenarios(scenario);
@@ -87,50 +87,50 @@ Evidence Search::shrink(Scenario scenario, Evidence evidence, std::size_t most_s
   return evidence;
 }
 
-std::vector<std::string> in_words(const Evidence& evidence, const IsolationRule& rule) {
+std::vector<std::string> to_text(const Evidence& evidence, const IsolationRule& rule) {
   std::vector<std::string> lines;
   if (!evidence.script.send_latency_fault_enable)
     lines.emplace_back("sendLatencyFaultEnable is off");
-  std::span<const Call> calls = std::span(evidence.script.calls).first(evidence.breach.call + 1);
+  std::span<const Call> calls = std::span(evidence.script.calls).first(evidence.violation.call + 1);
   std::span<const std::string> answers = evidence.answers;
   while (!calls.empty()) {
     if (!std::holds_alternative<Select>(calls.front())) {
-      lines.push_back(words_for(calls.front(), rule));
+      lines.push_back(describe_call(calls.front(), rule));
       calls = calls.subspan(1);
       continue;
     }
     // Calls that repeat share one line.
-    const std::size_t turn = turn_at_start(calls);
+    const std::size_t period = leading_period(calls);
     std::vector<std::string> parts;
     std::size_t length = 0, selections = 0;
-    for (; length < calls.size() && calls[length] == calls[length % turn]; ++length) {
-      if (length < turn) parts.push_back(words_for(calls[length], rule));
+    for (; length < calls.size() && calls[length] == calls[length % period]; ++length) {
+      if (length < period) parts.push_back(describe_call(calls[length], rule));
       if (std::holds_alternative<Select>(calls[length])) ++selections;
     }
-    const std::size_t turns = (length + turn - 1) / turn;
+    const std::size_t turns = (length + period - 1) / period;
     lines.push_back((turns > 1 ? std::to_string(turns) + " times: " : "") +
                     support::join(parts, ", ") + " ->" + last_answers(answers.first(selections)));
     calls = calls.subspan(length);
     answers = answers.subspan(selections);
   }
-  lines.push_back("^ " + evidence.breach.why);
+  lines.push_back("^ " + evidence.violation.why);
   return lines;
 }
 
 void check_scenario(const Runner& runner, const IsolationRule& rule, const Scenario& scenario,
-                    const BreachFilter& counts) {
+                    const ViolationFilter& counts) {
   const Script script = script_of(scenario).value();
   const std::optional<Answers> answers = runner(script);
   if (!answers) return;
-  for (const Breach& breach : judge(rule, script, *answers)) {
-    if (!counts(script, breach)) continue;
-    const Search search{runner, rule, breach.guarantee, counts};
-    const Evidence shrunk = search.shrink(scenario, {script, *answers, breach});
-    const GuaranteeText& text = text_of(breach.guarantee);
+  for (const GuaranteeViolation& violation : judge(rule, script, *answers)) {
+    if (!counts(script, violation)) continue;
+    const Search search{runner, rule, violation.guarantee, counts};
+    const Evidence shrunk = search.shrink(scenario, {script, *answers, violation});
+    const GuaranteeText& text = text_of(violation.guarantee);
     const std::string name(text.name), lines = lines_of(shrunk.script);
     const std::string message =
         "the selector violates " + name + ": " + std::string(text.sentence) + "\n    " +
-        support::join(in_words(shrunk, rule), "\n    ") +
+        support::join(to_text(shrunk, rule), "\n    ") +
         "\nTo repeat this scenario, pass these lines to Checker::replay():\n" + lines;
     throw Violation(message, name, lines);
   }

@@ -26,7 +26,7 @@ Scenario isolation(const Update& update, Millis duration) {
   return scenario;
 }
 
-std::vector<NamedScenario> edges_of_the_tables(const IsolationRule& rule) {
+std::vector<NamedScenario> table_boundaries(const IsolationRule& rule) {
   std::vector<NamedScenario> scenarios;
   for (const auto& level : rule.levels) {
     for (const Millis latency : {level.first - 1, level.first}) {
@@ -130,7 +130,7 @@ bool is_wait(const Step& step) {
 }  // namespace
 
 std::vector<NamedScenario> fixed_scenarios(const IsolationRule& rule, bool has_clock) {
-  std::vector<NamedScenario> scenarios = edges_of_the_tables(rule);
+  std::vector<NamedScenario> scenarios = table_boundaries(rule);
   std::ranges::move(situations(rule), std::back_inserter(scenarios));
   if (has_clock) return scenarios;
   for (auto& [name, scenario] : scenarios)

@@ -42,12 +42,12 @@ bool has_even_fallback(const Cluster& cluster, const std::string& topic,
 }
 
 Situation situation_of(model::Behaviour behaviour, const IsolationRule& rule, const Script& script,
-                       const Breach& breach) {
+                       const GuaranteeViolation& violation) {
   if (!script.send_latency_fault_enable) return Situation::switch_off;
   Cluster cluster(rule, true);
   std::set<std::string> brokers;
   bool has_fallback = false;
-  for (std::size_t i = 0; i <= breach.call; ++i) {
+  for (std::size_t i = 0; i <= violation.call; ++i) {
     cluster.apply(script.calls[i]);
     if (const auto* update = std::get_if<Update>(&script.calls[i])) brokers.insert(update->broker);
     if (const auto* route = std::get_if<SetRoute>(&script.calls[i]))
@@ -55,7 +55,7 @@ Situation situation_of(model::Behaviour behaviour, const IsolationRule& rule, co
     if (const auto* select = std::get_if<Select>(&script.calls[i]))
       has_fallback = has_fallback || may_fall_back(behaviour, cluster, *select);
   }
-  const std::string& topic = std::get<Select>(script.calls[breach.call]).topic;
+  const std::string& topic = std::get<Select>(script.calls[violation.call]).topic;
   if (has_fallback)
     return has_even_fallback(cluster, topic, brokers) ? Situation::even_fallback
                                                       : Situation::after_fallback;
@@ -66,15 +66,15 @@ Situation situation_of(model::Behaviour behaviour, const IsolationRule& rule, co
 
 /// The fixed scenarios show them all. A property test checks that random ones show no other.
 Defects defects_of(model::Behaviour behaviour) {
-  constexpr int kStartsOfTheCounters = 8;
+  constexpr int kInitialCounters = 8;
   const IsolationRule rule = isolation_rule_of(behaviour);
   const Runner java = java_runner(behaviour, rule);
   Defects defects;
   for (const NamedScenario& named : fixed_scenarios(rule, true)) {
     const Script script = script_of(named.scenario).value();
-    for (int start = 0; start < kStartsOfTheCounters; ++start)
-      for (const Breach& breach : judge(rule, script, java(script).value()))
-        defects.emplace(breach.guarantee, situation_of(behaviour, rule, script, breach));
+    for (int start = 0; start < kInitialCounters; ++start)
+      for (const GuaranteeViolation& violation : judge(rule, script, java(script).value()))
+        defects.emplace(violation.guarantee, situation_of(behaviour, rule, script, violation));
   }
   return defects;
 }
@@ -82,11 +82,11 @@ Defects defects_of(model::Behaviour behaviour) {
 }  // namespace
 
 bool is_inherited(model::Behaviour behaviour, const IsolationRule& rule, const Script& script,
-                  const Breach& breach) {
+                  const GuaranteeViolation& violation) {
   thread_local std::map<model::Behaviour, Defects> known;
   if (!known.contains(behaviour)) known[behaviour] = defects_of(behaviour);
   return known[behaviour].contains(
-      {breach.guarantee, situation_of(behaviour, rule, script, breach)});
+      {violation.guarantee, situation_of(behaviour, rule, script, violation)});
 }
 
 }  // namespace sidestep::testing

@@ -2,7 +2,7 @@
 //
 // Java's result in one scenario depends on its counters, and a port may have the same defect on
 // slightly different occasions. So the origin depends only on the guarantee and on the kind of
-// situation, and not on the scenario that happened to show the breach.
+// situation, and not on the scenario that happened to show the violation.
 #pragma once
 
 #include "testing/judge.h"
@@ -10,8 +10,8 @@
 namespace sidestep::testing {
 
 /// Whether the model of this behaviour breaks the same guarantee in the same kind of situation.
-/// `rule`: the tables by which the breach was judged.
+/// `rule`: the tables by which the violation was judged.
 bool is_inherited(model::Behaviour behaviour, const IsolationRule& rule, const Script& script,
-                  const Breach& breach);
+                  const GuaranteeViolation& violation);
 
 }  // namespace sidestep::testing

@@ -111,7 +111,7 @@ class Judge {
         isolates_(rule.isolates()),
         exercised_(exercised) {}
 
-  std::vector<Breach> watch(const std::vector<Call>& calls, const Answers& answers) {
+  std::vector<GuaranteeViolation> watch(const std::vector<Call>& calls, const Answers& answers) {
     auto answer = answers.begin();
     for (; call_ < calls.size() && answer != answers.end(); ++call_) {
       cluster_.apply(calls[call_]);
@@ -129,14 +129,14 @@ class Judge {
       count(*select, *queue);
       ++answer;
     }
-    return breaches_;
+    return violations_;
   }
 
  private:
   void note(Guarantee guarantee, const std::string& why) {
     exercise(guarantee);
-    if (std::ranges::count(breaches_, guarantee, &Breach::guarantee) == 0)
-      breaches_.push_back({guarantee, call_, why});
+    if (std::ranges::count(violations_, guarantee, &GuaranteeViolation::guarantee) == 0)
+      violations_.push_back({guarantee, call_, why});
   }
 
   void exercise(Guarantee guarantee) {
@@ -232,13 +232,13 @@ class Judge {
   std::set<Guarantee>* exercised_;
   std::size_t call_ = 0;
   std::map<std::string, TopicSeries> series_;  ///< by topic
-  std::vector<Breach> breaches_;
+  std::vector<GuaranteeViolation> violations_;
 };
 
 }  // namespace
 
-std::vector<Breach> judge(const IsolationRule& rule, const Script& script, const Answers& answers,
-                          std::set<Guarantee>* exercised) {
+std::vector<GuaranteeViolation> judge(const IsolationRule& rule, const Script& script,
+                                      const Answers& answers, std::set<Guarantee>* exercised) {
   return Judge(rule, script.send_latency_fault_enable, exercised).watch(script.calls, answers);
 }
 

@@ -102,15 +102,16 @@ class Cluster {
   std::set<std::string> unreachable_;
 };
 
-struct Breach {
+struct GuaranteeViolation {
   Guarantee guarantee = Guarantee::answers;
   std::size_t call = 0;  ///< the index of the Select whose answer shows it
   std::string why;
 };
 
-/// The first breach of each guarantee, in the order of the calls. If `exercised` is set, adds
+/// The first violation of each guarantee, in the order of the calls. If `exercised` is set, adds
 /// the guarantees to it that other answers would have broken.
-std::vector<Breach> judge(const IsolationRule& rule, const Script& script, const Answers& answers,
-                          std::set<Guarantee>* exercised = nullptr);
+std::vector<GuaranteeViolation> judge(const IsolationRule& rule, const Script& script,
+                                      const Answers& answers,
+                                      std::set<Guarantee>* exercised = nullptr);
 
 }  // namespace sidestep::testing

@@ -30,7 +30,7 @@ class Generator {
     else if (kind < 45)
       add(any_update(any_broker()));
     else if (kind < 60 && has_clock_)
-      wait_and_look();
+      wait_and_select();
     else if (kind >= 60 && kind < 66)
       add(any_route(random_.of(topics_)));
     else if (kind >= 66 && kind < 74)
@@ -100,14 +100,14 @@ class Generator {
   }
 
   /// Mostly waits until the end of an isolation, or until the ms before it.
-  void wait_and_look() {
+  void wait_and_select() {
     std::vector<Millis> times;
     for (const std::string& broker : routed_brokers()) {
       const Millis left = cluster_.isolation_left(broker);
       if (left > 0) times.insert(times.end(), {left - 1, left, left / 2, left + 1000});
     }
-    if (times.empty()) times = {1, 1000, 60000, kLongestWait};
-    add(Wait{std::clamp<Millis>(random_.of(times), 1, kLongestWait)});
+    if (times.empty()) times = {1, 1000, 60000, kMaxWait};
+    add(Wait{std::clamp<Millis>(random_.of(times), 1, kMaxWait)});
     if (random_.percent(70)) scenario_.steps.emplace_back(Rounds{topics_});
   }
 

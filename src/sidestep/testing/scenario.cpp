@@ -118,7 +118,7 @@ Scenario scenario_of(const Script& script) {
 
 std::vector<Scenario> simpler_scenarios(const Scenario& scenario) {
   std::vector<Scenario> scenarios;
-  // From the end, because the steps after a breach can always go.
+  // From the end, because the steps after a violation can always go.
   for (std::size_t i = scenario.steps.size(); i-- > 0;) {
     std::vector<Step>& fewer = scenarios.emplace_back(scenario).steps;
     fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(i));

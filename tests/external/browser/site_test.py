@@ -203,7 +203,7 @@ class Site(unittest.TestCase):
                     control.click()
                     self.assertEqual(self.finish_scenario(tab), queues)
                     self.assertIn(reason, tab.locator(".reason").text_content())
-                    self.assertEqual(tab.locator(".breach code").all_text_contents(), broken)
+                    self.assertEqual(tab.locator(".violation code").all_text_contents(), broken)
 
     def test_the_stepper_says_that_modern_keeps_an_isolation(self):
         tab = self.stepper()

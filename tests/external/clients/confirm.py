@@ -407,7 +407,7 @@ class Run:
     def of_every_send(self):
         """The measures of tools/check/send_findings.cpp that a published client has needed."""
 
-        def goes_astray(send):
+        def is_misrouted(send):
             return self.leaves(send, self.offered[send.topic])
 
         def is_damaged(send):
@@ -417,7 +417,7 @@ class Run:
         keyed = [send for send in sends if send.key]
         reordered = MOVES + " if the route has another order"
         return [
-            ("DL-1", *self.count(sends, "sends go to a queue that no route offers", goes_astray)),
+            ("DL-1", *self.count(sends, "sends go to a queue that no route offers", is_misrouted)),
             ("DL-19", *self.count(sends, "messages arrive with another body", is_damaged)),
             ("DL-9", *self.count(keyed, MOVES, lambda send: self.moves(send, False))),
             ("DL-9", *self.count(keyed, reordered, lambda send: self.moves(send, True))),

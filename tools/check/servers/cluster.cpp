@@ -17,7 +17,7 @@ Cluster::Cluster(Record& record) : record_(record) {
 void Cluster::apply(const SetState& set) {
   for (const std::string& server : set.servers) {
     states_[server] = set;
-    note_change(server);
+    record_change(server);
   }
 }
 
@@ -26,7 +26,7 @@ void Cluster::apply(const SetRoute& route) {
     routes_[topic] = route.brokers;
     for (const RouteEntry& entry : route.brokers) known_[topic][entry.broker] = entry;
   }
-  for (const std::string& server : kBrokers) note_change(server);
+  for (const std::string& server : kBrokers) record_change(server);
 }
 
 std::vector<std::string> Cluster::unhealthy_servers() const {
@@ -40,7 +40,7 @@ void Cluster::make_writable(const std::string& topic) {
   if (writable(topic).empty()) apply(SetRoute{.brokers = kUsualRoute, .topics = {topic}});
 }
 
-void Cluster::note_change(const std::string& server) {
+void Cluster::record_change(const std::string& server) {
   const std::vector<RouteEntry>& route = routes_[kTopic];
   const auto entry = std::ranges::find(route, server, &RouteEntry::broker);
   record_.changes.push_back({record_.now(), server, state(server),
@@ -108,13 +108,13 @@ std::optional<std::size_t> Cluster::send_of(const std::string& topic,
                                             const Arrival& message) const {
   if (const auto named = send_named_in(message.body.value_or(""), record_)) return named;
   if (!known_.contains(topic) || record_.sends.empty()) return std::nullopt;
-  const auto open = std::ranges::find(record_.sends, 0, &Sent::results);
+  const auto open = std::ranges::find(record_.sends, 0, &SendRecord::results);
   return record_.number_of(open == record_.sends.end() ? record_.sends.back() : *open);
 }
 
 Reply Cluster::receive(const std::string& topic, const MessageQueue& queue,
                        const std::vector<Arrival>& messages) {
-  constexpr std::size_t kMostRecorded = 1000;  // attempts of one send
+  constexpr std::size_t kMaxRecorded = 1000;  // attempts of one send
   const SetState set = states_.at(queue.broker_name);
   const Reply reply = decide(topic, queue);
   Attempt attempt{.at = record_.now(),
@@ -129,7 +129,7 @@ Reply Cluster::receive(const std::string& topic, const MessageQueue& queue,
   if (attempt.is_stored && !loses_response) attempt.confirmed_at = attempt.at + reply.delay;
   for (const Arrival& message : messages) {
     const std::optional<std::size_t> send = send_of(topic, message);
-    if (!send || record_.sends[*send].attempts.size() >= kMostRecorded) continue;
+    if (!send || record_.sends[*send].attempts.size() >= kMaxRecorded) continue;
     const std::string body = record_.body_of(*send);
     attempt.id = message.id;
     // A framework may write the body as a string of JSON.

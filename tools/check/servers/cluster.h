@@ -48,9 +48,9 @@ class Cluster {
   std::set<MessageQueue> usable(const std::string& topic) const;
 
   /// From now on only brokers count, not queues: a real proxy chooses the queue itself.
-  void note_grpc() { record_.is_grpc = true; }
+  void record_grpc() { record_.is_grpc = true; }
   /// The client has sent bytes that the server cannot read.
-  void note_violation(const std::string& server, const std::string& what) {
+  void record_violation(const std::string& server, const std::string& what) {
     record_.note("sidestep: " + server + " closes a connection: " + what + "\n");
   }
   /// How long the response to a route query takes. Call it once for each query.
@@ -64,7 +64,7 @@ class Cluster {
   std::map<std::string, producer::Address> addresses;  ///< by server
 
  private:
-  void note_change(const std::string& server);
+  void record_change(const std::string& server);
   /// In the order of the route.
   std::vector<MessageQueue> writable(const std::string& topic) const;
   std::optional<std::size_t> send_of(const std::string& topic, const Arrival& message) const;

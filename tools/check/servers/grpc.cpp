@@ -1,7 +1,5 @@
 // The proxies for clients of gRPC. As in a real cluster in local mode, each broker has its own
 // proxy.
-//
-// The numbers of fields are those of the package apache.rocketmq.v2.
 #include <nghttp2/nghttp2.h>
 
 #include <algorithm>
@@ -10,6 +8,7 @@
 #include <protozero/pbf_writer.hpp>
 #include <stdexcept>
 
+#include "check/servers/grpc_fields.h"
 #include "check/servers/protocol.h"
 #include "protocol/frame.h"
 
@@ -18,20 +17,20 @@ namespace {
 
 // ---- Protobuf ----
 
-/// A field with a text or a message. Fields in a row are a message.
-std::string field(protozero::pbf_tag_type number, const std::string& bytes) {
+/// Encodes a string or a nested message. A message is the concatenation of its fields.
+std::string field(pb::Tag number, const std::string& bytes) {
   std::string encoded;
   protozero::pbf_writer(encoded).add_bytes(number, bytes);
   return encoded;
 }
 
-std::string field(protozero::pbf_tag_type number, std::int64_t value) {
+std::string field(pb::Tag number, std::int64_t value) {
   std::string encoded;
   protozero::pbf_writer(encoded).add_int64(number, value);
   return encoded;
 }
 
-std::vector<std::string> all_fields(const std::string& message, protozero::pbf_tag_type number) {
+std::vector<std::string> all_fields(const std::string& message, pb::Tag number) {
   std::vector<std::string> found;
   for (protozero::pbf_reader reader(message);
        reader.next(number, protozero::pbf_wire_type::length_delimited);)
@@ -40,7 +39,7 @@ std::vector<std::string> all_fields(const std::string& message, protozero::pbf_t
 }
 
 /// Follows the numbers into nested messages. Empty if a field is absent.
-std::string field_at(std::string message, std::initializer_list<protozero::pbf_tag_type> numbers) {
+std::string field_at(std::string message, std::initializer_list<pb::Tag> numbers) {
   for (const auto number : numbers) {
     const std::vector<std::string> found = all_fields(message, number);
     message = found.empty() ? "" : found.back();
@@ -49,7 +48,7 @@ std::string field_at(std::string message, std::initializer_list<protozero::pbf_t
 }
 
 /// 0 if the field is absent.
-std::int64_t number_at(const std::string& message, protozero::pbf_tag_type number) {
+std::int64_t number_at(const std::string& message, pb::Tag number) {
   protozero::pbf_reader reader(message);
   return reader.next(number, protozero::pbf_wire_type::varint) ? reader.get_int64() : 0;
 }
@@ -66,28 +65,37 @@ enum StatusCode : std::int64_t {
 
 /// The first field of every response.
 std::string status(StatusCode code, const std::string& words = "OK") {
-  return field(1, field(1, code) + field(2, words));
+  return field(pb::kStatus, field(pb::Status::code, code) + field(pb::Status::message, words));
 }
 
 std::string route_response(Cluster& cluster, const std::string& request) {
   constexpr std::int64_t kIpv4 = 1, kDomainName = 3, kRead = 2, kReadWrite = 4, kNormal = 1,
                          kFifo = 2;
-  const std::string resource = field_at(request, {1}), topic = field_at(resource, {2});
+  const std::string resource = field_at(request, {pb::QueryRouteRequest::topic});
+  const std::string topic = field_at(resource, {pb::Resource::name});
   const std::vector<RouteEntry>* entries = cluster.query_route(topic);
   if (entries == nullptr) return status(kTopicNotFound, "No topic route info of " + topic);
   std::string response = status(kOk);
   for (const RouteEntry& entry : *entries) {
     const producer::Address& address =
         cluster.addresses.at(entry.role == Role::slave ? slave_of(entry.broker) : entry.broker);
-    const std::string endpoints = field(1, address.host == kHostName ? kDomainName : kIpv4) +
-                                  field(2, field(1, address.host) + field(2, address.port));
-    const std::string broker =
-        field(1, entry.broker) + field(2, entry.role == Role::slave ? 1 : 0) + field(3, endpoints);
+    const std::string host_and_port =
+        field(pb::Address::host, address.host) + field(pb::Address::port, address.port);
+    const std::string endpoints =
+        field(pb::Endpoints::scheme, address.host == kHostName ? kDomainName : kIpv4) +
+        field(pb::Endpoints::addresses, host_and_port);
+    const std::string broker = field(pb::Broker::name, entry.broker) +
+                               field(pb::Broker::id, entry.role == Role::slave ? 1 : 0) +
+                               field(pb::Broker::endpoints, endpoints);
     const std::string types(1, topic == kKeyTopic ? kFifo : kNormal);  // a packed list
-    for (std::int32_t id = 0; id < entry.queues; ++id)
-      response += field(2, field(1, resource) + field(2, id) +
-                               field(3, entry.role == Role::read_only ? kRead : kReadWrite) +
-                               field(4, broker) + field(5, types));
+    for (std::int32_t id = 0; id < entry.queues; ++id) {
+      const std::string queue =
+          field(pb::MessageQueue::topic, resource) + field(pb::MessageQueue::id, id) +
+          field(pb::MessageQueue::permission, entry.role == Role::read_only ? kRead : kReadWrite) +
+          field(pb::MessageQueue::broker, broker) +
+          field(pb::MessageQueue::accept_message_types, types);
+      response += field(pb::QueryRouteResponse::message_queues, queue);
+    }
   }
   return response;
 }
@@ -95,14 +103,23 @@ std::string route_response(Cluster& cluster, const std::string& request) {
 /// The client's settings, with the limit and the retry policy that it expects from a proxy.
 std::string settings_response(const std::string& settings) {
   // from 10 ms to 1 s
-  std::string backoff = field(1, field(2, 10'000'000)) + field(2, field(1, 1));
-  protozero::pbf_writer(backoff).add_float(3, 2);
-  const std::string publishing = field_at(settings, {5}) + field(2, 4 << 20) + field(3, 1);
-  std::string own = field(1, number_at(settings, 1));
-  for (const protozero::pbf_tag_type kept : {2U, 4U, 7U})
+  std::string backoff =
+      field(pb::ExponentialBackoff::initial, field(pb::Duration::nanos, 10'000'000)) +
+      field(pb::ExponentialBackoff::max, field(pb::Duration::seconds, 1));
+  protozero::pbf_writer(backoff).add_float(pb::ExponentialBackoff::multiplier, 2);
+  const std::string publishing = field_at(settings, {pb::Settings::publishing}) +
+                                 field(pb::Publishing::max_body_size, 4 << 20) +
+                                 field(pb::Publishing::validate_message_type, 1);
+  std::string own =
+      field(pb::Settings::client_type, number_at(settings, pb::Settings::client_type));
+  for (const pb::Tag kept :
+       {pb::Settings::access_point, pb::Settings::request_timeout, pb::Settings::user_agent})
     for (const std::string& bytes : all_fields(settings, kept)) own += field(kept, bytes);
-  return status(kOk) + field(2, own + field(3, field(1, 3) + field(2, backoff)) +
-                                    field(5, publishing) + field(8, ""));
+  const std::string retry_policy = field(pb::RetryPolicy::max_attempts, 3) +
+                                   field(pb::RetryPolicy::exponential_backoff, backoff);
+  own += field(pb::Settings::backoff_policy, retry_policy) +
+         field(pb::Settings::publishing, publishing) + field(pb::Settings::metric, "");
+  return status(kOk) + field(pb::TelemetryCommand::settings, own);
 }
 
 // ---- HTTP/2 ----
@@ -119,7 +136,7 @@ nghttp2_nv header(std::string_view name, std::string_view value) {
 /// No exception may pass through nghttp2. So its callbacks only move bytes.
 class Grpc final : public Protocol {
  public:
-  Grpc(Link& link, Site site) : link_(link), site_(std::move(site)) {
+  Grpc(Link& link, ServerContext context) : link_(link), context_(std::move(context)) {
     nghttp2_session_callbacks* callbacks = nullptr;
     if (nghttp2_session_callbacks_new(&callbacks) != 0) throw std::bad_alloc();
     nghttp2_session_callbacks_set_on_header_callback(callbacks, on_header);
@@ -148,7 +165,7 @@ class Grpc final : public Protocol {
     for (auto& [id, stream] :
          streams_)  // a client waits for the end of its telemetry when it shuts down
       if (stream.method == "Telemetry" && stream.has_request_ended && !stream.is_complete)
-        go_on(id, stream, true);
+        resume_stream(id, stream, true);
     flush();
   }
 
@@ -173,35 +190,40 @@ class Grpc final : public Protocol {
   }
 
   void call(std::int32_t id, const std::string method, const std::string& request) {
-    site_.cluster.note_grpc();
+    context_.cluster.record_grpc();
     if (method == "QueryRoute") return serve_route_query(id, request);
     if (method == "SendMessage") return store(id, request);
     if (method != "Telemetry") return respond(id, status(kOk));  // heartbeats
-    for (const std::string& settings : all_fields(request, 2))
+    for (const std::string& settings : all_fields(request, pb::TelemetryCommand::settings))
       respond(id, settings_response(settings), false);
   }
 
   void serve_route_query(std::int32_t id, const std::string& request) {
-    const std::string response = route_response(site_.cluster, request);
-    link_.after(site_.cluster.route_delay(field_at(request, {1, 2})),
+    const std::string response = route_response(context_.cluster, request);
+    const std::string topic = field_at(request, {pb::QueryRouteRequest::topic, pb::Resource::name});
+    link_.after(context_.cluster.route_delay(topic),
                 [this, id, response] { respond(id, response); });
   }
 
   void store(std::int32_t id, const std::string& request) {
-    if (is_name_server(site_.server))
+    if (is_name_server(context_.server))
       return respond(
           id, status(kInternalServerError, "send to the endpoints of the route, not to this one"));
     constexpr std::int64_t kGzip = 2;
     std::vector<Arrival> messages;
     std::string stored = status(kOk);
-    for (const std::string& message : all_fields(request, 1)) {
-      Arrival arrival{.body = field_at(message, {4}), .id = field_at(message, {3, 3})};
-      if (number_at(field_at(message, {3}), 5) == kGzip) arrival.body.reset();
-      stored += field(2, status(kOk) + field(2, arrival.id));
+    for (const std::string& message : all_fields(request, pb::SendMessageRequest::messages)) {
+      const std::string properties = field_at(message, {pb::Message::system_properties});
+      Arrival arrival{.body = field_at(message, {pb::Message::body}),
+                      .id = field_at(properties, {pb::SystemProperties::message_id})};
+      if (number_at(properties, pb::SystemProperties::body_encoding) == kGzip) arrival.body.reset();
+      stored += field(pb::SendMessageResponse::entries,
+                      status(kOk) + field(pb::SendResultEntry::message_id, arrival.id));
       messages.push_back(std::move(arrival));
     }
-    const Reply reply =
-        site_.cluster.receive(field_at(request, {1, 1, 2}), {site_.server, 0}, messages);
+    const std::string topic = field_at(
+        request, {pb::SendMessageRequest::messages, pb::Message::topic, pb::Resource::name});
+    const Reply reply = context_.cluster.receive(topic, {context_.server, 0}, messages);
     switch (reply.kind) {
       case Reply::Kind::busy: return respond(id, status(kTooManyRequests, "broker busy"));
       case Reply::Kind::unavailable:
@@ -224,12 +246,12 @@ class Grpc final : public Protocol {
     for (const unsigned shift : {24U, 16U, 8U, 0U})
       stream.output += static_cast<char>(message.size() >> shift);
     stream.output += message;
-    go_on(id, stream, is_last);
+    resume_stream(id, stream, is_last);
     flush();
   }
 
   /// Lets nghttp2 fetch the output of a stream.
-  void go_on(std::int32_t id, Stream& stream, bool is_last) {
+  void resume_stream(std::int32_t id, Stream& stream, bool is_last) {
     stream.is_complete = is_last;
     const std::array headers{header(":status", "200"), header("content-type", "application/grpc")};
     const nghttp2_data_provider provider{{}, provide};
@@ -293,7 +315,7 @@ class Grpc final : public Protocol {
   }
 
   Link& link_;
-  Site site_;
+  ServerContext context_;
   std::map<std::int32_t, Stream> streams_;
   std::unique_ptr<nghttp2_session, decltype(&nghttp2_session_del)> session_{nullptr,
                                                                             nghttp2_session_del};
@@ -302,8 +324,8 @@ class Grpc final : public Protocol {
 
 }  // namespace
 
-std::unique_ptr<Protocol> speak_grpc(Link& link, const Site& site) {
-  return std::make_unique<Grpc>(link, site);
+std::unique_ptr<Protocol> make_grpc(Link& link, const ServerContext& context) {
+  return std::make_unique<Grpc>(link, context);
 }
 
 }  // namespace sidestep::check

@@ -26,23 +26,24 @@ class Protocol {
 };
 
 /// One server of a cluster.
-struct Site {
+struct ServerContext {
   Cluster& cluster;
   std::string server;
 };
 
-std::unique_ptr<Protocol> speak_remoting(Link& link, const Site& site);
-std::unique_ptr<Protocol> speak_grpc(Link& link, const Site& site);
+std::unique_ptr<Protocol> make_remoting(Link& link, const ServerContext& context);
+std::unique_ptr<Protocol> make_grpc(Link& link, const ServerContext& context);
 /// With a certificate that no authority has signed, like a real server in its default mode.
-std::unique_ptr<Protocol> speak_tls(Link& link, const Site& site);
+std::unique_ptr<Protocol> make_tls(Link& link, const ServerContext& context);
 
 /// Tells the protocols apart by the client's first byte. A remoting frame begins with a length of
 /// at most 16 MiB.
-inline std::unique_ptr<Protocol> speak(char first, Link& link, const Site& site) {
+inline std::unique_ptr<Protocol> detect_protocol(char first, Link& link,
+                                                 const ServerContext& context) {
   constexpr char kTlsHandshake = 0x16, kHttp2Preface = 'P';
-  return (first == kTlsHandshake   ? speak_tls
-          : first == kHttp2Preface ? speak_grpc
-                                   : speak_remoting)(link, site);
+  return (first == kTlsHandshake   ? make_tls
+          : first == kHttp2Preface ? make_grpc
+                                   : make_remoting)(link, context);
 }
 
 }  // namespace sidestep::check

@@ -9,7 +9,7 @@
 namespace sidestep::check {
 
 /// No socket of a server learns of such a connect. A raw socket gets a copy of its packet, but
-/// needs the right CAP_NET_RAW. Without that right, nothing is counted.
+/// needs the capability CAP_NET_RAW. Without it, nothing is counted.
 class RefusalCounter {
  public:
   /// Adds 1 to `count` for each connect to any port of `host`, until the destructor runs.

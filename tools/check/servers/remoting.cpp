@@ -61,13 +61,13 @@ ResponseCode unflushed_status(std::size_t turn) {
 
 class Remoting final : public Protocol {
  public:
-  Remoting(Link& link, Site site) : link_(link), site_(std::move(site)) {}
+  Remoting(Link& link, ServerContext context) : link_(link), context_(std::move(context)) {}
 
   void receive(std::string_view bytes) override {
     decoder_.feed(bytes);
     while (const std::optional<protocol::Command> request = value_of(decoder_.next())) {
       if (is_closed_ || request->response) continue;
-      if (is_name_server(site_.server))
+      if (is_name_server(context_.server))
         respond_as_name_server(*request);
       else if (test_cluster::is_send(*request))
         store(*request);
@@ -82,21 +82,21 @@ class Remoting final : public Protocol {
     Millis delay = 0;
     const protocol::Command response =
         test_cluster::respond_as_name_server(request, [&](const std::string& topic) {
-          delay = site_.cluster.route_delay(topic);
+          delay = context_.cluster.route_delay(topic);
           return route_of(topic);
         });
     link_.after(delay, [this, request, response] { respond(request, response); });
   }
 
   std::optional<RouteData> route_of(const std::string& topic) {
-    const std::vector<RouteEntry>* entries = site_.cluster.query_route(topic);
+    const std::vector<RouteEntry>* entries = context_.cluster.query_route(topic);
     if (entries == nullptr) return std::nullopt;
     RouteData route = test_cluster::make_route({}, 0);
     for (const RouteEntry& entry : *entries) {
       route.queue_datas->push_back({entry.broker, entry.read_queues.value_or(entry.queues),
                                     entry.queues, permission_of(entry.role), 0});
-      const std::string master = text(site_.cluster.addresses.at(entry.broker));
-      const std::string slave = text(site_.cluster.addresses.at(slave_of(entry.broker)));
+      const std::string master = text(context_.cluster.addresses.at(entry.broker));
+      const std::string slave = text(context_.cluster.addresses.at(slave_of(entry.broker)));
       if (entry.role == Role::slave)
         route.broker_datas->push_back({entry.broker, {{{1, slave}}}});
       else
@@ -108,7 +108,8 @@ class Remoting final : public Protocol {
   void store(const protocol::Command& request) {
     const protocol::SendRequest send = value_of(protocol::read_send_request(request));
     const std::vector<Arrival> messages = messages_of(send);
-    const Reply reply = site_.cluster.receive(send.topic, {site_.server, send.queue_id}, messages);
+    const Reply reply =
+        context_.cluster.receive(send.topic, {context_.server, send.queue_id}, messages);
     const auto refuse = [&](ResponseCode code, std::string remark) {
       respond(request, protocol::response_to(request, code, std::move(remark)));
     };
@@ -145,7 +146,7 @@ class Remoting final : public Protocol {
   }
 
   Link& link_;
-  Site site_;
+  ServerContext context_;
   protocol::Decoder decoder_;
   std::size_t sends_ = 0;
   bool is_closed_ = false;
@@ -153,8 +154,8 @@ class Remoting final : public Protocol {
 
 }  // namespace
 
-std::unique_ptr<Protocol> speak_remoting(Link& link, const Site& site) {
-  return std::make_unique<Remoting>(link, site);
+std::unique_ptr<Protocol> make_remoting(Link& link, const ServerContext& context) {
+  return std::make_unique<Remoting>(link, context);
 }
 
 }  // namespace sidestep::check

@@ -36,7 +36,8 @@ void discard_packets(int socket) {
 
 class Sockets::Connection final : public Link, public std::enable_shared_from_this<Connection> {
  public:
-  Connection(tcp::socket socket, Site site) : socket_(std::move(socket)), site_(std::move(site)) {
+  Connection(tcp::socket socket, ServerContext context)
+      : socket_(std::move(socket)), context_(std::move(context)) {
     error_code ignored;
     socket_.set_option(tcp::no_delay(true), ignored);
   }
@@ -44,12 +45,12 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
   bool is_open() const { return socket_.is_open(); }
   bool is_dropped() const { return is_dropped_; }
   bool is_read() const {
-    return !is_dropped_ && site_.cluster.state(site_.server) != State::frozen;
+    return !is_dropped_ && context_.cluster.state(context_.server) != State::frozen;
   }
 
   /// Reads, unless the server is frozen. Then the bytes stay in the socket, as they would at a
   /// suspended process.
-  void go_on() {
+  void resume_stream() {
     if (std::exchange(is_waiting_, true)) return;
     socket_.async_wait(tcp::socket::wait_read, [this, self = shared_from_this()](error_code error) {
       is_waiting_ = false;
@@ -99,7 +100,7 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
   void write_next(std::size_t piece) {
     constexpr Millis kPause = 4;  // lets the client read a piece before the next one comes
     if (queued_.empty()) return;
-    const bool is_in_pieces = site_.cluster.state(site_.server) == State::pieces;
+    const bool is_in_pieces = context_.cluster.state(context_.server) == State::pieces;
     writing_ = queued_.substr(0, is_in_pieces ? piece : queued_.size());
     queued_.erase(0, writing_.size());
     const Millis pause = is_in_pieces && !queued_.empty() ? kPause : 0;
@@ -118,20 +119,20 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
     error_code error;
     socket_.non_blocking(true, error);
     const std::size_t size = socket_.read_some(asio::buffer(chunk), error);
-    if (error == asio::error::would_block) return go_on();
+    if (error == asio::error::would_block) return resume_stream();
     if (error || is_closing_) return abort();
     try {
-      if (!protocol_) protocol_ = speak(chunk.front(), *this, site_);
+      if (!protocol_) protocol_ = detect_protocol(chunk.front(), *this, context_);
       protocol_->receive({chunk.data(), size});
     } catch (const std::exception& violation) {
-      site_.cluster.note_violation(site_.server, violation.what());
+      context_.cluster.record_violation(context_.server, violation.what());
       return abort();
     }
-    go_on();
+    resume_stream();
   }
 
   tcp::socket socket_;
-  Site site_;
+  ServerContext context_;
   std::unique_ptr<Protocol> protocol_;
   std::string queued_, writing_;
   bool is_waiting_ = false, is_dropped_ = false, is_closing_ = false;
@@ -204,8 +205,9 @@ void Sockets::accept(const std::string& server, const Acceptor& acceptor) {
     ++accepted_;
     connections_[server].remove_if([](const auto& connection) { return !connection->is_open(); });
     connections_[server]
-        .emplace_back(std::make_shared<Connection>(std::move(socket), Site{cluster_, server}))
-        ->go_on();
+        .emplace_back(
+            std::make_shared<Connection>(std::move(socket), ServerContext{cluster_, server}))
+        ->resume_stream();
     accept(server, acceptor);
   });
 }
@@ -249,7 +251,7 @@ void Sockets::follow_state(const std::string& server) {
     else if (connection->is_dropped() && state == State::healthy)
       connection->abort();
     else
-      connection->go_on();
+      connection->resume_stream();
   }
 }
 

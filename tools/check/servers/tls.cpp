@@ -54,8 +54,8 @@ auto make_context() {
 
 class Tls final : public Protocol, Link {
  public:
-  Tls(Link& link, Site site, SSL_CTX* context)
-      : link_(link), site_(std::move(site)), ssl_(owned(SSL_new(context), SSL_free)) {
+  Tls(Link& link, ServerContext server, SSL_CTX* context)
+      : link_(link), server_(std::move(server)), ssl_(owned(SSL_new(context), SSL_free)) {
     SSL_set_bio(ssl_.get(), BIO_new(BIO_s_mem()), BIO_new(BIO_s_mem()));
     SSL_set_accept_state(ssl_.get());
   }
@@ -70,7 +70,7 @@ class Tls final : public Protocol, Link {
       plain.append(chunk.data(), static_cast<std::size_t>(size));
     const bool has_ended = SSL_get_error(ssl_.get(), size) != SSL_ERROR_WANT_READ;
     flush();
-    if (!plain.empty() && !inner_) inner_ = speak(plain.front(), *this, site_);
+    if (!plain.empty() && !inner_) inner_ = detect_protocol(plain.front(), *this, server_);
     if (!plain.empty()) inner_->receive(plain);
     if (has_ended) close();
   }
@@ -92,16 +92,16 @@ class Tls final : public Protocol, Link {
   }
 
   Link& link_;
-  Site site_;
+  ServerContext server_;
   std::unique_ptr<SSL, void (*)(SSL*)> ssl_;
   std::unique_ptr<Protocol> inner_;
 };
 
 }  // namespace
 
-std::unique_ptr<Protocol> speak_tls(Link& link, const Site& site) {
+std::unique_ptr<Protocol> make_tls(Link& link, const ServerContext& server) {
   static const auto context = make_context();
-  return std::make_unique<Tls>(link, site, context.get());
+  return std::make_unique<Tls>(link, server, context.get());
 }
 
 }  // namespace sidestep::check

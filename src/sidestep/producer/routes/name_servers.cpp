@@ -39,7 +39,7 @@ struct NameServers::Query {
   std::optional<protocol::Command> invalid_response;  ///< the last invalid response
 
   void add_error(const std::string& what) {
-    errors += (errors.empty() ? "" : "; ") + producer::text(server) + ": " + in_brief(what);
+    errors += (errors.empty() ? "" : "; ") + producer::text(server) + ": " + printable_line(what);
   }
   /// Asks the same server again, over a new connection. This happens at most once per query.
   void reconnect_once() {

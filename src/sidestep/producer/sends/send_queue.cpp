@@ -35,8 +35,8 @@ std::size_t record_bytes(std::size_t sends) {
 /// Calls the callback. A failed send gives its messages back [PR-68].
 void deliver(PendingSend& send) {
   if (std::optional<SendError>& error = send.result.error) {
-    error->part = in_brief(error->part);
-    error->text = in_brief(error->text, kMaxErrorText);
+    error->part = printable_line(error->part);
+    error->text = printable_line(error->text, kMaxErrorText);
     // The body is copied, because a socket may still be writing it.
     if (!send.as_batch && send.message.body.empty()) send.message.body = send.request.body;
     if (!send.as_batch && send.message.id.empty()) send.message.id = send.result.message_id;

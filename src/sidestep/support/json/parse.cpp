@@ -47,8 +47,7 @@ class PathTracker {
   bool on_key(json::string_view part, std::size_t, error_code& error) {
     Level& level = levels_.back();
     level.key = std::exchange(key_, "") + std::string(view(part));
-    if (duplicates_ == DuplicateKeys::last_counts || level.keys.insert(level.key).second)
-      return true;
+    if (duplicates_ == DuplicateKeys::last_wins || level.keys.insert(level.key).second) return true;
     found_duplicate_ = true;
     error = json::error::syntax;
     return false;
@@ -103,7 +102,7 @@ std::string describe_syntax_error(std::string_view text, const error_code& error
 json::value parse_json(std::string_view text, DuplicateKeys duplicates) {
   error_code error;
   json::value document = json::parse(json::string_view(text.data(), text.size()), error);
-  if (!error && duplicates == DuplicateKeys::last_counts) return document;
+  if (!error && duplicates == DuplicateKeys::last_wins) return document;
 
   // The parsed value shows neither places nor duplicate keys: a second pass looks for them.
   json::basic_parser<PathTracker> parser(json::parse_options{}, duplicates);

@@ -1,5 +1,4 @@
-// Parses JSON documents and names the place of an error. Shared by src/sidestep/protocol and
-// tools/conform.
+// Parses JSON documents, and reports the position of an error.
 #pragma once
 
 #include <boost/json/value.hpp>
@@ -24,15 +23,15 @@ struct JsonError : std::exception {
   std::string text;      ///< what is wrong
 };
 
-/// A document that violates the form. what() begins with the path of the faulty part:
-/// `events[3].what`.
-struct FormError : std::runtime_error {
+/// An invalid document or option, or a file that cannot be read or written. what() begins with the
+/// offending part, such as `events[3].what` or the path of the file.
+struct InvalidInput : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
 enum class DuplicateKeys : std::uint8_t {
   refused,
-  last_counts,
+  last_wins,
 };
 
 /// A text of Boost.JSON. Its string_view has no conversion to std::string_view in older releases of

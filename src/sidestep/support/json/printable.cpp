@@ -68,7 +68,7 @@ std::string printable(std::string_view text) {
   return out;
 }
 
-std::string in_brief(std::string_view text, std::size_t max_bytes) {
+std::string printable_line(std::string_view text, std::size_t max_bytes) {
   std::string line;
   while (!text.empty()) {
     // most characters need no escape

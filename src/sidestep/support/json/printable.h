@@ -16,6 +16,6 @@ std::string printable(std::string_view text);
 
 /// The same on one line of at most `max_bytes` bytes: a line feed becomes \x0a. Appends … if the
 /// text was cut.
-std::string in_brief(std::string_view text, std::size_t max_bytes = 1000);
+std::string printable_line(std::string_view text, std::size_t max_bytes = 1000);
 
 }  // namespace sidestep

@@ -7,7 +7,7 @@
 
 namespace sidestep::support {
 
-/// Throws FormError for a text that is not JSON, and for a duplicate key.
+/// Throws InvalidInput for a text that is not JSON, and for a duplicate key.
 boost::json::value parse_document(std::string_view text);
 
 }  // namespace sidestep::support

@@ -1,19 +1,10 @@
 // The members of route data in JSON: in a name server's response (docs/wire-format.md).
 #pragma once
 
-#include "../../route_data.h"
-#include "form.h"
+#include "route_data.h"
+#include "support/json/codec.h"
 
 namespace sidestep {
-
-template <>
-inline constexpr bool kNullIsAbsent<RouteData> = true;
-template <>
-inline constexpr bool kNullIsAbsent<QueueData> = true;
-template <>
-inline constexpr bool kNullIsAbsent<BrokerData> = true;
-template <>
-inline constexpr bool kNullIsAbsent<QueueMapping> = true;
 
 template <>
 struct Members<QueueData> {

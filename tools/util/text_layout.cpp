@@ -1,5 +1,6 @@
-#include "support/text.h"
+#include "util/text_layout.h"
 
+#include <algorithm>
 #include <sstream>
 #include <utility>
 

@@ -1,6 +1,5 @@
-// The JSON form of each type. A struct lists its members once, in Members<T>; the reader, the
-// writer and the test of the schema use that list. Shared by src/sidestep/protocol and
-// tools/conform.
+// Converts between JSON and C++ types. A struct lists its members once, in Members<T>, for both the
+// reader and the writer.
 #pragma once
 
 #include <boost/json/array.hpp>
@@ -26,7 +25,7 @@ namespace sidestep {
 namespace json = boost::json;
 
 /// An invalid value in a document. what() is "path: text", both shortened and printable.
-struct ValueError : FormError {
+struct ValueError : InvalidInput {
   enum class Kind : std::uint8_t { missing, wrong_type, out_of_range, illegal };
   ValueError(Kind error_kind, const std::string& error_path, std::string error_text);
 
@@ -46,24 +45,24 @@ struct ReadOptions {
   /// For documents from servers and other clients: ignores unknown members, reads null as absent,
   /// and allows leading zeros in integer keys.
   bool lenient = false;
-  /// The most bytes of a member that is listed with v.optional_name, and of a map's key if that is
-  /// a string.
+  /// The maximum size in bytes of a member that is listed with v.optional_name, and of a map's key
+  /// if that is a string.
   std::size_t name_limit = std::numeric_limits<std::size_t>::max();
 };
 
 /// The members of one object. After reading, call done() to refuse the members that were not read.
 class Fields {
  public:
-  /// Throws FormError if `value` is not an object.
+  /// Throws InvalidInput if `value` is not an object.
   Fields(const json::value& value, std::string path, ReadOptions options = {});
   /// nullptr: absent.
   const json::value* find(std::string_view name);
-  /// Throws FormError if absent.
+  /// Throws InvalidInput if absent.
   const json::value& require(std::string_view name);
   std::string path_of(std::string_view name) const;
   const std::string& path() const { return path_; }
   const ReadOptions& options() const { return options_; }
-  /// Throws FormError for a member that was not read, unless the options are lenient.
+  /// Throws InvalidInput for a member that was not read, unless the options are lenient.
   void done() const;
 
  private:
@@ -75,64 +74,63 @@ class Fields {
 
 /// Specialisations have `template <class V> static void list(V& v)`. It calls one function of `v`
 /// for each member, in the order of the protocol. v.optional does not write a default value;
-/// v.always_written is optional only when reading; v.nullable is required but may be null;
 /// v.optional_name is v.optional for a string that ReadOptions::name_limit applies to.
 template <class T>
 struct Members;
 
 template <class T>
-concept Listed = requires { sizeof(Members<T>); };
+concept HasMembers = requires { sizeof(Members<T>); };
 
-/// Form<T>::read(value, path) and Form<T>::write(t). The read() of a container or of a listed
-/// struct also takes ReadOptions.
+/// JsonCodec<T>::read(value, path) and JsonCodec<T>::write(t). The read() of a container or of a
+/// listed struct also takes ReadOptions.
 template <class T>
-struct Form;
+struct JsonCodec;
 
-/// Calls Form<T>::read(), with the options if it takes them.
+/// Calls JsonCodec<T>::read(), with the options if it takes them.
 template <class T>
 T read_value(const json::value& value, const std::string& path, const ReadOptions& options) {
-  if constexpr (requires { Form<T>::read(value, path, options); })
-    return Form<T>::read(value, path, options);
+  if constexpr (requires { JsonCodec<T>::read(value, path, options); })
+    return JsonCodec<T>::read(value, path, options);
   else
-    return Form<T>::read(value, path);
+    return JsonCodec<T>::read(value, path);
 }
 
 template <>
-struct Form<bool> {
+struct JsonCodec<bool> {
   static bool read(const json::value& value, const std::string& path);
   static json::value write(bool value) { return value; }
 };
 template <>
-struct Form<std::int64_t> {
+struct JsonCodec<std::int64_t> {
   static std::int64_t read(const json::value& value, const std::string& path);
   static json::value write(std::int64_t value) { return value; }
 };
 template <>
-struct Form<std::int32_t> {
+struct JsonCodec<std::int32_t> {
   static std::int32_t read(const json::value& value, const std::string& path);
   static json::value write(std::int32_t value) { return value; }
 };
 template <>
-struct Form<std::string> {
+struct JsonCodec<std::string> {
   static std::string read(const json::value& value, const std::string& path);
   static json::value write(const std::string& value) { return json::value(value); }
 };
 
 /// For a null in a list or a map. Members that may be absent use v.optional.
 template <class T>
-struct Form<std::optional<T>> {
+struct JsonCodec<std::optional<T>> {
   static std::optional<T> read(const json::value& value, const std::string& path,
                                const ReadOptions& options = {}) {
     if (value.is_null()) return std::nullopt;
     return read_value<T>(value, path, options);
   }
   static json::value write(const std::optional<T>& value) {
-    return value ? Form<T>::write(*value) : json::value(nullptr);
+    return value ? JsonCodec<T>::write(*value) : json::value(nullptr);
   }
 };
 
 template <class T>
-struct Form<std::vector<T>> {
+struct JsonCodec<std::vector<T>> {
   static std::vector<T> read(const json::value& value, const std::string& path,
                              const ReadOptions& options = {}) {
     if (!value.is_array()) reject(path, "must be an array", ValueError::Kind::wrong_type);
@@ -143,7 +141,7 @@ struct Form<std::vector<T>> {
   }
   static json::value write(const std::vector<T>& all) {
     json::array array;
-    for (const T& one : all) array.push_back(Form<T>::write(one));
+    for (const T& one : all) array.push_back(JsonCodec<T>::write(one));
     return array;
   }
 };
@@ -154,7 +152,7 @@ K read_key(std::string_view name, const std::string& path, const ReadOptions& op
 
 /// An object whose member names are strings or decimal integers.
 template <class K, class T>
-struct Form<std::map<K, T>> {
+struct JsonCodec<std::map<K, T>> {
   static std::map<K, T> read(const json::value& value, const std::string& path,
                              const ReadOptions& options = {}) {
     if (!value.is_object()) reject(path, "must be an object", ValueError::Kind::wrong_type);
@@ -172,9 +170,9 @@ struct Form<std::map<K, T>> {
     json::object object;
     for (const auto& [name, one] : all) {
       if constexpr (std::is_integral_v<K>)
-        object[std::to_string(name)] = Form<T>::write(one);
+        object[std::to_string(name)] = JsonCodec<T>::write(one);
       else
-        object[name] = Form<T>::write(one);
+        object[name] = JsonCodec<T>::write(one);
     }
     return object;
   }
@@ -186,11 +184,6 @@ struct IsOptional : std::false_type {};
 template <class T>
 struct IsOptional<std::optional<T>> : std::true_type {};
 }  // namespace detail
-
-/// Whether null counts as absent in the optional members of T. Otherwise null is an error, unless
-/// the options are lenient.
-template <class T>
-inline constexpr bool kNullIsAbsent = false;
 
 /// Reads the members of `object` from `fields`.
 template <class T>
@@ -204,23 +197,13 @@ class MemberReader {
   template <class M>
   void optional(std::string_view name, M member) {
     const json::value* value = fields_.find(name);
-    if (value == nullptr || (kNullIsAbsent<T> && value->is_null())) return;
+    if (value == nullptr) return;
     read_member(*value, name, member);
   }
   void optional_name(std::string_view name, std::optional<std::string> T::* member) {
     optional(name, member);
     if (const auto& text = object_.*member)
       check_size(*text, fields_.options().name_limit, fields_.path_of(name));
-  }
-  template <class M>
-  void nullable(std::string_view name, M member) {
-    auto& target = std::invoke(member, object_);
-    target = read_value<std::remove_cvref_t<decltype(target)>>(
-        fields_.require(name), fields_.path_of(name), fields_.options());
-  }
-  template <class M>
-  void always_written(std::string_view name, M member) {
-    optional(name, member);
   }
 
  private:
@@ -256,19 +239,11 @@ class MemberWriter {
   void optional_name(std::string_view name, std::optional<std::string> T::* member) {
     optional(name, member);
   }
-  template <class M>
-  void nullable(std::string_view name, M member) {
-    write_member(name, std::invoke(member, object_));
-  }
-  template <class M>
-  void always_written(std::string_view name, M member) {
-    write_member(name, std::invoke(member, object_));
-  }
 
  private:
   template <class V>
   void write_member(std::string_view name, const V& value) {
-    out_[json::string_view(name.data(), name.size())] = Form<V>::write(value);
+    out_[json::string_view(name.data(), name.size())] = JsonCodec<V>::write(value);
   }
   const T& object_;
   json::object& out_;
@@ -286,8 +261,8 @@ void write_members(const T& object, json::object& out) {
   Members<T>::list(writer);
 }
 
-template <Listed T>
-struct Form<T> {
+template <HasMembers T>
+struct JsonCodec<T> {
   static T read(const json::value& value, const std::string& path,
                 const ReadOptions& options = {}) {
     Fields fields(value, path, options);

@@ -1,4 +1,4 @@
-#include "support/files.h"
+#include "util/files.h"
 
 #include <algorithm>
 #include <array>
@@ -17,10 +17,9 @@ std::vector<std::string> files_in(const std::string& folder, const std::string& 
   std::error_code error;
   std::vector<std::string> files;
   for (const fs::directory_entry& entry : fs::directory_iterator(folder, error))
-    if (entry.path().extension() == extension && entry.path().filename() != kSchemaFile)
-      files.push_back(entry.path().string());
+    if (entry.path().extension() == extension) files.push_back(entry.path().string());
   if (error && error != std::errc::no_such_file_or_directory)
-    throw FormError(folder + ": cannot be read: " + error.message());
+    throw InvalidInput(folder + ": cannot be read: " + error.message());
   std::ranges::sort(files);
   return files;
 }
@@ -30,16 +29,16 @@ std::string read_file(const std::string& file) {
   std::error_code ignored;
   const auto status = fs::status(file, ignored);
   if (fs::exists(status) && !fs::is_regular_file(status))
-    throw FormError(file + ": not a regular file");
+    throw InvalidInput(file + ": not a regular file");
   std::ifstream in(file, std::ios::binary);
   std::string text;
   for (std::array<char, 65536> chunk{}; in;
        text.append(chunk.data(), static_cast<std::size_t>(in.gcount()))) {
     in.read(chunk.data(), chunk.size());
     if (text.size() > kMaxBytes)
-      throw FormError(file + ": has more than " + std::to_string(kMaxBytes >> 20U) + " MiB");
+      throw InvalidInput(file + ": has more than " + std::to_string(kMaxBytes >> 20U) + " MiB");
   }
-  if (!in.eof() || in.bad()) throw FormError(file + ": cannot be read");
+  if (!in.eof() || in.bad()) throw InvalidInput(file + ": cannot be read");
   return text;
 }
 
@@ -49,7 +48,7 @@ std::vector<TextFile> read_json_files(const std::vector<std::string>& paths) {
     std::error_code error;
     const std::vector<std::string> names =
         fs::is_directory(path, error) ? files_in(path, ".json") : std::vector{path};
-    if (names.empty()) throw FormError(path + ": contains no file with cases (*.json)");
+    if (names.empty()) throw InvalidInput(path + ": contains no file with cases (*.json)");
     for (const std::string& name : names) files.push_back({name, read_file(name)});
   }
   return files;
@@ -58,7 +57,7 @@ std::vector<TextFile> read_json_files(const std::vector<std::string>& paths) {
 void write_file(const std::string& file, const std::string& text) {
   std::ofstream out(file, std::ios::binary);
   out << text;
-  if (!out.flush()) throw FormError(file + ": cannot be written");
+  if (!out.flush()) throw InvalidInput(file + ": cannot be written");
 }
 
 void save_file(const std::string& file, const std::string& text) {
@@ -71,7 +70,8 @@ void save_file(const std::string& file, const std::string& text) {
   if (out) fs::rename(draft, file, error);
   if (out && !error) return;
   fs::remove(draft, error);
-  throw FormError(file + ": cannot be written; check the folder, and the free space on its disk");
+  throw InvalidInput(file +
+                     ": cannot be written; check the folder, and the free space on its disk");
 }
 
 std::vector<TextFile> without_empty_files(std::vector<TextFile> files) {
@@ -85,14 +85,15 @@ std::vector<TextFile> without_empty_files(std::vector<TextFile> files) {
 
 void check_writable_file(const std::string& file) {
   std::error_code error;
-  if (fs::is_directory(file, error)) throw FormError(file + ": is a folder, not a file to write");
+  if (fs::is_directory(file, error))
+    throw InvalidInput(file + ": is a folder, not a file to write");
   const bool existed = fs::exists(file, error);
   // a pipe or a device: opening it may block
   if (existed && !fs::is_regular_file(file, error)) return;
   errno = 0;
   const bool opened = std::ofstream(file, std::ios::app).is_open();
   const int reason = errno;
-  if (!opened) throw FormError(file + ": cannot be written: " + std::strerror(reason));
+  if (!opened) throw InvalidInput(file + ": cannot be written: " + std::strerror(reason));
   if (!existed) fs::remove(file, error);
 }
 
@@ -102,13 +103,13 @@ void check_writable_folder(const std::string& folder) {
   while (!fs::exists(there, error) && there.has_parent_path() && there != there.parent_path())
     there = there.parent_path();
   if (!fs::is_directory(there, error))
-    throw FormError(folder + ": cannot be written: " + there.string() + " is not a folder");
+    throw InvalidInput(folder + ": cannot be written: " + there.string() + " is not a folder");
   fs::path probe = there / ".sidestep-writable";
   while (fs::exists(probe, error)) probe += "_";
   try {
     check_writable_file(probe.string());
-  } catch (const FormError&) {
-    throw FormError(folder + ": cannot be written: no file can be created in " + there.string());
+  } catch (const InvalidInput&) {
+    throw InvalidInput(folder + ": cannot be written: no file can be created in " + there.string());
   }
 }
 

@@ -1,8 +1,8 @@
-#include "support/json_document.h"
+#include "util/json_document.h"
 
 #include <algorithm>
 
-#include "support/json/form.h"
+#include "support/json/codec.h"
 #include "support/json/parse.h"
 
 namespace sidestep::support {

@@ -4,28 +4,29 @@
 
 #include "simulator/client.h"
 #include "simulator/scenario.h"
-#include "support/files.h"
-#include "support/form.h"
+#include "util/files.h"
+#include "util/json_codecs.h"
 
 namespace sidestep {
 
 template <>
-inline constexpr auto kWords<simulator::FaultKind> = std::to_array<Word<simulator::FaultKind>>({
-    {simulator::FaultKind::pause, "pause"},
-    {simulator::FaultKind::down, "down"},
-    {simulator::FaultKind::new_master, "new_master"},
-    {simulator::FaultKind::grey, "grey"},
-    {simulator::FaultKind::mute, "mute"},
-    {simulator::FaultKind::busy, "busy"},
-    {simulator::FaultKind::error, "error"},
-    {simulator::FaultKind::slow, "slow"},
-    {simulator::FaultKind::weak, "weak"},
-    {simulator::FaultKind::read_only, "read_only"},
-    {simulator::FaultKind::queues, "queues"},
-    {simulator::FaultKind::refused_messages, "refused_messages"},
-    {simulator::FaultKind::surge, "surge"},
-    {simulator::FaultKind::client_pause, "client_pause"},
-});
+inline constexpr auto kEnumNames<simulator::FaultKind> =
+    std::to_array<EnumName<simulator::FaultKind>>({
+        {simulator::FaultKind::frozen, "frozen"},
+        {simulator::FaultKind::killed, "killed"},
+        {simulator::FaultKind::new_master, "new_master"},
+        {simulator::FaultKind::grey, "grey"},
+        {simulator::FaultKind::loses_responses, "loses_responses"},
+        {simulator::FaultKind::busy, "busy"},
+        {simulator::FaultKind::error, "error"},
+        {simulator::FaultKind::slow, "slow"},
+        {simulator::FaultKind::weak, "weak"},
+        {simulator::FaultKind::read_only, "read_only"},
+        {simulator::FaultKind::queues, "queues"},
+        {simulator::FaultKind::refused_messages, "refused_messages"},
+        {simulator::FaultKind::surge, "surge"},
+        {simulator::FaultKind::client_pause, "client_pause"},
+    });
 
 template <>
 struct Members<simulator::Fault> {
@@ -114,14 +115,14 @@ struct Members<simulator::ClientConfig> {
 
 namespace sidestep::simulator {
 
-/// Reads a file, and returns what `read` makes of its text. Throws FormError that starts
+/// Reads a file, and returns what `read` makes of its text. Throws InvalidInput that starts
 /// with the file's name.
 auto read_from(const std::string& file, auto read) {
   const std::string text = support::read_file(file);
   try {
     return read(std::string_view(text));
-  } catch (const FormError& error) {
-    throw FormError(file + ": " + error.what());
+  } catch (const InvalidInput& error) {
+    throw InvalidInput(file + ": " + error.what());
   }
 }
 

@@ -1,5 +1,4 @@
-// Shortens a failing list of events. Shared by the cases of the rule and the random cases of
-// tools/check.
+// Shrinks a failing list of events by delta debugging.
 #pragma once
 
 #include <algorithm>
@@ -9,35 +8,35 @@
 
 namespace sidestep::support {
 
-/// Each list that lacks one part of `size` elements. Starts at the end, to delete the events after
-/// the fault first.
+/// Every list that results from removing one chunk of `size` elements. Later chunks come first,
+/// because the events after a failure are irrelevant.
 template <class T>
 std::vector<std::vector<T>> without_each_chunk(const std::vector<T>& all, std::size_t size) {
-  std::vector<std::vector<T>> rests;
+  std::vector<std::vector<T>> candidates;
   for (std::size_t end = all.size(); end > 0; end = end > size ? end - size : 0) {
     std::vector<T> rest = all;
     const std::size_t begin = end > size ? end - size : 0;
     rest.erase(rest.begin() + static_cast<std::ptrdiff_t>(begin),
                rest.begin() + static_cast<std::ptrdiff_t>(end));
-    rests.push_back(std::move(rest));
+    candidates.push_back(std::move(rest));
   }
-  return rests;
+  return candidates;
 }
 
-/// Deletes parts of `all` while the rest still fails, large parts first. `still_fails` returns a
-/// vector<bool> for a list of rests; missing responses count as false. Returns whether anything was
-/// deleted.
+/// Removes chunks of `all`, largest first, as long as it still fails. `still_fails` maps a list of
+/// candidates to a vector<bool>, in which missing entries count as false. Returns whether anything
+/// was removed.
 template <class T, class StillFails>
-bool delete_parts(std::vector<T>& all, StillFails still_fails,
-                  std::chrono::steady_clock::time_point deadline) {
+bool shrink_list(std::vector<T>& all, StillFails still_fails,
+                 std::chrono::steady_clock::time_point deadline) {
   bool any = false;
   for (std::size_t size = std::max<std::size_t>(all.size() / 2, 1); size > 0; size /= 2) {
     while (!all.empty() && std::chrono::steady_clock::now() < deadline) {
-      std::vector<std::vector<T>> rests = without_each_chunk(all, size);
-      const std::vector<bool> fails = still_fails(rests);
+      std::vector<std::vector<T>> candidates = without_each_chunk(all, size);
+      const std::vector<bool> fails = still_fails(candidates);
       const auto found = std::ranges::find(fails, true);
       if (found == fails.end()) break;
-      all = std::move(rests[static_cast<std::size_t>(found - fails.begin())]);
+      all = std::move(candidates[static_cast<std::size_t>(found - fails.begin())]);
       any = true;
     }
   }

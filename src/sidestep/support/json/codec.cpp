@@ -1,4 +1,4 @@
-#include "support/json/form.h"
+#include "support/json/codec.h"
 
 #include <charconv>
 #include <cmath>
@@ -16,7 +16,8 @@ constexpr std::size_t kShownBytes = 300;
 }  // namespace
 
 ValueError::ValueError(Kind error_kind, const std::string& error_path, std::string error_text)
-    : FormError(in_brief(error_path, kShownBytes) + ": " + in_brief(error_text, kShownBytes)),
+    : InvalidInput(printable_line(error_path, kShownBytes) + ": " +
+                   printable_line(error_text, kShownBytes)),
       kind(error_kind),
       path(error_path),
       text(std::move(error_text)) {}
@@ -61,12 +62,12 @@ void Fields::done() const {
     if (!known_.contains(view(member.key()))) reject(path_of(view(member.key())), "unknown member");
 }
 
-bool Form<bool>::read(const json::value& value, const std::string& path) {
+bool JsonCodec<bool>::read(const json::value& value, const std::string& path) {
   if (!value.is_bool()) reject(path, "must be true or false", Kind::wrong_type);
   return value.get_bool();
 }
 
-std::int64_t Form<std::int64_t>::read(const json::value& value, const std::string& path) {
+std::int64_t JsonCodec<std::int64_t>::read(const json::value& value, const std::string& path) {
   // the parser turns longer integers into doubles
   const bool beyond = value.is_double() && std::abs(value.get_double()) >= 0x1p63;
   if (value.is_uint64() || beyond) reject(path, "is out of the range of int64", Kind::out_of_range);
@@ -76,15 +77,15 @@ std::int64_t Form<std::int64_t>::read(const json::value& value, const std::strin
   return value.get_int64();
 }
 
-std::int32_t Form<std::int32_t>::read(const json::value& value, const std::string& path) {
-  const std::int64_t wide = Form<std::int64_t>::read(value, path);
+std::int32_t JsonCodec<std::int32_t>::read(const json::value& value, const std::string& path) {
+  const std::int64_t wide = JsonCodec<std::int64_t>::read(value, path);
   if (wide < std::numeric_limits<std::int32_t>::min() ||
       wide > std::numeric_limits<std::int32_t>::max())
     reject(path, "is out of the range of int32", Kind::out_of_range);
   return static_cast<std::int32_t>(wide);
 }
 
-std::string Form<std::string>::read(const json::value& value, const std::string& path) {
+std::string JsonCodec<std::string>::read(const json::value& value, const std::string& path) {
   if (!value.is_string()) reject(path, "must be a string", Kind::wrong_type);
   return std::string(view(value.get_string()));
 }
@@ -100,7 +101,7 @@ K read_key(std::string_view name, const std::string& path, const ReadOptions& op
              Kind::wrong_type);
     return key;
   } else {
-    check_size(name, options.name_limit, path + "." + in_brief(name, 40));
+    check_size(name, options.name_limit, path + "." + printable_line(name, 40));
     return K(name);
   }
 }

@@ -1,4 +1,4 @@
-// Reads and writes text files. Each function throws FormError that starts with the path.
+// Reads and writes text files. Each function throws InvalidInput that starts with the path.
 #pragma once
 
 #include <string>
@@ -12,12 +12,9 @@ struct TextFile {
   std::string name, text;
 };
 
-/// The name of the JSON Schema in a folder of cases.
-inline constexpr const char* kSchemaFile = "schema.json";
-
 /// The text of a regular file of at most 1 GiB.
 std::string read_file(const std::string& file);
-/// The files of a folder with this extension, such as ".json", except the schema, sorted. A folder
+/// The files of a folder with this extension, such as ".json", sorted. A folder
 /// that does not exist has none.
 std::vector<std::string> files_in(const std::string& folder, const std::string& extension);
 /// Each path is a file, or a folder with at least one JSON file.

@@ -1,4 +1,4 @@
-#include "check/vary.h"
+#include "check/workload.h"
 
 #include <algorithm>
 
@@ -53,7 +53,7 @@ bool share_with_second_topic(std::vector<Step>& steps) {
 
 }  // namespace
 
-Case with_varied_work(Case c) {
+Case with_varied_workload(Case c) {
   support::SeededRandom random = random_for(c);
   const bool has_burst = random.percent(35), has_idle_topic = random.percent(50);
   const bool has_second_topic = random.percent(50), has_host_names = random.percent(15);

@@ -1,0 +1,27 @@
+// Lays out paragraphs and tables for a terminal, and extracts parts of a text.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+namespace sidestep::support {
+
+inline constexpr std::size_t kTerminalColumns = 80;
+
+/// Wraps a paragraph at kTerminalColumns. The first line begins with `prefix`, and the others are
+/// indented by its width.
+std::string wrapped(const std::string& text, const std::string& prefix = "");
+
+/// The last `n` lines of a text.
+std::string last_lines(const std::string& text, int n);
+
+/// The paragraph of a requirement in pages of spec/, from the word after its id. Empty: the pages
+/// have no such requirement.
+std::string requirement_in(const std::string& pages, const std::string& id);
+
+/// Aligns rows of cells in columns. The first row is the header. The first `left` columns are
+/// left-aligned, the others right-aligned.
+std::string table(const std::vector<std::vector<std::string>>& rows, std::size_t left);
+
+}  // namespace sidestep::support
