@@ -19,9 +19,17 @@ target_compile_definitions(core_tests PRIVATE SPEC_PAGES="${PROJECT_SOURCE_DIR}/
 target_link_libraries(core_tests PRIVATE sidestep::core GTest::gtest_main sidestep_warnings)
 gtest_discover_tests(core_tests)
 
-add_executable(core_threads_test send_contract_test.cpp threads_test.cpp)
+add_executable(core_threads_test threads_test.cpp)
 target_link_libraries(core_threads_test PRIVATE sidestep::core GTest::gtest_main sidestep_warnings)
 gtest_discover_tests(core_threads_test)
+
+# `./dev test --tsan` builds only the second program. Otherwise only the first one may use `strict`,
+# because gcov marks an exception branch as such only in a program that reaches its line.
+if(SIDESTEP_SANITIZE STREQUAL thread)
+  target_sources(core_threads_test PRIVATE send_contract_test.cpp)
+else()
+  target_sources(core_tests PRIVATE send_contract_test.cpp)
+endif()
 
 if(NOT CMAKE_CXX_FLAGS_DEBUG MATCHES --coverage)  # a process that aborts writes no coverage data
   add_executable(core_portability_test portability_test.cpp)

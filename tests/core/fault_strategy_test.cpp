@@ -33,7 +33,7 @@ TYPED_TEST(BothRules, TheSwitchIsOffByDefault) {
   MQFaultStrategy<TypeParam> strategy;
   EXPECT_FALSE(strategy.is_send_latency_fault_enable());
   strategy.update_fault_item("a", 600ms, true, kStart);
-  EXPECT_EQ(strategy.latency_fault_tolerance().fault_item("a"), std::nullopt);
+  EXPECT_EQ(std::as_const(strategy).latency_fault_tolerance().fault_item("a"), std::nullopt);
 }
 
 TEST(FaultStrategy, ShowsTheTablesOfItsRule) {

@@ -218,12 +218,13 @@ TYPED_TEST(SendContract, RefusesATimeoutThatItCannotRepresent) {
   EXPECT_REFUSED(this->make_send({.timeout = 18446744074s}), "timeout");
 }
 
-TYPED_TEST(SendContract, OutcomesCanBePrinted) {
+TYPED_TEST(SendContract, QueuesAndOutcomesCanBePrinted) {
   auto send = this->make_send();
   send.start(kStart);
   std::ostringstream out;
-  out << response << " " << send.report(1, response, 0, kStart).end.value().outcome;
-  EXPECT_EQ(out.str(), "response stored");
+  out << MessageQueue{"a", 1} << " " << response << " "
+      << send.report(1, response, 0, kStart).end.value().outcome;
+  EXPECT_EQ(out.str(), "a/1 response stored");
 }
 
 }  // namespace

@@ -5,6 +5,16 @@ namespace sidestep::strict {
 namespace {
 
 using StrictSend = Fixture;
+
+// [SL-1] strict::Send filters such events itself [ST-50], so this test calls the loop.
+TEST(StrictLoop, IgnoresTheOutcomeOfAnAttemptThatIsNotOpen) {
+  core::SendState state;
+  core::AttemptState attempts[1];
+  core::FaultTable table;
+  core::StrictSend send{state, attempts, table, 0};
+  EXPECT_EQ(send.step(core::send_begin({})).kind, core::SendActionKind::route_query);
+  EXPECT_EQ(send.step(core::send_observed(response, 0, 1)).kind, core::SendActionKind::ignore);
+}
 const MessageQueue kB0{"b", 0};
 
 // [ST-17] [ST-18]
