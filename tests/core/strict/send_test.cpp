@@ -52,6 +52,15 @@ TEST_F(StrictSend, AFailedOrLateQueryIsNoUnknownTopic) {
   EXPECT_EQ(found(brokers(1)), "timeout");
 }
 
+// [SL-1] The public class filters such reports, so this test calls the core.
+TEST(StrictCore, IgnoresAReportAboutNoOpenAttempt) {
+  core::SendState state;
+  state.phase = core::SendPhase::sending;
+  core::FaultTable table;
+  core::StrictSend send{state, nullptr, table, 0};
+  EXPECT_EQ(send.step(core::send_observed(response, 0, 1)).kind, core::SendActionKind::ignore);
+}
+
 // [ST-19]
 TEST_F(StrictSend, MakesOneAttemptMoreThanItHasRetries) {
   reset(brokers(3, 8));
