@@ -3,7 +3,7 @@
 //
 // SOURCE is the folder src/sidestep. The members of a mutant are:
 // - `file`, `old`, `new`: in this file of src/sidestep/core/strict, the expression `new` replaces
-// `old`
+//   `old`
 // - `followed_by`: the text after `old`, if the file has `old` more than once
 // - `property`: the property that the mutant breaks
 // - `refuted`: Coq shows that the theorem of this property is false for the mutant

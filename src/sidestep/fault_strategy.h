@@ -32,7 +32,8 @@ struct Classic {
   using PureSend = core::classic::Send;
   using Item = core::classic::FaultItem;
 };
-/// The rule of the Java clients 5.2.0 to 5.5.1, with the send loop of 5.5.1 and no detector.
+/// The rule of the Java clients 5.2.0 to 5.5.1, with the send loop of 5.5.1 but without Java's
+/// background thread that probes brokers.
 struct Modern {
   using Pure = core::modern::MQFaultStrategy;
   using PureSend = core::modern::Send;
@@ -129,7 +130,7 @@ class LatencyFaultTolerance {
   friend class MQFaultStrategy<Rule>;
   explicit LatencyFaultTolerance(detail::SharedState<Rule>& state) : state_(state) {}
 
-  /// `pure` is the fault table, whose `isolation` is a duration, or the strategy, with a flag.
+  /// `pure` is the core's fault table (`isolation` is a duration) or its strategy (a bool).
   void update(auto& pure, std::string_view broker_name, SaturatedDuration current_latency,
               auto isolation, [[maybe_unused]] bool reachable, Time now) {
     detail::require(!broker_name.empty(), "broker_name", "is empty; give the broker's name");
@@ -420,7 +421,7 @@ class MQFaultStrategy {
 template <class Rule>
 class Send {
  public:
-  /// The send steps the counter of `thread`, which may run several sends at once [IX-10].
+  /// The send advances the counter of `thread`, which may run several sends at once [IX-10].
   Send(MQFaultStrategy<Rule>& strategy, TopicPublishInfo<Rule>& topic,
        const SendOptions& options = {}, const ThreadKey& thread = ThreadKey::current())
       : topic_(topic.topic_), options_(options), thread_(thread) {
@@ -442,7 +443,8 @@ class Send {
   Send(Send&&) noexcept = default;
   Send& operator=(Send&&) noexcept = default;
 
-  /// Starts the send; call it once. An empty route ends it with client error 10005 [SL-18].
+  /// Starts the send; call it once. An empty route ends it with client error 10005, no route
+  /// [SL-18].
   Step start(Time now) {
     detail::check_not_moved(topic_, "send");
     detail::require(!started_, "send", "has already started; create a new Send for each message");
@@ -573,7 +575,7 @@ class Send {
   Step current_step() const { return {.deadline = detail::time_of(deadline_), .end = end_}; }
 
   std::shared_ptr<detail::TopicState<Rule>> topic_;
-  std::shared_ptr<detail::RouteVersion<Rule>> info_;  ///< [SL-19] of the first selection
+  std::shared_ptr<detail::RouteVersion<Rule>> info_;  ///< [SL-19] the first route used
   SendOptions options_;
   ThreadKey thread_;
   typename Rule::PureSend pure_;

@@ -28,7 +28,8 @@ struct BrokerData {
   bool operator==(const BrokerData&) const = default;
 };
 
-/// The entry of one broker in the queue mapping of a static topic.
+/// The entry of one broker in the queue mapping of a static topic: a topic with a fixed number of
+/// logical queues, which can move between brokers.
 struct QueueMapping {
   std::optional<std::string> bname;
   std::optional<std::string> scope;

@@ -25,8 +25,8 @@
 namespace sidestep::testing {
 
 /// The code under test: one fault table, and a queue list for each topic. It must use `now`, which
-/// never decreases, instead of a real clock. A std::exception from any call violates `answers`
-/// [GU-1].
+/// never decreases, instead of a real clock. A std::exception from any call violates the guarantee
+/// `answers` [GU-1].
 class Selector {
  public:
   virtual ~Selector() = default;

@@ -48,7 +48,7 @@ inline const ThreadKey& ThreadKey::current() {
 
 namespace detail {
 
-/// One counter for each ThreadKey. Its owner locks a mutex.
+/// One counter for each ThreadKey. Not thread-safe: the owner must hold its mutex.
 class ThreadCounters {
  public:
   ThreadCounters() = default;
@@ -74,7 +74,7 @@ class ThreadCounters {
   }
 
   std::map<std::weak_ptr<const char>, std::int32_t, std::owner_less<>> counters_;
-  /// Spares a single thread the search. The weak_ptr above keeps the address from being reused.
+  /// Caches the latest lookup. The weak_ptr above keeps the address from being reused.
   const char* latest_key_ = nullptr;
   std::int32_t* latest_counter_ = nullptr;
 };

@@ -53,7 +53,7 @@ inline SendList all_sends(const Record& record) {
   return sends;
 }
 
-/// The violations of what no case allows, also in the warm-up.
+/// Violations of the requirements that apply to every send, including the warm-up.
 std::vector<Finding> findings_of_every_send(const Record& record);
 
 /// The violations in the burst at the start, and in the final recovery phase.

@@ -14,7 +14,7 @@ namespace sidestep::producer {
 enum class AttemptStatus : std::uint8_t {
   stored,           ///< with any store status
   written,          ///< a oneway request was handed to the socket
-  busy,             ///< code 2 or 215
+  busy,             ///< code 2 (system busy) or 215 (flow control)
   broker_error,     ///< any other error code
   connect_failed,   ///< also if the broker has no address
   connection_lost,  ///< also if the response was invalid

@@ -19,8 +19,8 @@ inline constexpr const char* kForkedMessage =
 /// destructor waits as long again; after that they are no longer called.
 inline constexpr std::chrono::milliseconds kCallbackGrace{1000};
 
-inline constexpr std::size_t kSendsPerIteration =
-    256;  ///< about as many as one read brings responses
+/// Sends dispatched per event loop iteration: about the number of responses in one socket read.
+inline constexpr std::size_t kSendsPerIteration = 256;
 
 /// Everything that still runs for the producer shares this object, which may therefore outlive the
 /// Producer.
@@ -200,8 +200,8 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
       }
     });
   }
-  /// [PR-20] The environment reads the responses of brokers between two calls. Returns the number
-  /// of sends that it has taken.
+  /// [PR-20] Dispatches up to `most` sends, and returns their number. The limit lets the event loop
+  /// read responses between two calls.
   std::size_t dispatch_queued(std::size_t most) {
     const std::vector<SharedSend> taken = queue_->take(most);
     for (const SharedSend& send : taken) {
@@ -220,7 +220,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     client_->start(std::move(addresses), std::move(tls));
   }
 
-  /// All calls of a shutdown share one. The timers of their limits own it, so that the callbacks
+  /// State shared by concurrent shutdown calls. Their timeout timers own it, so that the callbacks
   /// are destroyed with the context.
   struct Shutdown {
     std::shared_ptr<Impl> self;

@@ -60,7 +60,8 @@ struct AttemptRecord {
   std::optional<milliseconds> connected{};  ///< absent if there was no connection
   std::optional<milliseconds> sent{};  ///< when the socket took the request; absent if it never did
   milliseconds ended{};
-  /// How the attempt ended. If the send ended first: `timed_out`, or `cancelled` before the limit.
+  /// How the attempt ended. If the send ended first: `cancelled` if it succeeded or was cancelled
+  /// within the per-attempt timeout, otherwise `timed_out`.
   AttemptOutcome outcome = AttemptOutcome::timed_out;
   std::int32_t code = 0;  ///< the broker's response code
 };
@@ -78,7 +79,8 @@ struct TimeSpent {
 /// handed to the socket.
 struct SendResult {
   std::optional<SendError> error{};
-  /// After an error: an attempt reached a broker and got no valid response, or the code 1 [PR-31].
+  /// After an error: an attempt reached a broker and got no valid response, or code 1 (system
+  /// error), so a resend may create a duplicate [PR-31].
   bool may_be_stored = false;
   /// After an error: the message of the call, or those of its batch, for another send. They keep
   /// their ids, so that consumers can deduplicate [PR-68].

@@ -1,5 +1,8 @@
 // The fault table: what an attempt costs at each broker, and which brokers are isolated.
 // Spec: spec/strict/fault-table.md.
+//
+// A cost is a latency in ms, plus kPenalty after an error. A broker is isolated if it fails, or if
+// its cost exceeds the topic's threshold, which derives from the best broker (the baseline).
 #pragma once
 
 #include "../common/codes.h"
@@ -15,9 +18,9 @@ enum class AttemptResult : std::uint8_t {
   system_error,  ///< code 1
   busy,          ///< code 2
   connect_refused,
-  unreachable,  ///< connecting or writing failed in another way
-  failed,       ///< code 14, an invalid response, or a new connection was closed
-  unanswered,
+  unreachable,    ///< connecting or writing failed in another way
+  failed,         ///< code 14, an invalid response, or a new connection was closed
+  unanswered,     ///< timed out or abandoned without a response
   message_error,  ///< any other error code: probably caused by the message or its topic
   neutral         ///< says nothing about the broker
 };
@@ -27,14 +30,14 @@ struct FaultItem {
   AttemptResult last = AttemptResult::none;
   std::int32_t message_errors = 0;  ///< since the last stored message; at most 8
   Millis latest = 0;                ///< what the latest attempt cost
-  Millis cost = 0;                  ///< what counts against the broker; at most `latest`
+  Millis cost = 0;                  ///< ignores one slow response; at most `latest`
   Millis attempted_at = kNever;     ///< the start of the latest attempt
-  std::int64_t selections = 0;      ///< how many selections the producer had counted then
+  std::int64_t selections = 0;      ///< the producer's selection count at `attempted_at`
   Millis silent_since = kNever;     ///< the start of the first attempt after the latest result
   Millis busy_at = kNever;          ///< the latest response "system busy"
 };
 
-/// An isolation lasts for a time, and for a number of selections [ST-10].
+/// The current time and selection count. An isolation must expire by both measures [ST-10].
 struct Now {
   Millis time = 0;
   std::int64_t selections = 0;
@@ -42,15 +45,16 @@ struct Now {
 
 inline constexpr Millis kMaxCost = 1000000;  ///< [ST-1] keeps the products below from overflowing
 inline constexpr Millis kPenalty = 500;      ///< [ST-4] what an error costs in addition to its time
-/// [ST-4] Bad messages seldom come to one broker so often in a row.
+/// [ST-4] After this many consecutive message errors, the broker is considered the cause.
 inline constexpr std::int32_t kMaxMessageErrors = 8;
 inline constexpr Millis kBusyMemory = 10000;       ///< [ST-7] how long "system busy" is remembered
 inline constexpr Millis kMaxIsolation = 30000;     ///< [ST-9] bounds the time to notice a recovery
 inline constexpr Millis kRefusedIsolation = 2000;  ///< [ST-9] a refused connect is cheap to retry
-inline constexpr Millis kTimePerSelection = 1000;  ///< [ST-10] for producers that send rarely
-inline constexpr Millis kNoThreshold = kTimeEnd;   ///< [ST-7] no broker is a baseline
+/// [ST-10] An isolation also lasts one selection per this many ms, for producers that send rarely.
+inline constexpr Millis kTimePerSelection = 1000;
+inline constexpr Millis kNoThreshold = kTimeEnd;  ///< [ST-7] no broker is a baseline
 
-/// [ST-2] `code`: the store status or the error code.
+/// [ST-2] Classifies an outcome for the fault table. `code`: the store status or the error code.
 constexpr AttemptResult result_of(AttemptOutcome what, std::int32_t code) {
   switch (what) {
     case AttemptOutcome::response:
@@ -85,7 +89,8 @@ constexpr bool is_failing(const FaultItem& item) {
 constexpr bool is_failing_or_busy(const FaultItem& item) {
   return is_failing(item) || item.last == AttemptResult::busy;
 }
-/// [ST-7] A busy broker accepts some messages a moment later, but not all of them.
+/// [ST-7] Whether the broker was busy recently. A success does not clear this, because an
+/// overloaded broker still accepts some messages.
 constexpr bool was_busy(const FaultItem& item, Millis now) {
   return item.busy_at != kNever && now - item.busy_at < kBusyMemory;
 }
@@ -94,7 +99,7 @@ constexpr bool was_busy(const FaultItem& item, Millis now) {
 constexpr Millis silence(const FaultItem& item, Millis now) {
   return item.silent_since == kNever ? 0 : min_ms(elapsed(item.silent_since, now), kMaxCost);
 }
-/// What counts against the broker now. One slow response does not.
+/// The cost that determines the isolation. It ignores a single slow response.
 constexpr Millis current_cost(const FaultItem& item, Millis now) {
   return max_ms(item.cost, silence(item, now));
 }

@@ -82,6 +82,7 @@ class LifetimeToken {
   std::shared_ptr<bool> alive_ = std::make_shared<bool>();
 };
 
+/// A handle from Environment::after(). Destroying it cancels the timer.
 class Timer {
  public:
   virtual ~Timer() = default;

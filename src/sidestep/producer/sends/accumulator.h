@@ -8,8 +8,8 @@
 
 namespace sidestep::producer {
 
-/// Invariant: a window exists only while it has sends, and its timer is set if a waiting send lacks
-/// nothing but time to start.
+/// Invariant: a window exists only while it has sends, and its timer is set if a waiting send needs
+/// only a delay to expire, not a free slot or key.
 class Accumulator {
  public:
   Accumulator(const Dependencies& deps, DeadlineQueue& deadlines, StageListener& listener);

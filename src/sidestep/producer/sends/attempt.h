@@ -36,7 +36,7 @@ class Attempt {
   void abandon();
 
   PendingSend& send() const { return send_; }
-  /// Of its record in SendResult::attempts.
+  /// The index of its record in SendResult::attempts.
   std::size_t index() const { return index_; }
   /// How often data has arrived on its connection.
   std::uint64_t socket_reads() const { return connection_ ? connection_->reads() : 0; }
@@ -75,7 +75,7 @@ class Attempt {
   Listener& listener_;
   PendingSend& send_;
   const std::size_t index_;
-  const std::string broker_;  ///< the queue of a static topic names a mock broker instead
+  const std::string broker_;  ///< for a static topic, the queue's owner, not its placeholder name
   const std::optional<Address> address_;
   BrokerMonitor::Entry& metrics_;
   const Millis timeout_;

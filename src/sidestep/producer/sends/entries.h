@@ -71,7 +71,7 @@ class BatchEntry {
   std::size_t max_batch_members() const { return max_batch_members_; }
   /// How many copies of the message those refused batches may have stored.
   std::int32_t earlier_copies() const { return earlier_copies_; }
-  /// Whether the send is itself a Batch.
+  /// Whether the send is a Batch made by `linger`, as opposed to a message or a user's batch.
   bool is_auto_batch() const { return is_auto_batch_; }
 
  private:

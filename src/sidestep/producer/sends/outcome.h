@@ -44,8 +44,7 @@ struct FailureDetails {
 void fill_result(PendingSend& send, const core::SendSummary& finished,
                  const FailureDetails& failures, const Routes& routes);
 
-/// [PR-31] Whether the attempt has failed, although its broker may have the
-/// message.
+/// [PR-31] Whether the attempt has failed, although its broker may have the message.
 bool may_have_stored(const AttemptRecord& attempt);
 /// How many copies of the message its failed attempts may have stored, also in earlier batches.
 std::int32_t possible_copies(const PendingSend& send);

@@ -17,7 +17,7 @@ namespace property = protocol::property;
 
 constexpr std::string_view kTimerTopic = "rmq_sys_wheel_timer";
 constexpr std::size_t kMaxPropertyBytes = 32767;  ///< [PR-46] brokers store the length in two bytes
-/// with more queues, the prepared heads are dropped [PR-52]
+/// [PR-52] The cache of encoded request headers is cleared when it reaches this size.
 constexpr std::size_t kMaxCachedHeads = 8192;
 
 /// The properties that members of Message set, each with its member.

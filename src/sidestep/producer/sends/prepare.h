@@ -32,8 +32,7 @@ class Preparer {
 
   /// Prepares the send's message, or its messages as one batch [PR-22]. Moves a body that is sent
   /// as it is out of its message. `now`: the time of day in ms since 1970. Errors:
-  /// `invalid_message`, naming the part
-  /// (`properties.KEYS`, `messages[1].topic`).
+  /// `invalid_message`, naming the part (`properties.KEYS`, `messages[1].topic`).
   std::optional<SendError> prepare(PendingSend& send, Millis now);
   /// The part of an attempt's frame before the body. Errors: as protocol::encode_head().
   protocol::Result<std::string> head(const PendingSend& send, const std::string& broker,

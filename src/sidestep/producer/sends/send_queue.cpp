@@ -14,12 +14,12 @@ namespace {
 
 /// Servers choose a part of an error's text, so its bytes are limited [PR-54].
 constexpr std::size_t kMaxErrorText = 4000;
-/// [PR-20] The limit for refused sends that wait for the producer's thread, and the least size that
-/// each of them counts with.
+/// [PR-20] The limit for refused sends that wait for the producer's thread, and the minimum size
+/// charged for each.
 constexpr std::size_t kMaxRefusedBytes = 33554432, kMinRefusedBytes = 2048;
 
-/// [PR-61] The producer needs up to so many bytes for a send, besides its messages. The first sends
-/// get them for free, so that a small limit still means the size of the messages.
+/// [PR-61] The memory overhead per send, charged against max_pending_bytes. The first kFreeRecords
+/// sends are exempt, so that a small limit applies to the messages alone.
 constexpr std::size_t kRecordBytes = 4096, kFreeRecords = 16384;
 /// Waking a blocked caller for each free slot would cost more than the send.
 constexpr std::size_t kSlotsPerWake = 256;
@@ -81,7 +81,7 @@ void SendQueue::close() {
 
 // ---- From the caller to the producer's thread ----
 
-/// Sets the bytes that a send counts with, and returns the size of its messages. The send keeps its
+/// Sets the bytes charged for a send, and returns the size of its messages. The send keeps its
 /// messages for the result, so whatever the request holds in another form counts twice.
 std::size_t SendQueue::measure(PendingSend& send) {
   std::size_t bodies = 0, properties = 0;
@@ -131,7 +131,7 @@ bool SendQueue::fits(const PendingSend& send, std::size_t spare) const {
          (count + spare < max_count_ && bytes_ + record_bytes(count) + send.bytes_ <= max_bytes_);
 }
 
-/// Only the wake-up can throw, and it comes first. So a caller without memory leaves nothing behind
+/// Only the wake-up can throw, and it comes first. So std::bad_alloc leaves the queue unchanged
 /// [PR-53].
 void SendQueue::admit(SendList& from, PendingSend& send) {
   if (next_ == sends_.end()) {

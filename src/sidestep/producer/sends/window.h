@@ -1,5 +1,5 @@
-// [PR-55] Limits the requests in flight to one target. The other sends wait here, because in a
-// socket their wait would count as the broker's latency.
+// [PR-55] Limits the requests in flight to one target: a topic, or one of its brokers or queues.
+// The other sends wait here, because in a socket their wait would count as the broker's latency.
 #pragma once
 
 #include <boost/intrusive/list.hpp>
@@ -17,7 +17,7 @@ using KeySet = std::unordered_set<std::int32_t>;
 void add_keys(const PendingSend& send, KeySet& keys);
 
 /// Invariant: a send whose window() is this one either waits or holds a slot, and its bytes are
-/// counted on that side.
+/// counted in `bytes_waiting_` or `bytes_in_flight_` accordingly.
 class Window {
  public:
   struct Limits {
