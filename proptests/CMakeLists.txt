@@ -1,7 +1,7 @@
 # Property tests, and the comparisons of the public classes with their models.
 sidestep_optimize_for_tests(1)
 
-# sidestep_proptest(NAME CASES COMMAND…): a test with so many random cases for each property.
+# sidestep_proptest(NAME CASES COMMAND…): a test with CASES random cases for each property.
 function(sidestep_proptest name cases)
   add_test(NAME proptests.${name} COMMAND ${ARGN})
   # Of two values in RC_PARAMS, RapidCheck takes the last. So the caller's value counts.

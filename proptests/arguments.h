@@ -9,7 +9,7 @@
 
 namespace sidestep::proptests {
 
-/// The public classes have done something wrong.
+/// Thrown when the public classes do not behave as expected.
 struct Mismatch : std::logic_error {
   using std::logic_error::logic_error;
 };
@@ -41,7 +41,7 @@ inline void expect_error(const BadCall& call) {
   try {
     call.make();
   } catch (const FaultStrategyError& error) {
-    // The part of a route may go on with the name of a broker.
+    // For a route, part() may be followed by a broker name.
     const std::string part = error.part();
     return expect_equal(part.substr(0, part.find('[')), call.part, "the bad part of ", call.name);
   }
@@ -54,7 +54,7 @@ inline Duration bad_duration(support::Random& random) {
   return random.of({Duration(-1), longest + Duration(1), Duration::min(), Duration::max()});
 }
 
-/// It also has a valid broker, so a call that acts too early leaves a trace.
+/// It also has a valid broker, so a call that changes state before validating is detected.
 inline Route bad_route(support::Random& random) {
   Route route{{"a", 7}};
   if (random.percent(25))

@@ -1,4 +1,4 @@
-// Histories of the classic algorithm, chosen by bytes. The property tests, the fuzzer and the
+// Histories of the classic algorithm, generated from bytes. The property tests, the fuzzer and the
 // comparison with the translation to Coq all run them.
 #pragma once
 
@@ -14,7 +14,7 @@
 
 namespace sidestep::proptests {
 
-/// A bug between a test and the code, to show that the test can fail.
+/// A bug injected between a test and the code under test, to show that the test can fail.
 enum class ClassicBug : std::uint8_t {
   none,
   clock_runs_ahead,
@@ -138,7 +138,7 @@ inline Classic classic_start(FourBytes bytes) {
     state.not_available_duration.assign(java.not_available_duration,
                                         java.not_available_duration + java.levels);
   }
-  // Tables of the user's own. They may be empty, and their durations need not grow.
+  // Custom latency tables. They may be empty, and their durations need not grow.
   for (int level = 0; bytes[3] >= 192 && level < bytes[2] % 10; ++level) {
     state.latency_max.push_back(50 * level * level);
     state.not_available_duration.push_back((level + bytes[1]) % 3 * 30000);

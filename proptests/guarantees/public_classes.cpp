@@ -10,7 +10,7 @@ namespace {
 
 using std::chrono::milliseconds;
 
-/// No script steps a counter so often.
+/// An upper bound on how often a script increments a counter.
 constexpr std::int32_t kMaxSteps = 1 << 24;
 
 /// A counter whose index will not start again at 0 soon. That happens after the largest int, and in
@@ -55,7 +55,7 @@ class PublicStrategy final : public Selector {
     return queue;
   }
 
-  bool may_overflow = false;  ///< the one exception of the guarantees
+  bool may_overflow = false;  ///< the guarantees do not cover a counter overflow
 
  private:
   static constexpr bool kIsModern = std::same_as<Rule, Modern>;

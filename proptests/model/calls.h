@@ -8,7 +8,7 @@ namespace sidestep::proptests {
 
 inline constexpr std::size_t kTopics = 2, kThreads = 3;
 
-/// Routes also have other brokers, which come and go.
+/// Routes also contain other, short-lived brokers.
 inline const std::vector<std::string> kBrokers = {"d", "a", "broker with a long name", "c", "b"};
 
 /// Any fixed order of the names serves as the shuffle.
@@ -60,7 +60,7 @@ struct ModelProducer {
 
   /// A selection needs a queue, and a report needs an open send.
   bool allows(const Call& call) const;
-  /// Returns the result in words.
+  /// Returns the result as text.
   std::string apply(const Call& call);
 
   model::Strategy strategy;

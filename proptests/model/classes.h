@@ -19,7 +19,7 @@ class Classes {
     while (topics_.size() < kTopics) topics_.emplace_back(strategy_, Route{});
   }
 
-  /// Returns the result in words.
+  /// Returns the result as text.
   std::string apply(const Call& call) {
     number_ = call.number;
     TopicPublishInfo<Rule>& topic = topics_[call.topic];

@@ -1,4 +1,4 @@
-// Calls and their results in words.
+// Formats calls and their results.
 #include "proptests/model/calls.h"
 
 namespace sidestep::proptests {

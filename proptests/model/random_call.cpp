@@ -1,4 +1,4 @@
-// Generates calls. Most numbers lie at a limit: of a table, of a timeout, or of Java's int.
+// Generates calls. Most numbers are boundary values of a table, of a timeout, or of Java's int.
 #include "proptests/model/calls.h"
 
 namespace sidestep::proptests {

@@ -19,10 +19,10 @@ using namespace sidestep::proptests;
 
 constexpr std::size_t kMaxScenarios = 10000;
 constexpr std::size_t kComparedScenarios = 100;  ///< for each mutant
-/// The functions of Coq are slow on long scenarios and long lists.
+/// The functions extracted from Coq are slow on long scenarios and long lists.
 constexpr ScenarioLimits kComparedLimits{
     .events = 300, .brokers = 5, .queues = 20, .proved_caller_only = true};
-/// Coq replays the counterexamples.
+/// Coq replays the counterexamples, so they must use the caller that the proofs model.
 constexpr ScenarioLimits kSearchLimits{.proved_caller_only = true};
 
 int active_mutant = 0;  ///< the number of a mutant; 0: the original rule

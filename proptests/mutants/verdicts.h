@@ -1,4 +1,4 @@
-// The verdicts of the properties in C++, for the comparison with their wording in Coq.
+// The verdicts of the properties in C++, for the comparison with their definitions in Coq.
 #pragma once
 
 #include <iosfwd>

@@ -1,4 +1,4 @@
-// Events and actions in words.
+// Formats events and actions.
 #pragma once
 
 #include "model/strict/events.h"

@@ -83,7 +83,7 @@ struct Driver::Caller {
   }
 
   /// report() records a result and selects in one call. Property 1 is about the state in between,
-  /// so this takes the first half on a copy.
+  /// so this runs only the recording step, and then restores the state.
   void dry_run(const Send& send, const core::SendEvent& event) {
     core::SendState send_state = send.state_->state();
     std::vector<core::AttemptState> attempts(send.state_->made().begin(),

@@ -34,7 +34,8 @@ class Driver {
   Strategy& strategy() { return *strategy_; }
   /// nullptr: the slot has no open send.
   Send* send_in(std::int32_t slot);
-  /// Unlike Strategy::cursor(), this draws no cursor. The topic must have a route.
+  /// Unlike Strategy::cursor(), this does not initialize an unset cursor. The topic must have a
+  /// route.
   std::optional<std::int32_t> cursor(const std::string& topic) const;
 
  private:

@@ -31,7 +31,7 @@ BrokerFeedback feedback_of(const AttemptHistory& attempt, AttemptEnd end, Millis
               {end.code == 0 ? BrokerResult::stored : BrokerResult::not_durable,
                attempt.stalled ? 0 : wait, wait}};
     case AttemptOutcome::broker_error:
-      // the same message again says nothing
+      // a repeated error for the same message is no new evidence
       if (end.code == 1)
         return attempt.returns ? BrokerFeedback{} : result(BrokerResult::system_error);
       if (end.code == 2) return result(BrokerResult::busy);
@@ -246,7 +246,7 @@ void Observer::observe_outcome(Transition& transition, const Report& event) {
   if (!send.request.oneway) return;
   attempt->is_open = false;
   BrokerHistory& target = *attempt->target;
-  // nobody knows if it still fails
+  // After a oneway write, it is unknown whether the broker still fails.
   if (target.last.kind == BrokerResult::failed)
     target.last = target.before = {BrokerResult::unknown};
 }

@@ -19,7 +19,7 @@ using namespace events;
 
 /// The clock may have been set back.
 inline Millis elapsed_since(Millis since, Millis now) { return std::max<Millis>(now - since, 0); }
-/// Longer waits all count alike.
+/// Longer waits are capped at this value.
 inline constexpr Millis kMaxWait = 1000000;
 
 inline bool no_connection(AttemptOutcome what) {
@@ -48,12 +48,12 @@ struct BrokerResult {
 struct BrokerHistory {
   std::string name;
   BrokerResult last{}, before{};  ///< its two latest results
-  /// its error codes that are about a message or a topic, since it stored a message; at most 8
+  /// errors caused by a message or topic since the broker last stored a message; at most 8
   std::int32_t message_errors = 0;
   Millis busy_at = core::kNever;
   Millis tried_at = core::kNever;  ///< the start of its latest attempt
   std::int64_t tried_after = 0;    ///< the number of selections until then
-  /// the start of the first attempt since an attempt has ended
+  /// the start of the first attempt after the latest one that ended
   Millis unanswered_since = core::kNever;
 
   bool has_message_errors() const { return message_errors > 0; }
@@ -71,7 +71,7 @@ struct AttemptHistory {
   Millis since = 0;          ///< the start, or the latest write
   Millis time_at_start = 0;  ///< the time that the send had left
   bool is_open = true;
-  bool is_resend = false;  ///< it follows the code 1500
+  bool is_resend = false;  ///< it follows GO_AWAY (code 1500)
   bool returns = false;    ///< the send had tried this broker before
   /// an event came more than 100 ms after the timer was due, so the client itself was slow
   bool stalled = false;
@@ -113,7 +113,7 @@ struct SendHistory {
   Millis began = 0;
   Millis timer_due = 0;
   Millis latest_event = 0;
-  Millis looks_up_until = core::kNever;  ///< kNever: no route query is without a response
+  Millis looks_up_until = core::kNever;  ///< kNever: no route query is pending
   std::vector<AttemptHistory> attempts{};
   std::vector<AttemptEnd> ends{};           ///< in the order in which they came
   std::size_t ends_before_route_query = 0;  ///< how many of them came before the latest route query
@@ -156,7 +156,7 @@ struct Transition {
   bool fits = false;  ///< the send waits for this event
   bool is_begin = false, is_timer = false, is_write = false, aborts = false;
   bool brings_no_queues = false;  ///< the event ends a route query, which has found no queue
-  /// the event is the code 1500 for this attempt, which is no resend itself
+  /// the event is GO_AWAY (code 1500) for this attempt, which is not itself a resend
   std::optional<AttemptHistory> resent{};
   BrokerHistory* chosen = nullptr;  ///< where the action goes, if it is an attempt
   /// when the send needs its timer

@@ -1,5 +1,5 @@
-// The numbers here are the promise, so they are written out. If they came from the rule, a wrong
-// rule would change its own test.
+// The constants here are part of the properties, so they are literals. If they came from the rule,
+// a wrong rule would change its own test.
 #include "proptests/strict/properties.h"
 
 #include <utility>
@@ -10,7 +10,7 @@
 namespace sidestep::proptests {
 namespace {
 
-// The times between attempts that 2 and 3 promise.
+// The intervals between attempts that properties 2 and 3 guarantee.
 constexpr Millis kShortGap = 500, kLongGap = 2000, kMaxGap = 30000;
 
 Finding broken_by(std::string why) { return {Finding::broken, std::move(why)}; }
@@ -45,8 +45,7 @@ bool has_failed(const BrokerHistory& b) {
          (b.last.kind == BrokerResult::system_error && failed_before);
 }
 
-/// How late the broker keeps responding. An error, and a second status other than OK, count as 500
-/// ms.
+/// The broker's sustained latency. An error, and a second status other than OK, count as 500 ms.
 Millis lateness(const Transition& m, const BrokerHistory& b) {
   const auto twice = [&](BrokerResult::Kind kind) {
     return b.last.kind == kind && b.before.kind == kind;
@@ -64,7 +63,7 @@ bool has_gap(const Transition& m, const BrokerHistory& b, Millis time, std::int6
          m.selections - b.tried_after >= selections;
 }
 
-/// The time that a broker is known to take at least.
+/// A lower bound on the broker's latency.
 Millis least_time(const Transition& m, const BrokerHistory& b) {
   Millis least = 0;
   if (b.last.kind == BrokerResult::stored || b.last.kind == BrokerResult::abandoned)
@@ -75,7 +74,7 @@ Millis least_time(const Transition& m, const BrokerHistory& b) {
   return std::max(b.silence(m.now), has_failed(b) ? kMaxWait : least);
 }
 
-/// Twice the time of the fastest broker, and the tolerance.
+/// The limit for "about as fast": twice the fastest broker's latency plus the tolerance.
 Millis about_as_fast(const Transition& m) {
   Millis fastest = kMaxWait;
   for (const ListedBroker& listed : m.send.topic->brokers)
@@ -278,7 +277,7 @@ Millis effective_timeout(const Transition& m) {
   return std::min(attempt_timeout_of(m.send), m.send.time_left(m.now));
 }
 
-/// The hedging delay of an attempt that starts with so much time left.
+/// The hedging delay of an attempt that starts with the given time left.
 Millis hedging_delay(const SendHistory& s, bool is_first, Millis left) {
   const bool takes_all = is_first || s.request.attempt_timeout >= s.request.timeout;
   return std::min(attempt_timeout_of(s), takes_all ? left : 3 * left / 4);
@@ -312,9 +311,9 @@ bool waits_behind_backlog(const Transition& m) {
   });
 }
 
-/// Beyond its hedging delay, an open attempt is a reason for a time of `wait_limit`, in short
-/// steps. So it is while its wait is usual for this producer, and for half of the time left behind
-/// a backlog.
+/// Whether the send may keep waiting. Past its hedging delay, an open attempt justifies only short
+/// waits, until it has waited for the longest of: `wait_limit`, the producer's usual latency, and,
+/// if it is behind a backlog, half of the remaining time.
 bool has_reason_to_wait(const Transition& m, Millis wait_limit) {
   const Millis limit = m.limit.value_or(0);
   const Millis backlog_limit = waits_behind_backlog(m) ? m.send.time_left(m.now) / 2 : 0;
@@ -481,7 +480,7 @@ Finding isolated_broker_is_never_chosen(const Transition& m) {
 // [ST-9] [ST-10]
 Finding avoidance(const Transition& m) {
   if (!m.chooses() || !m.is_first()) return {};
-  // of the brokers that work; the fastest one asks for the longest gap
+  // The lowest latency of a working broker. The lower it is, the longer the required gap.
   std::optional<Millis> best;
   for (const ListedBroker& listed : m.send.topic->brokers) {
     if (const std::optional<Millis> delay = working_delay(m, *listed.history))

@@ -14,8 +14,8 @@ namespace sidestep::proptests {
 
 struct Finding {
   enum Kind : std::uint8_t {
-    /// the condition of the property is not met. For 3, 5 and 6 also: only brokers without any
-    /// fault meet it
+    /// the property's premise is not met or, for properties 3, 5 and 6, is met only by brokers
+    /// without any fault
     vacuous,
     holds,
     broken,
@@ -60,7 +60,7 @@ Finding one_accurate_result(const Transition& m);
 Finding chosen_queue_exists(const Transition& m);
 /// 4. A send fails only if it lacks time, an attempt, a route or a broker, or after a final error.
 Finding fails_for_a_reason(const Transition& m);
-/// 5. No queue gets a second first attempt while a queue that is about as fast has had none.
+/// 5. No queue is chosen for two first attempts while a queue that is about as fast has had none.
 Finding no_double_share(const Transition& m);
 /// 9. Each attempt of a send to a named queue goes to this queue.
 Finding named_queue_is_kept(const Transition& m);
@@ -69,7 +69,7 @@ Finding stored_if_one_broker_is_fast(const Transition& m);
 /// 2. A broker that has failed or is busy has a gap of 0.5 s between first attempts, given any
 /// broker that is new or stores.
 Finding failed_broker_is_skipped(const Transition& m);
-/// 4. A send does not wait on if each untried broker stores much sooner, with whatever status.
+/// 4. A send does not keep waiting if each untried broker stores much sooner, with whatever status.
 Finding any_stored_message_counts(const Transition& m);
 /// 7. A send hedges only to a broker that may be much faster, and not while all attempts take long.
 Finding no_needless_hedge(const Transition& m);

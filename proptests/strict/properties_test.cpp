@@ -42,8 +42,8 @@ void expect_no_counterexample() {
   const std::string property = testing::UnitTest::GetInstance()->current_test_info()->name();
   const Tally& tally = kTallies.at(property);
   std::cout << tally.premise_met << " of " << tally.scenarios << " scenarios meet the condition\n";
-  // Each condition is met in more than 4 % of the scenarios. With 2000 of them, chance gives less
-  // than 2 % not once in a million runs.
+  // Each condition is met in more than 4 % of the scenarios. With 2000 of them, the probability of
+  // a rate below 2 % is less than one in a million.
   EXPECT_TRUE(tally.scenarios < 2000 || 50 * tally.premise_met >= tally.scenarios)
       << "only " << tally.premise_met << " of " << tally.scenarios
       << " scenarios meet the condition; change the weights in proptests/strict/search.cpp";

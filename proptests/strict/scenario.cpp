@@ -46,7 +46,7 @@ constexpr Reply kReplies[] = {{AttemptOutcome::connect_refused},
                               {AttemptOutcome::response, 0},
                               {AttemptOutcome::written},
                               error_reply(501)};
-// Many times lie at a limit of a property.
+// Many of these durations are boundary values of a property.
 constexpr Millis kDelays[] = {0,   1,   5,   20,   25,   26,   50,   100,    101,
                               300, 500, 600, 1000, 1500, 2500, 5000, 100000, 1200000};
 constexpr Millis kFirstDelays[] = {0, 1, 5, 0, 30, 100, 300, 1500};
@@ -199,7 +199,7 @@ class Environment {
     const std::int32_t slot = during_send ? begin(Behaviour{reply_of(step.when / 4U), 1}) : 0;
     std::int32_t& queues = topic().queues[broker];
     queues = std::min(entry(kLaterQueues, step.what), limits_.queues - topic().size() + queues);
-    // or else the producer learns it from its next route query
+    // Usually deliver the new route now; otherwise the next route query finds it.
     if (step.when % 4 != 3) give(route_of_topic(topic()));
     if (during_send) wait_for(slot);
   }
@@ -269,7 +269,7 @@ class Environment {
     set_clock(end);
   }
 
-  /// A reply at the very limit is in time.
+  /// A reply exactly at the deadline is in time.
   bool deliver_next(Millis until) {
     const auto next = std::ranges::min_element(
         agenda_, {}, [&](const Due& due) { return 2 * due.at + (due.kind == Due::timer); });

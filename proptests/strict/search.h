@@ -16,7 +16,7 @@ rc::Shrinkable<Scenario> fixed_scenario(std::size_t k);
 /// The events of a scenario on the public classes.
 History history_of(const Scenario& scenario, ScenarioLimits limits = {});
 
-/// What each property says, by its name.
+/// The verdict of each property, by name.
 std::map<std::string_view, Finding> findings_in(const History& history);
 Finding finding_of(std::string_view property, const History& history);
 

@@ -10,8 +10,8 @@ namespace sidestep::testing {
 namespace {
 
 constexpr std::size_t kRandomScenarios = 50;
-constexpr std::size_t kMaxQueues =
-    10;  ///< in a topic of a random scenario, so that a line is short
+/// Per topic of a random scenario, to keep the lines short.
+constexpr std::size_t kMaxQueues = 10;
 constexpr int kStartsOfJava = 100;
 
 /// A line `select` of the table. Only the answers for the first topic count.
@@ -31,7 +31,7 @@ struct Expectation {
     return text;
   }
 
-  /// Takes the answers of this line.
+  /// Consumes this line's answers, and returns whether they meet the expectation.
   bool is_met(Answers::const_iterator& answer) const {
     std::multiset<std::string> got;
     for (std::size_t i = 0; i < turns * last_brokers.size() * topics.size(); ++i, ++answer)
@@ -125,7 +125,7 @@ class TableCase {
   std::string lines_;
 };
 
-/// A table has no large topic, and no update between the selections of a line.
+/// The table format allows neither large topics nor updates between the selections of a line.
 bool fits_table_format(const Scenario& scenario) {
   return std::ranges::all_of(scenario.steps, [](const Step& step) {
     if (const auto* rounds = std::get_if<Rounds>(&step)) return rounds->responding.empty();

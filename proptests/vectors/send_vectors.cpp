@@ -142,7 +142,7 @@ class RecordedSend {
   json::object result_;
 };
 
-/// Formats for reading, which Boost.JSON cannot: a short, flat object or array takes one line.
+/// Pretty-prints JSON, which Boost.JSON cannot do: a short, flat object or array takes one line.
 std::string pretty(const json::value& value, const std::string& indent = "") {
   constexpr std::size_t kMaxLine = 120;
   if (value.is_primitive()) return json::serialize(value);

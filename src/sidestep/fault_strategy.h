@@ -28,7 +28,7 @@ namespace sidestep {
 
 /// The rule of the Java clients 4.0.0 to 4.7.1, with the send loop of 4.2.0.
 struct Classic {
-  using Pure = core::classic::MQFaultStrategy;
+  using Pure = core::classic::MQFaultStrategy;  ///< the proved core, without locks or validation
   using PureSend = core::classic::Send;
   using Item = core::classic::FaultItem;
 };
@@ -130,8 +130,9 @@ class LatencyFaultTolerance {
   friend class MQFaultStrategy<Rule>;
   explicit LatencyFaultTolerance(detail::SharedState<Rule>& state) : state_(state) {}
 
-  /// `pure` is the core's fault table (`isolation` is a duration) or its strategy (a bool).
-  void update(auto& pure, std::string_view broker_name, SaturatedDuration current_latency,
+  /// `target` is either the core's fault table, with `isolation` as a duration, or the core's
+  /// strategy, with `isolation` as a bool.
+  void update(auto& target, std::string_view broker_name, SaturatedDuration current_latency,
               auto isolation, [[maybe_unused]] bool reachable, Time now) {
     detail::require(!broker_name.empty(), "broker_name", "is empty; give the broker's name");
     const core::Millis latency = detail::latency_millis(current_latency);
@@ -139,9 +140,9 @@ class LatencyFaultTolerance {
     const detail::Lock lock(state_.mutex);
     const core::BrokerId broker = state_.prepare_update(broker_name, time);
     if constexpr (detail::kIsClassic<Rule>)
-      pure.update_fault_item(broker, latency, isolation, time);
+      target.update_fault_item(broker, latency, isolation, time);
     else
-      pure.update_fault_item(broker, latency, isolation, reachable, time);
+      target.update_fault_item(broker, latency, isolation, reachable, time);
   }
 
   detail::SharedState<Rule>& state_;
@@ -225,7 +226,7 @@ class TopicPublishInfo {
     detail::require(&state() == strategy.state_.get(), "topic",
                     "belongs to another strategy; create it with this one");
   }
-  /// `choose` calls the pure strategy, and returns a position. `Result` is MessageQueue, or
+  /// `choose` calls the core's strategy and returns a position. `Result` is MessageQueue, or
   /// std::size_t for the position in the route.
   template <class Result>
   Result select(const ThreadKey& thread, auto choose) {
@@ -396,7 +397,7 @@ class MQFaultStrategy {
     return topic.template select<Result>(
         thread, [&] { return choose(last_broker_name, reset_index, time, thread); });
   }
-  /// Calls the pure selection. The topic must already be set.
+  /// Calls the core's selection. The topic's queue list must already be installed in the core.
   std::int32_t choose(std::string_view last_broker_name, [[maybe_unused]] bool reset_index,
                       core::Millis now, [[maybe_unused]] const ThreadKey& thread) {
     detail::SharedState<Rule>& state = *state_;
@@ -464,8 +465,8 @@ class Send {
     detail::check_not_moved(topic_, "send");
     detail::check_report(attempt, attempts(), what, code);
     const core::Millis time = detail::millis(now);
-    const bool goes_on = what == AttemptOutcome::written && !options_.oneway;
-    if (end_ || attempt != attempts() || goes_on) return current_step();
+    const bool stays_open = what == AttemptOutcome::written && !options_.oneway;
+    if (end_ || attempt != attempts() || stays_open) return current_step();
     if (options_.queue) {  // [SL-53] Java bypasses the fault strategy for a named queue
       progress().end_only_attempt(what, code);
       return finish(progress().outcome, progress().code);
@@ -528,13 +529,13 @@ class Send {
     const bool is_retry = attempts() > 0 && !progress().is_over();
     const auto call_core = [&] {
       pure_.strategy = state().pure;
-      bool goes_on = false;
+      bool has_attempt = false;
       if constexpr (detail::kIsClassic<Rule>)
-        goes_on = pure_.next_attempt(state().selection_time(now));
+        has_attempt = pure_.next_attempt(state().selection_time(now));
       else
-        goes_on = pure_.next_attempt(is_retry ? state().random() : 0, now);
+        has_attempt = pure_.next_attempt(is_retry ? state().random() : 0, now);
       state().pure = pure_.strategy;  // for its counters
-      return goes_on;
+      return has_attempt;
     };
     std::int32_t& counter = info_->counter_of(thread_);
     if (is_retry) prepare_retry(counter);
@@ -579,7 +580,7 @@ class Send {
   SendOptions options_;
   ThreadKey thread_;
   typename Rule::PureSend pure_;
-  std::int32_t counter_ = 0;        ///< after the latest selection
+  std::int32_t counter_ = 0;        ///< the thread's counter after this send's latest selection
   bool shares_counter_ = false;     ///< another call has moved the counter during this send
   std::set<core::BrokerId> tried_;  ///< the brokers of the attempts that were retried
   bool started_ = false;

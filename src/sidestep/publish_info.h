@@ -18,12 +18,12 @@ namespace sidestep {
 
 struct PublishInfo {
   QueueList list;      ///< set_queues() of each rule accepts it
-  bool order = false;  ///< [QL-1] the list comes from an order configuration
+  bool order = false;  ///< [QL-1] the list comes from RouteData::order_topic_conf
   /// [QL-15] The bad entries of that configuration, such as `orderTopicConf[1]`.
   std::vector<std::string> skipped{};
 };
 
-/// [RT-7] Why route data give no publish info.
+/// [RT-7] Why route data could not be converted to a PublishInfo.
 struct RouteError {
   enum Kind : std::uint8_t { malformed, too_many_queues };
   Kind kind = malformed;
@@ -97,7 +97,7 @@ inline RouteProblem add_ordered_queues(PublishInfo& info, std::string_view conf)
 /// [QL-6] A scope of a static topic. It has the ids 0 .. total-1.
 struct StaticScope {
   std::int32_t total = 0;
-  std::string total_part;  ///< where the route gives that total
+  std::string total_part;  ///< the path of the field that `total` came from, for errors
   std::map<std::int32_t, const QueueMapping*> owners;
 
   void add(const QueueMapping& entry, const std::string& part) {
@@ -111,7 +111,8 @@ struct StaticScope {
       if (owner == nullptr || owner->epoch <= entry.epoch) owner = &entry;
     }
   }
-  /// [QL-16] The broker that has the queue; the mock broker if no entry has it.
+  /// [QL-16] The broker that has the queue; the placeholder name (Java's "mock broker") if no entry
+  /// lists the queue.
   const std::string& owner_of(const MessageQueue& queue) const {
     const auto found = owners.find(queue.queue_id);
     return found == owners.end() ? queue.broker_name : *found->second->bname;

@@ -35,11 +35,13 @@ struct QueueMapping {
   std::optional<std::string> scope;
   std::int64_t epoch = 0;
   std::int32_t total_queues = 0;
+  /// Maps logical queue ids to the physical ones on the broker named `bname`.
   std::optional<std::map<std::int32_t, std::int32_t>> curr_id_map;
   bool operator==(const QueueMapping&) const = default;
 };
 
 struct RouteData {
+  /// The order configuration: brokers and their queue counts in a fixed order, such as `a:4;b:8`.
   std::optional<std::string> order_topic_conf;
   std::optional<std::vector<QueueData>> queue_datas;
   std::optional<std::vector<BrokerData>> broker_datas;

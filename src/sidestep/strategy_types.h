@@ -69,8 +69,8 @@ inline constexpr std::int32_t kMaxQueues = 65536;
 /// skipped. A topic has at most 65536 queues [QL-14].
 using Route = std::map<std::string, std::int32_t>;
 
-/// The long form of a Route, for topics whose queues have their own order or their own owners.
-/// No broker name may be empty.
+/// An explicit queue list, for what a Route cannot express: a custom queue order, or the logical
+/// queues of a static topic. No broker name may be empty.
 struct QueueList {
   std::vector<MessageQueue> queues{};  ///< at most 65536
   /// [QL-16] For a static topic, the broker that has each queue. Otherwise empty.
@@ -103,7 +103,7 @@ class FaultStrategyError : public std::invalid_argument {
 
 namespace detail {
 
-/// A function of its own, so that the compiler keeps the strings out of the callers.
+/// A separate function, to keep the construction of the error message out of the callers' code.
 [[noreturn]] inline void refuse(const char* part, const char* problem) {
 #if defined(__cpp_exceptions) || defined(_CPPUNWIND)
   throw FaultStrategyError(part, problem);
@@ -116,7 +116,7 @@ inline void require(bool condition, const char* part, const char* problem) {
   if (!condition) refuse(part, problem);
 }
 
-/// The limit lets a Time hold the sum of a moment and a duration. The check comes before any
+/// The limit lets a Time hold the sum of a time point and a duration. The check comes before any
 /// conversion to a finer unit, which could overflow.
 core::Millis millis(auto duration, const char* part) {
   require(duration >= duration.zero() && duration <= std::chrono::years(100), part,
@@ -163,7 +163,8 @@ inline QueueList queues_of(const Route& route) {
 
 using RandomSource = std::function<std::int32_t()>;
 
-/// Numbers from 0 to 2^31 - 1. It uses no distribution, because each standard library has its own.
+/// Numbers from 0 to 2^31 - 1. Avoids std::uniform_int_distribution, whose output differs between
+/// standard libraries.
 inline RandomSource random_source(std::optional<std::uint32_t> seed) {
   return [engine = std::mt19937(seed ? *seed : std::random_device()())]() mutable {
     return static_cast<std::int32_t>(engine() / 2);

@@ -82,8 +82,8 @@ class Checker {
   /// Throws InputError for an invalid option or an empty factory.
   explicit Checker(SelectorFactory factory, const Options& options = {});
 
-  /// Runs the scenario that these bytes encode. Any bytes are valid. Four make one step, and
-  /// only the first 1024 count.
+  /// Runs the scenario that these bytes encode. Any bytes are valid. Each step takes four bytes,
+  /// and bytes after the first 1024 are ignored.
   void check(std::span<const std::uint8_t> input) const;
   /// Runs the fixed scenarios and the corpus of our fuzzer. Both are compiled into the library.
   void replay_corpus() const;

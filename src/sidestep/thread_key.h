@@ -54,7 +54,7 @@ class ThreadCounters {
   ThreadCounters() = default;
   ThreadCounters(ThreadCounters&&) = delete;
 
-  /// The first use draws the start value.
+  /// Returns the thread's counter, initializing it from `random` on first use.
   std::int32_t& of(const ThreadKey& thread, const RandomSource& random) {
     if (thread.identity_.get() != latest_key_) look_up(thread, random);
     return *latest_counter_;

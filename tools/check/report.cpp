@@ -59,7 +59,7 @@ std::string describe_stale(const Verdict& verdict) {
   return id + " is good now; remove it from the known failures, or write: " + id + " sometimes";
 }
 
-/// What the problems do not show. Cases with the same result share a line.
+/// The results that Report::problems() omits. Cases with the same result share a line.
 std::vector<std::string> other_results(const Report& report) {
   std::vector<std::string> lines;
   std::map<std::string, std::vector<std::string>> ids;  // by result
@@ -74,7 +74,7 @@ std::vector<std::string> other_results(const Report& report) {
   return lines;
 }
 
-/// bytes; GitHub refuses a comment of more than 65,536 characters
+/// In bytes. GitHub rejects a comment of more than 65,536 characters.
 constexpr std::size_t kMaxBlock = 4000;
 
 /// A block of text between fences that are longer than any in it.
@@ -184,14 +184,14 @@ std::string Report::advice(const std::string& id) const {
 }
 
 std::string evidence_of(const Violation& violation, const Record& record) {
-  constexpr Millis kLateLines = 100;  // stderr may be read after the result
+  constexpr Millis kLogGracePeriod = 100;  // stderr may be read after the result
   const std::string figure = "=> " + violation.figure + "\n";
   if (violation.sends.empty())
     return figure + (record.failure ? log_excerpt(record, {0, record.end}) : "");
   const SendRecord& example = record.sends[violation.sends.front()];
   return figure + "=> For example, at " + in_seconds(example.began) + ": " +
          describe(record, example) + "\n" +
-         log_excerpt(record, {example.began, example.ended + kLateLines});
+         log_excerpt(record, {example.began, example.ended + kLogGracePeriod});
 }
 
 std::string report_text(const Report& report) {

@@ -25,7 +25,7 @@ struct Report {
   std::vector<const Verdict*> sorted() const;
   /// The weak and the broken cases, in the same order.
   std::vector<const Verdict*> failures() const;
-  /// The violations of the cases that are not known, by requirement, the worst first.
+  /// The violations of the cases that are not known failures, by requirement, the worst first.
   std::vector<Problem> problems() const;
   bool is_known(const Verdict& verdict) const {
     return verdict.has_failed() && known_failures.contains(verdict.definition.id);
@@ -46,8 +46,8 @@ struct Report {
   std::string advice(const std::string& id) const;
 };
 
-/// The figure of a violation, a send that shows it if there is one, and what the program logged
-/// during that send.
+/// The measurement behind a violation, a send that shows it if there is one, and what the program
+/// logged during that send.
 std::string evidence_of(const Violation& violation, const Record& record);
 
 std::string report_text(const Report& report);

@@ -1,4 +1,4 @@
-# The command line: one file a command.
+# The command line: one file per subcommand.
 add_executable(sidestep
   access_options.cpp
   check_command.cpp

@@ -20,7 +20,8 @@ struct AccessArguments {
   void apply(producer::Settings& settings) const;
 };
 
-/// Keys and passwords never are options: other users of the machine can see the command line.
+/// Keys and passwords are never passed as options: other users of the machine can see the command
+/// line.
 void add_access_options(CLI::App& command, AccessArguments& arguments);
 
 }  // namespace sidestep::cli

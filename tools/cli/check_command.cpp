@@ -58,7 +58,7 @@ std::vector<ReportFile> report_files(const CheckArguments& arguments) {
   return all;
 }
 
-/// A line has the id of a case, and may go on with the word `sometimes`.
+/// A line has the id of a case, optionally followed by the word `sometimes`.
 check::KnownFailures known_failures(const CheckArguments& arguments) {
   check::KnownFailures known;
   for (const std::string& line : arguments.known_failures()) {
@@ -72,7 +72,7 @@ check::KnownFailures known_failures(const CheckArguments& arguments) {
   return known;
 }
 
-/// The cases of --cases, or else those of this program; of these, the ones in --only.
+/// The cases from --cases, or else the built-in ones, filtered by --only.
 std::vector<check::Case> cases_to_run(const CheckArguments& arguments,
                                       const check::KnownFailures& known_failures) {
   const bool built_in = arguments.saved.empty();

@@ -8,8 +8,8 @@ class App;
 
 namespace sidestep::cli {
 
-inline constexpr int kExitSuccess = 0;  ///< the port conforms, or there is no difference
-inline constexpr int kExitFailure = 1;  ///< the port does not conform, or there is a difference
+inline constexpr int kExitSuccess = 0;  ///< the command succeeded
+inline constexpr int kExitFailure = 1;  ///< the command ran and found a failure
 /// wrong arguments, an unreadable file, or an unusable adapter
 inline constexpr int kExitCouldNotRun = 2;
 

@@ -36,7 +36,7 @@ Example: sidestep conform --rule modern --clock -- python3 my_adapter.py
 Exit code: 0 the port conforms; 1 it has a bug of its own; 2 the command could not run, or
 judged nothing.)";
 
-/// It fixes the seed of each run in a script, also of runs without random scenarios.
+/// Sets the seed for all runs of a script. Unlike --seed, it is accepted without random scenarios.
 constexpr const char* kSeedVariable = "SIDESTEP_SEED";
 
 struct ConformArguments : JudgeArguments {
@@ -94,7 +94,7 @@ conform::VerdictOptions verdict_options(const ConformArguments& arguments) {
 
 int run_conform(const ConformArguments& arguments) {
   arguments.prepare();
-  // At once, so that the log has the seed even if somebody ends the run.
+  // Print the seed now, so that it is logged even if the run is killed.
   if (arguments.has_part("random")) std::cerr << "seed " << arguments.seed << std::endl;
   conform::VerdictOptions options = verdict_options(arguments);
   const std::set<std::string> known = arguments.known_failures();
@@ -124,7 +124,7 @@ int run_conform(const ConformArguments& arguments) {
     return say("Does not conform: " + support::join(report.failures(), ", ") + ".", kExitFailure);
   if (verdict.judged.total() <= verdict.too_slow)
     return say("Too few scenarios were judged to give a verdict.", kExitCouldNotRun);
-  // A single part may miss a known finding.
+  // Only a run of all parts can show that a known failure no longer occurs.
   if (!report.stale().empty() && arguments.parts.size() == kParts.size())
     return say("Not found any more, so remove from " + arguments.known_failures_file + ": " +
                    support::join(report.stale(), ", ") + ".",
@@ -158,7 +158,7 @@ void add_random_options(CLI::App& command, ConformArguments& arguments) {
       ->type_name("N");
 }
 
-/// Chooses the parts if the user has not, and refuses an option that no chosen part would use.
+/// Defaults --part to all parts, and rejects options that no selected part uses.
 void choose_parts(const CLI::App& command, ConformArguments& arguments) {
   if (arguments.parts.empty()) arguments.parts = kParts;
   for (const char* option : {"--random", "--time", "--seed", "--from"}) {

@@ -47,8 +47,8 @@ std::string check_case_text(const check::Case& c) {
   return text + requirement_text(c.requirement);
 }
 
-/// Reports write the name of a property with spaces, and without the underscore that ends a
-/// keyword.
+/// Reports write the name of a property with spaces, and without the trailing underscore of
+/// `return_`.
 std::string to_text(std::string name) {
   std::ranges::replace(name, '_', ' ');
   return CLI::detail::trim_copy(name);
@@ -91,7 +91,7 @@ std::vector<std::string> java_name_texts(const std::string& subject) {
   return own.empty() ? mentions : own;
 }
 
-/// A text for each thing with this id.
+/// One explanation for each item with this id.
 std::vector<std::string> texts_about(const std::string& id, std::uint64_t seed) {
   std::vector<std::string> texts;
   for (const testing::GuaranteeText& guarantee : testing::kGuarantees)

@@ -23,7 +23,7 @@
 namespace sidestep::cli {
 namespace {
 
-/// The first row is the head.
+/// The first row is the header.
 using TextTable = std::vector<std::vector<std::string>>;
 
 constexpr const char* kRulesNote = R"(
@@ -76,7 +76,7 @@ TextTable scenarios_table() {
   return rows;
 }
 
-/// An object for each row of a table, with the heads of the columns as names.
+/// An object for each row of a table, with the column headers as keys.
 boost::json::array objects(const TextTable& text) {
   boost::json::array rows;
   for (auto row = text.begin() + 1; row != text.end(); ++row) {

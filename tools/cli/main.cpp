@@ -35,7 +35,7 @@ void refuse_unknown_options(const CLI::App* app, const std::vector<std::string>&
   }
 }
 
-/// How many letters must be inserted, deleted or replaced to turn one word into the other.
+/// The Levenshtein distance between two words.
 std::size_t edit_distance(std::string_view one, std::string_view other) {
   std::vector<std::size_t> row(other.size() + 1);
   std::iota(row.begin(), row.end(), 0);
@@ -49,7 +49,7 @@ std::size_t edit_distance(std::string_view one, std::string_view other) {
   return row.back();
 }
 
-/// Throws std::invalid_argument with the nearest verb.
+/// Throws std::invalid_argument that suggests the most similar subcommand.
 void refuse_unknown_verb(const CLI::App& app, const std::string& word) {
   if (word.starts_with('-') || subcommand(app, word) != nullptr) return;
   const auto distance = [&](const CLI::App* verb) { return edit_distance(word, verb->get_name()); };

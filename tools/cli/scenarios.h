@@ -12,7 +12,7 @@ namespace sidestep::cli {
 
 /// The scenarios that are compiled into the program.
 std::vector<simulator::NamedScenario> all_scenarios();
-/// One of these, or `random-N` of the seed. nullopt: there is none with this name.
+/// Returns a built-in scenario, or `random-N` for the seed; nullopt if the name is unknown.
 std::optional<simulator::NamedScenario> find_scenario(const std::string& name, std::uint64_t seed);
 
 }  // namespace sidestep::cli

@@ -26,10 +26,10 @@ std::string kind_of(const producer::SendError& error) {
   return producer::text(error.kind) + (error.code == 0 ? "" : " " + std::to_string(error.code));
 }
 
-/// Limits text that a server chose.
+/// Truncates and escapes text received from a server.
 std::string abbreviated(const std::string& text) { return printable_line(text, 300); }
 
-constexpr std::size_t kMaxBrokers = 100;  ///< a name server may invent brokers without end
+constexpr std::size_t kMaxBrokers = 100;  ///< a name server may report any number of brokers
 
 std::string describe_error(const producer::SendError& error) {
   return (error.text.starts_with(error.part) ? "" : ": " + abbreviated(error.part)) +
@@ -42,7 +42,7 @@ std::string describe_counts(const std::map<std::string, std::size_t>& counts) {
   return parts.empty() ? "-" : support::join(parts, ", ");
 }
 
-/// The time within which `per_mille` of 1000 sends ended.
+/// A quantile of the send durations: `per_mille` = 990 gives p99.
 producer::Millis quantile(const std::map<producer::Millis, std::size_t>& times, std::size_t all,
                           std::size_t per_mille) {
   std::size_t below = 0;

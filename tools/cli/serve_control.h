@@ -1,4 +1,4 @@
-// sidestep serve --control: servers that follow the events of a test.
+// sidestep serve --control: test servers controlled through stdin.
 #pragma once
 
 #include "test_cluster/cluster.h"

@@ -87,8 +87,8 @@ bool lacks_brokers(const NamedScenario& named) {
   });
 }
 
-/// The scenarios asked for. If none is: all that are compiled into the program, except those that
-/// need more than --brokers.
+/// The requested scenarios. Defaults to all built-in ones, except those that need more brokers than
+/// --brokers.
 std::vector<NamedScenario> scenarios_of(const SimulateArguments& arguments) {
   std::vector<NamedScenario> found;
   for (std::uint64_t number = 1; number <= arguments.random; ++number)

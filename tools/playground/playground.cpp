@@ -1,4 +1,4 @@
-// The simulator as a module of WebAssembly. worker.js calls it, with JSON texts in both directions.
+// The simulator as a WebAssembly module. worker.js calls it, with JSON texts in both directions.
 #include <boost/json/src.hpp>
 #include <cstdlib>
 
@@ -10,7 +10,7 @@ using namespace sidestep;
 
 namespace {
 
-/// The text lives until the next call.
+/// The returned string is valid until the next call.
 const char* respond(const json::value& value) {
   static std::string text;
   text = json::serialize(value);

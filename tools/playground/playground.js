@@ -1,5 +1,5 @@
-// Connects the form of playground.html with the simulator, the plots and the address.
-// It checks no value: the simulator does that, so its own errors appear.
+// Connects the form of playground.html with the simulator, the plots and the URL. It checks no
+// value: the simulator does that, so its own errors appear.
 import { drawPlots } from "./plots.js";
 
 const SIDES = ["left", "right"];
@@ -74,7 +74,7 @@ function resetTables(side) {
 
 function readAddress() {
   const given = new URLSearchParams(location.search);
-  // The form has each rule before its tables, so the tables of the address win.
+  // Each rule precedes its tables in the form, so tables in the URL override the rule's defaults.
   for (const field of form.querySelectorAll("[name]")) {
     const value = given.get(field.name);
     if (value !== null && field.type === "checkbox") field.checked = value !== "off";
@@ -160,7 +160,7 @@ form.addEventListener("input", ({ target }) => {
   if (SIDES.includes(target.name)) resetTables(target.name);
   update();
 });
-// Not for each step of a slider: browsers limit how often a page may change its address.
+// Not for each step of a slider: browsers limit how often a page may change its URL.
 form.addEventListener("change", writeAddress);
 addEventListener("resize", () => redraw());
 new MutationObserver(() => redraw()).observe(document.body, {

@@ -1,5 +1,5 @@
 // A producer for the stepper: it makes one attempt at a time, and says why it chose the queue.
-// stepper.cpp makes each choice. The reasons are read from the steps of its counter.
+// stepper.cpp makes each choice. The reasons are inferred from how far its counter advanced.
 
 export const BROKERS = ["a", "b", "c"];
 

@@ -1,5 +1,5 @@
-// The classes of <sidestep/fault_strategy.h> and the judge of the guarantees, as a module of
-// WebAssembly. producer.js calls it. A broker is a number here: 0 is a, 1 is b, and 2 is c.
+// The classes of <sidestep/fault_strategy.h> and the judge of the guarantees, as a WebAssembly
+// module. producer.js calls it. A broker is a number here: 0 is a, 1 is b, and 2 is c.
 #include <cstdlib>
 
 #include "fault_strategy.h"
@@ -16,7 +16,7 @@ constexpr std::int32_t kQueuesPerBroker = 2;
 const std::vector<testing::Broker> kBrokers = {
     {"a", kQueuesPerBroker}, {"b", kQueuesPerBroker}, {"c", kQueuesPerBroker}};
 
-// Boost.JSON would be most of this module. No text here has a character that needs an escape.
+// Boost.JSON would dominate the module's size. No string here needs escaping.
 std::string json_text(std::string_view text) { return '"' + std::string(text) + '"'; }
 std::string json_number(milliseconds time) { return std::to_string(time.count()); }
 std::string json_array(const auto& items, auto json_of) {
@@ -34,7 +34,7 @@ std::string name_of(const MessageQueue& queue) {
   return testing::name_of({queue.broker_name, queue.queue_id});
 }
 
-/// A strategy with one topic and a clock. It notes each call for the judge.
+/// A strategy with one topic and a clock. It records each call for the judge.
 template <class Rule>
 class Stepper {
  public:
@@ -162,7 +162,7 @@ int __cxa_thread_atexit(void (*)(void*), void*, void*) { return 0; }
   std::visit([&](auto& one) { one.wait(milliseconds(time)); }, stepper);
 }
 
-/// All that the page shows, as JSON with times in ms. The text lives until the next call.
+/// All that the page shows, as JSON with times in ms. The string is valid until the next call.
 [[clang::export_name("state")]] const char* stepper_state() {
   static std::string text;
   text = std::visit([](const auto& one) { return one.state(); }, stepper);

@@ -88,8 +88,8 @@ function show() {
   for (const button of fields.scenario) button.ariaPressed = button.value === scenario?.name;
   fields.send.textContent = producer.last ? "Retry the message" : "Send a message";
   fields.pause.textContent = timer === null ? "Continue" : "Pause";
-  // A hidden button would lose the focus, and with it the place on the page. A key that was meant
-  // for Pause does nothing on the checked rule.
+  // Move the focus before hiding Pause, so that keyboard users keep their place. The selected
+  // rule's radio button is a safe target: a key press meant for Pause has no effect there.
   if (!isScenarioOpen() && document.activeElement === fields.pause)
     form.querySelector("[name=rule]:checked").focus();
   fields.pause.hidden = !isScenarioOpen();

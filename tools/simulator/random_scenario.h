@@ -7,8 +7,8 @@
 
 namespace sidestep::simulator {
 
-/// The scenario with this number, of this seed. It has 2 to 16 brokers, up to three faults,
-/// and perhaps a distant zone. Its results count for 35 s.
+/// Generates scenario `number` of the series for `seed`. It has 2 to 16 brokers, up to three
+/// faults, and perhaps a distant zone. Results are measured over 35 s.
 Scenario random_scenario(std::uint64_t seed, std::uint64_t number);
 
 }  // namespace sidestep::simulator

@@ -40,7 +40,7 @@ class Broker final : public Server {
     rate_ = rate;
     max_wait_ = max_wait;
   }
-  /// The broker stores and confirms each message so many ms later.
+  /// The broker stores and confirms each message after this delay in ms.
   void slow_down(Millis delay) { delay_ = delay; }
 
  private:

@@ -10,8 +10,7 @@ namespace {
 
 constexpr const char* kHost = "127.0.0.1";
 
-/// An address of this machine that other programs hardly use: they cannot take the port of a broker
-/// that is down.
+/// A random loopback address, so that other programs are unlikely to take a stopped broker's port.
 std::string random_loopback_host() {
   std::random_device random;
   return "127." + std::to_string(1 + random() % 254) + "." + std::to_string(random() % 256) + ".1";

@@ -28,7 +28,7 @@ class Cluster {
   /// The name server's address as `host:port`: the value for Settings::name_servers.
   std::string name_servers() const { return producer::text(name_server_.address()); }
   /// Runs `work` on the servers' thread and waits until it is done. Call the functions below only
-  /// from such work.
+  /// from inside `work`.
   void with(const std::function<void(Cluster&)>& work);
 
   /// Creates or replaces the route of a topic: `queues` message queues on each broker.

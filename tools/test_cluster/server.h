@@ -28,8 +28,8 @@ struct Reaction {
   Millis delay = 0;  ///< ms to wait first
   std::int32_t code = protocol::to_int(protocol::ResponseCode::system_error);
   std::string remark = "refused on purpose";
-  /// For `serve`: the code of a successful response. Other codes than `success` say that the
-  /// message is stored, but not as safely as wanted.
+  /// For `serve`: the code of a successful response. Any code but `success` means that the message
+  /// is stored, but not flushed or replicated.
   protocol::ResponseCode status = protocol::ResponseCode::success;
   /// changes the bytes of the response; may be empty
   std::function<void(std::string& frame)> damage{};

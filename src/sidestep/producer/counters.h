@@ -24,7 +24,8 @@ enum class AttemptStatus : std::uint8_t {
 inline constexpr std::size_t kAttemptStatuses =
     static_cast<std::size_t>(AttemptStatus::cancelled) + 1;
 
-/// [PR-112] A broker's latest problem. Unlike an isolation, it also shows if all brokers have it.
+/// [PR-112] A broker's latest problem. Unlike an isolation, it is reported even if all brokers have
+/// the same problem.
 enum class BrokerHealth : std::uint8_t {
   healthy,
   slow,          ///< it stores messages, but the rule has isolated it for its latency
@@ -41,7 +42,8 @@ const char* text(BrokerHealth health);
 
 /// The metrics of one broker. `health` and `isolated` are updated once a second.
 struct BrokerCounters {
-  /// The attempts that have ended. Each status has an entry, so that its rate is defined from 0 on.
+  /// The attempts that have ended. Each status has an entry, initially 0, so that a monitoring
+  /// system sees its first increase.
   std::map<AttemptStatus, std::uint64_t> attempts{};
   /// Attempts that started while their send was still waiting for another broker.
   std::uint64_t hedges = 0;

@@ -31,7 +31,7 @@ namespace sidestep::producer {
 class Environment;
 class PendingSend;
 
-/// Tells a completion token from the optional argument before it.
+/// Distinguishes a completion token from the optional argument before it.
 template <class T>
 concept IsToken = !std::convertible_to<T, OptionsRef> && !std::convertible_to<T, Duration>;
 
@@ -154,8 +154,8 @@ class Producer {
   auto async_send_oneway(M&& message, Token&& token) {
     return async_send_oneway(std::forward<M>(message), {}, std::forward<Token>(token));
   }
-  /// shutdown() without blocking. `token` is a completion token for void(). A cancellation acts
-  /// like the end of `limit`.
+  /// shutdown() without blocking. `token` is a completion token for void(). A cancellation acts as
+  /// if `limit` had expired.
   template <class Token = completion::DefaultToken>
   auto async_shutdown(SaturatedDuration limit = kMaxDuration, Token&& token = {}) {
     const auto start = [this, limit](auto handler) {

@@ -59,7 +59,7 @@ void append_to_batch(std::string& batch, std::int32_t flag, std::string_view bod
 }
 
 Result<std::string> write_batch(const std::vector<BatchMessage>& messages) {
-  return attempt([&] {
+  return catch_as_result([&] {
     std::string out;
     for (std::size_t number = 0; number < messages.size(); ++number)
       write_message(out, messages[number], number);

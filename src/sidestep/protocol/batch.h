@@ -11,7 +11,7 @@
 namespace sidestep::protocol {
 
 struct BatchMessage {
-  std::int32_t flag = 0;  ///< free for the user
+  std::int32_t flag = 0;  ///< application-defined
   std::string body;
   std::string properties{};  ///< written by write_properties(); at most 32767 bytes
   bool operator==(const BatchMessage&) const = default;

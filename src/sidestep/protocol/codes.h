@@ -77,7 +77,7 @@ enum class ResponseCode : std::int32_t {
   go_away = core::kGoAway,
 };
 
-/// The code as a command holds it.
+/// The numeric value, as in Command::code.
 constexpr std::int32_t to_int(RequestCode code) { return static_cast<std::int32_t>(code); }
 constexpr std::int32_t to_int(ResponseCode code) { return static_cast<std::int32_t>(code); }
 

@@ -35,8 +35,8 @@ enum class Language : std::uint8_t {
 /// Extension fields, by name. Java calls them extFields.
 using ExtFields = std::map<std::string, std::string, std::less<>>;
 
-/// The number of the release 5.4.0. Brokers respond "go away" only to requests with a version above
-/// that of 5.3.1.
+/// The version code of RocketMQ 5.4.0. Brokers respond with GO_AWAY only to requests with a version
+/// above that of 5.3.1.
 inline constexpr std::int32_t kVersion = 493;
 
 struct Command {
@@ -51,14 +51,14 @@ struct Command {
   std::int32_t opaque = 0;
   bool response = false;
   bool oneway = false;                  ///< the sender expects no response
-  std::optional<std::string> remark{};  ///< never an empty text: an empty remark reads as nullopt
+  std::optional<std::string> remark{};  ///< never empty: an empty remark reads as nullopt
   ExtFields ext{};
   std::string body{};
   bool operator==(const Command&) const = default;
 };
 
-/// The extension fields of the response to a send. A producer reads no others, and a map for each
-/// response would cost more than its rule.
+/// The extension fields of the response to a send. A producer reads no others, and building a map
+/// for each response would take longer than running the fault strategy.
 struct ResponseFields {
   std::optional<std::string> message_id, queue_id, queue_offset, transaction_id, region,
       recall_handle, trace_on;

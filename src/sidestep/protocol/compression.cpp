@@ -69,11 +69,11 @@ std::string original_body(std::string_view body, std::int32_t flags, std::size_t
 }  // namespace
 
 Result<std::string> compress(std::string_view body, int level) {
-  return attempt([&] { return deflated(body, level); });
+  return catch_as_result([&] { return deflated(body, level); });
 }
 
 Result<std::string> decompress(std::string_view body, std::int32_t flags, std::size_t limit) {
-  return attempt([&] { return original_body(body, flags, limit); });
+  return catch_as_result([&] { return original_body(body, flags, limit); });
 }
 
 }  // namespace sidestep::protocol

@@ -65,7 +65,7 @@ void Decoder::feed(std::string_view bytes) {
 
 Result<std::optional<Command>> Decoder::next(ResponseFields* fields) {
   if (failed_) return *failed_;
-  Result<std::optional<Command>> taken = attempt([&] { return take(fields); });
+  Result<std::optional<Command>> taken = catch_as_result([&] { return take(fields); });
   if (taken) return taken;
   failed_ = taken.error();
   if (first_) failed_->text += other_protocol_hint({buffer_.data() + begin_, pending()});

@@ -16,7 +16,7 @@ enum class ErrorKind : std::uint8_t {
   frame_too_long,   ///< the frame is larger than the limit; found when reading or writing
   header_too_long,  ///< the header is longer than its frame
   serialize_type,   ///< the header's type is neither JSON nor binary
-  cut,              ///< the bytes end in the middle of a value
+  cut,              ///< truncated input: it ends in the middle of a value
   surplus,          ///< there are unexpected bytes after the last value
   not_json,
   not_utf8,

@@ -42,7 +42,7 @@ class ExtReader {
   Integer integer(std::string_view name, Integer absent) const {
     return ext_.contains(name) ? integer<Integer>(name) : absent;
   }
-  /// As in Java, every text but "true" means false.
+  /// As in Java, any value other than "true" means false.
   bool boolean(std::string_view name) const { return optional_text(name) == "true"; }
 
  private:

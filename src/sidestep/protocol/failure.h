@@ -1,5 +1,5 @@
 // Inside this library, invalid values throw ErrorException. The public functions catch it in
-// attempt() and return the error. Private to this library.
+// catch_as_result() and return the error. Private to this library.
 #pragma once
 
 #include <exception>
@@ -22,7 +22,7 @@ struct ErrorException : std::exception {
 
 /// Returns the value of function(), or the error of the ErrorException that function() threw.
 template <class Function>
-auto attempt(Function&& function) -> Result<decltype(function())> {
+auto catch_as_result(Function&& function) -> Result<decltype(function())> {
   try {
     return std::forward<Function>(function)();
   } catch (ErrorException& failure) {

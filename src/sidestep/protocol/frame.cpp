@@ -40,11 +40,11 @@ void write_frame_prefix(std::string& head, HeaderForm form, std::size_t body_siz
 }
 
 Result<std::string> encode_head(const Command& command, std::size_t body_size, std::size_t limit) {
-  return attempt([&] { return head(command, body_size, limit); });
+  return catch_as_result([&] { return head(command, body_size, limit); });
 }
 
 Result<std::string> encode(const Command& command, std::size_t limit) {
-  return attempt([&] { return head(command, command.body.size(), limit) + command.body; });
+  return catch_as_result([&] { return head(command, command.body.size(), limit) + command.body; });
 }
 
 }  // namespace sidestep::protocol

@@ -1,4 +1,4 @@
-// Reads and writes both forms of a header. Errors are thrown as ErrorException. Private to this
+// Reads and writes JSON and binary headers. Errors are thrown as ErrorException. Private to this
 // library.
 #pragma once
 
@@ -25,7 +25,8 @@ void put_text(std::string& out, std::string_view text);
 
 /// The bytes of a frame before its header: its length, and the header's form and length.
 inline constexpr std::size_t kFramePrefix = 8;
-/// Fills in the first bytes of `head`, which goes on with the header. Fails with `frame_too_long`.
+/// Fills in the frame prefix at the start of `head`; the header must already follow it. Fails with
+/// `frame_too_long`.
 void write_frame_prefix(std::string& head, HeaderForm form, std::size_t body_size,
                         std::size_t limit);
 

@@ -1,4 +1,4 @@
-// The languages and the flag, which both forms of a header have. Private to this library.
+// The language codes and flag bits shared by JSON and binary headers. Private to this library.
 #pragma once
 
 #include <cstdint>

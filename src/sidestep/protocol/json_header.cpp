@@ -23,7 +23,7 @@ constexpr std::size_t kTypicalSize = 512;  ///< in bytes; most headers are small
 enum class ValueType : std::uint8_t { string, number, boolean, null };
 enum class Member : std::uint8_t { code, version, opaque, flag, language, remark, ext, other };
 
-/// Without the attribute, GCC calls a function for each comparison.
+/// Without gnu::flatten, GCC does not inline the string comparisons.
 [[gnu::flatten]] Member member_of(std::string_view name) {
   using namespace std::string_view_literals;
   if (name == "code"sv) return Member::code;
@@ -116,7 +116,7 @@ class HeaderHandler {
     text_ += view(part);
     return true;
   }
-  /// The text that ends with `last`. Most texts come in one part, and need no copy.
+  /// Returns the whole string, given its last chunk. Most strings are one chunk and need no copy.
   std::string_view complete_text(json::string_view last) {
     return text_.empty() ? view(last) : std::string_view(text_ += view(last));
   }
@@ -126,7 +126,7 @@ class HeaderHandler {
     if (depth_ == 1 && member_ <= Member::flag) fail_wrong_type("an integer");
     if (depth_ == 1 && member_ == Member::remark) fail_wrong_type("a string");
   }
-  /// Takes a number that does not fit into int64. In an extension field its text counts.
+  /// Handles a number that does not fit into int64. An extension field keeps it as a string.
   bool large_number(json::string_view part) {
     number_.reset();
     return value(ValueType::number, part);
@@ -176,8 +176,8 @@ class HeaderHandler {
   bool in_ext_ = false;
   Member member_ = Member::other;  ///< the member of the header itself that was read last
   std::string_view name_;          ///< the member name that was read last, at any depth
-  std::string escaped_name_;       ///< holds that name if it is no part of `bytes_`
-  std::string text_;               ///< the earlier parts of a text that comes in several parts
+  std::string escaped_name_;       ///< holds that name if it is not a view into `bytes_`
+  std::string text_;               ///< the earlier chunks of the current string
   std::optional<std::int64_t> number_;
 };
 

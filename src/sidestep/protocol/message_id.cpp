@@ -36,7 +36,7 @@ std::string id(const ClientOrigin& origin, std::int64_t now, std::uint16_t count
 
 Result<std::string> message_id(const ClientOrigin& origin, std::int64_t now,
                                std::uint16_t counter) {
-  return attempt([&] { return id(origin, now, counter); });
+  return catch_as_result([&] { return id(origin, now, counter); });
 }
 
 bool is_message_id(std::string_view text) {

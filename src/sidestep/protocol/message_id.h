@@ -20,10 +20,10 @@ struct ClientOrigin {
 };
 
 /// Builds a message id in upper-case hex: address, pid, instance, milliseconds since the month
-/// began (UTC), counter. The id has 32 digits, or 56 with an IPv6 address. `now` is the time of day
-/// in ms since 1970. `counter` counts messages and may wrap around: an id repeats only after 65536
-/// messages within one millisecond. Errors: `out_of_range` for an address of another length or a
-/// negative `now`.
+/// began (UTC), counter. The id has 32 digits, or 56 with an IPv6 address. `now` is Unix time in
+/// ms. `counter` counts messages and may wrap around: an id repeats only after 65536 messages
+/// within one millisecond. Errors: `out_of_range` for an address of another length or a negative
+/// `now`.
 Result<std::string> message_id(const ClientOrigin& origin, std::int64_t now, std::uint16_t counter);
 
 /// Whether the text has the form of such an id.

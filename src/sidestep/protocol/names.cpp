@@ -9,8 +9,8 @@ namespace sidestep::protocol {
 
 namespace {
 
-/// Properties that servers and consumers write or obey. A message with one of them may be stored,
-/// but never delivered. In byte order.
+/// Properties that servers and consumers set or interpret. A message with one of them may be
+/// stored, but never delivered. Sorted bytewise.
 constexpr std::array<std::string_view, 55> kInternal = {
     "1ST_POP_TIME",
     "ARRIVE_TIME",

@@ -1,4 +1,4 @@
-// What names mean to RocketMQ's servers: those of its own properties, and those in a namespace.
+// Reserved property names, and namespace prefixes for topics and groups.
 #pragma once
 
 #include <string>
@@ -6,7 +6,7 @@
 
 namespace sidestep::protocol {
 
-/// [PR-44] Whether servers or consumers write or obey a property with this name.
+/// [PR-44] Whether servers or consumers set or interpret a property with this name.
 bool is_internal_property(std::string_view name);
 
 /// Returns the name that servers know for a topic or a group: `namespace%name`. The Java client

@@ -6,8 +6,8 @@
 
 namespace sidestep::protocol {
 
-/// Returns the end of an error's text: "; the bytes look like TLS: wrong port or protocol". Returns
-/// an empty text if `first_bytes` match no known protocol.
+/// Returns a suffix for an error message: "; the bytes look like TLS: wrong port or protocol".
+/// Returns an empty text if `first_bytes` match no known protocol.
 std::string other_protocol_hint(std::string_view first_bytes);
 
 }  // namespace sidestep::protocol

@@ -60,11 +60,11 @@ void append_property(std::string& text, std::string_view name, std::string_view 
 }
 
 Result<std::string> write_properties(const Properties& properties, PropertiesEnd end) {
-  return attempt([&] { return write_pairs(properties, end); });
+  return catch_as_result([&] { return write_pairs(properties, end); });
 }
 
 Result<Properties> read_properties(std::string_view text) {
-  return attempt([&] { return read(text); });
+  return catch_as_result([&] { return read(text); });
 }
 
 }  // namespace sidestep::protocol

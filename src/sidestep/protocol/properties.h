@@ -22,7 +22,7 @@ inline constexpr std::string_view kWait = "WAIT";
 inline constexpr std::string_view kDelay = "DELAY";  ///< delay level, from 1 on
 /// ms until consumers get the message; from 5.0 on
 inline constexpr std::string_view kDelayMs = "TIMER_DELAY_MS";
-/// the same as a time of day, in ms since 1970
+/// the absolute delivery time, as Unix time in ms
 inline constexpr std::string_view kDeliverAt = "TIMER_DELIVER_MS";
 /// messages with the same key keep their order
 inline constexpr std::string_view kShardingKey = "__SHARDINGKEY";
@@ -48,9 +48,9 @@ Result<std::string> write_properties(const Properties& properties,
 /// Appends one property, without the checks of write_properties().
 void append_property(std::string& text, std::string_view name, std::string_view value);
 
-/// Accepts both endings. Like servers, this function ignores entries with an empty value; if a name
-/// occurs twice, the last value counts. Errors: `illegal` if an entry has no \x01, more than one,
-/// or an empty name. The error names the entry's index from 0: `properties[2]`.
+/// The trailing \x02 is optional. Like servers, this function ignores entries with an empty value;
+/// if a name occurs twice, the last value counts. Errors: `illegal` if an entry has no \x01, more
+/// than one, or an empty name. The error names the entry's index from 0: `properties[2]`.
 Result<Properties> read_properties(std::string_view text);
 
 }  // namespace sidestep::protocol

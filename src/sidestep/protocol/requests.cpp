@@ -43,7 +43,7 @@ constexpr SendNames kShortNames{.group = "a",
                                 .unit_mode = "k",
                                 .batch = "m",
                                 .broker_name = "n"};
-/// The names of request code 10, which some clients still use.
+/// The field names of request code 10, which some clients still use.
 constexpr SendNames kLongNames{.group = "producerGroup",
                                .topic = "topic",
                                .default_topic = "defaultTopic",
@@ -100,8 +100,8 @@ Command to_command(SendRequest request) {
   return command;
 }
 
-/// Quotes inside a JSON string are escaped. So a search for the name of a member finds no text of
-/// the user.
+/// Quotes inside a JSON string are escaped, so a search for a quoted member name cannot match user
+/// data.
 Result<SendHead> SendHead::prepare(const Command& request) {
   const Result<std::string> frame = encode_head(request, 0);
   if (!frame) return frame.error();
@@ -139,7 +139,7 @@ std::string SendHead::signed_bytes(const SendFields& own, std::string_view body)
 
 Result<std::string> SendHead::encode(const SendFields& own, std::int32_t opaque,
                                      std::size_t body_size, std::string_view signature) const {
-  return attempt([&] {
+  return catch_as_result([&] {
     require_utf8(own.properties, "header.extFields.i");
     char numbers[96];
     const char* end = put_number(
@@ -159,7 +159,7 @@ Result<std::string> SendHead::encode(const SendFields& own, std::int32_t opaque,
 }
 
 Result<SendRequest> read_send_request(const Command& command) {
-  return attempt([&] { return send_request(command); });
+  return catch_as_result([&] { return send_request(command); });
 }
 
 Command to_command(const RouteRequest& request) {
@@ -170,7 +170,7 @@ Command to_command(const RouteRequest& request) {
 }
 
 Result<RouteRequest> read_route_request(const Command& command) {
-  return attempt([&] {
+  return catch_as_result([&] {
     const ExtReader ext(command.ext);
     return RouteRequest{.topic = ext.text("topic"),
                         .standard_json = ext.boolean("acceptStandardJsonOnly")};
@@ -185,7 +185,7 @@ Command to_command(const UnregisterRequest& request) {
 }
 
 Result<UnregisterRequest> read_unregister_request(const Command& command) {
-  return attempt([&] {
+  return catch_as_result([&] {
     const ExtReader ext(command.ext);
     return UnregisterRequest{.client_id = ext.optional_text("clientID").value_or(""),
                              .producer_group = ext.optional_text("producerGroup")};

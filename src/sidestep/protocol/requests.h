@@ -26,7 +26,7 @@ struct SendRequest {
   std::int32_t queue_id = 0;
   std::int32_t sys_flag = 0;  ///< see compression.h
   std::int64_t born = 0;      ///< when the message was created, ms since 1970
-  std::int32_t flag = 0;      ///< free for the user
+  std::int32_t flag = 0;      ///< application-defined
   std::string properties{};   ///< see properties.h
   std::int32_t reconsume_times = 0;
   bool unit_mode = false;
@@ -61,10 +61,11 @@ class SendHead {
   std::string signed_bytes(const SendFields& own, std::string_view body) const;
 
  private:
-  /// The frame before the own fields, between them and the request id, and after the request id.
+  /// The constant parts of the frame: before the SendFields, between them and the request id, and
+  /// after the request id.
   std::string start_, middle_, end_;
   std::size_t signature_at_ = 0, signature_size_ = 0;  ///< in `start_`
-  std::string signed_start_, signed_end_;  ///< the signed bytes before and after the own fields
+  std::string signed_start_, signed_end_;  ///< the signed bytes before and after the SendFields
 };
 
 struct RouteRequest {

@@ -48,7 +48,7 @@ bool is_empty(const RouteData& route) {
 
 }  // namespace
 
-/// Without the attribute, GCC calls a function for each comparison.
+/// Without gnu::flatten, GCC does not inline the string comparisons.
 [[gnu::flatten]] std::optional<std::string>* ResponseFields::find(std::string_view name) {
   using namespace std::string_view_literals;
   if (name == "msgId"sv) return &message_id;
@@ -73,7 +73,7 @@ Result<SendResponse> read_send_response(const Command& response) {
 }
 
 Result<SendResponse> read_send_response(const Command& response, ResponseFields&& fields) {
-  return attempt([&] { return to_send_response(response, fields); });
+  return catch_as_result([&] { return to_send_response(response, fields); });
 }
 
 Result<RouteData> read_route_response(const Command& response) {

@@ -20,7 +20,7 @@ namespace sidestep::protocol {
 
 /// The broker stored the message. `status` shows how safely.
 struct SendResponse {
-  /// or flush_disk_timeout, slave_not_available, flush_slave_timeout
+  /// success, flush_disk_timeout, slave_not_available, flush_slave_timeout
   ResponseCode status = ResponseCode::success;
   std::string message_id;  ///< the broker's id; for a batch one id per message, separated by commas
   std::int32_t queue_id = 0;
@@ -46,7 +46,7 @@ Result<RouteData> read_route_response(const Command& response);
 /// to a topic update. Nullopt on success.
 std::optional<Error> error_of(const Command& response);
 
-/// Responds to `request`: with the same header form and request id, without body and fields.
+/// Builds a response with the header format and id of `request`, without a body or fields.
 Command response_to(const Command& request, ResponseCode code, std::string remark = {});
 Command response_to(const Command& request, const SendResponse& response);
 Command response_to(const Command& request, const RouteData& route, IntegerKeys keys);

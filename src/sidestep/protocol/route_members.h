@@ -1,4 +1,4 @@
-// The members of route data in JSON: in a name server's response (docs/wire-format.md).
+// The JSON members of a name server's route response (docs/wire-format.md).
 #pragma once
 
 #include "route_data.h"

@@ -1,4 +1,4 @@
-// Checks texts, and reads integers from texts. Private to this library.
+// UTF-8 validation and integer parsing. Private to this library.
 #pragma once
 
 #include <charconv>

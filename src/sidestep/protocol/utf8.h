@@ -1,4 +1,4 @@
-// Checks texts that go over the wire: servers want valid UTF-8.
+// Validates strings for the wire: servers require UTF-8.
 #pragma once
 
 #include <string_view>

@@ -30,7 +30,7 @@ struct FaultItem {
   AttemptResult last = AttemptResult::none;
   std::int32_t message_errors = 0;  ///< since the last stored message; at most 8
   Millis latest = 0;                ///< what the latest attempt cost
-  Millis cost = 0;                  ///< ignores one slow response; at most `latest`
+  Millis cost = 0;                  ///< like `latest`, but ignoring a single slow response
   Millis attempted_at = kNever;     ///< the start of the latest attempt
   std::int64_t selections = 0;      ///< the producer's selection count at `attempted_at`
   Millis silent_since = kNever;     ///< the start of the first attempt after the latest result
@@ -133,13 +133,15 @@ constexpr FaultItem record_result(FaultItem item, AttemptResult result, Millis w
     result = AttemptResult::connect_refused;
   }
   if (is_confirmation(result)) item.message_errors = 0;
-  // The code 1 may be about the message, too. So it counts only after another failure.
+  // A system error (code 1) may also be caused by the message, so it counts only after another
+  // failure.
   const bool had_error = item.last == AttemptResult::system_error || is_failing(item);
   if (result == AttemptResult::system_error && had_error) result = AttemptResult::failed;
   item.last = result;
   if (result == AttemptResult::busy) item.busy_at = now;
   if (result == AttemptResult::unanswered) {
-    // The sender has ended this wait, not the broker. So the waits add up until a response comes.
+    // The client gave up, so the true latency is unknown. Waits accumulate until the broker
+    // responds.
     item.cost = min_ms(item.cost + silent_for, kMaxCost);
     item.latest = max_ms(item.latest, item.cost);
   } else if (result != AttemptResult::system_error) {
@@ -202,7 +204,8 @@ constexpr bool is_isolated(const FaultItem& item, Millis threshold, Now now) {
   const Millis duration = isolation(item, threshold, now.time);
   const bool is_recent =
       item.attempted_at != kNever && elapsed(item.attempted_at, now.time) < duration;
-  // For a producer that sends rarely, the time alone would be over before the broker's next turn.
+  // For a producer that sends rarely, a purely time-based isolation would expire before the
+  // broker's next turn.
   const bool had_few_selections = now.selections - item.selections < duration / kTimePerSelection;
   return is_recent || had_few_selections;
 }

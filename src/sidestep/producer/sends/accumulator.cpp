@@ -15,8 +15,8 @@ constexpr std::size_t kSendsPerBatch = 32;  ///< what a batch counts against Set
 constexpr std::size_t kWindowBytesPerSend = 8192, kMinWindowBytes = 1024 * kWindowBytesPerSend;
 constexpr std::size_t kLargeBody = 65536;  ///< in bytes
 
-/// The unordered windows of a topic. They are separate so that a message that must go alone cuts no
-/// batch short, and a large one delays no small one.
+/// The unordered windows of a topic. They are separate so that an unbatchable message does not end
+/// a batch early, and a large message does not delay small ones.
 enum Lane : std::uint8_t { kSingleLane, kBatchLane, kLargeLane };
 
 Lane lane_of(const PendingSend& send) {

@@ -14,7 +14,7 @@ namespace {
 /// [PR-74] A busy broker refuses a message at once. A 4.x DLedger group gives the same response for
 /// a message that it has stored, but only after waiting 2.5 s for its followers. This was read from
 /// the bytecode, not observed on a running group.
-constexpr milliseconds kPromptRefusal{1000};
+constexpr milliseconds kMaxBusyLatency{1000};
 
 bool was_closed(const AttemptRecord& attempt) {
   return attempt.outcome == AttemptOutcome::closed_fresh ||
@@ -87,7 +87,7 @@ void Attempt::on_connected(OpenConnection opened) {
 }
 
 /// [PR-73] A port forwarder accepts connections while its broker is down, and closes them. Each
-/// message on such a connection would count as a possible copy.
+/// message on such a connection would count as a possible duplicate.
 void Attempt::send_heartbeat_first() {
   const auto handler = [this](const ResponseOrError& reply) {
     if (const auto* lost = std::get_if<RequestError>(&reply))
@@ -168,7 +168,7 @@ std::int32_t Attempt::effective_code(std::int32_t code, std::string_view remark)
   // [PR-74] Java's rules get the code that the Java client gets.
   const bool is_busy = std::holds_alternative<StrictRule>(deps_.settings.rule) &&
                        remark.find("broker busy") != remark.npos &&
-                       age_of_send() - record().started < kPromptRefusal;
+                       age_of_send() - record().started < kMaxBusyLatency;
   return is_busy ? core::kSystemBusy : code;
 }
 

@@ -99,7 +99,7 @@ void Batch::return_body(PendingSend& member) const {
   member.batch_.reset();
 }
 
-/// The times of the copies count from the member's own call.
+/// Copies the batch's attempt records, with times relative to the member's own call.
 void Batch::copy_attempts_to(PendingSend& member) const {
   const milliseconds shift = member.age_at(called_at);
   member.result.attempts = result.attempts;

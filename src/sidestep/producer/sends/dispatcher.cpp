@@ -48,7 +48,7 @@ void Dispatcher::on_back_off(PendingSend& send) { accumulator_.ensure_slot(send)
 /// Every dispatched send and every batch ends here.
 void Dispatcher::finish(PendingSend& send, Millis at) {
   release(send, at);
-  if (send.is_auto_batch()) return dissolve(static_cast<Batch&>(send), at);
+  if (send.is_auto_batch()) return finish_batch(static_cast<Batch&>(send), at);
   deps_.queue.complete(send);
 }
 
@@ -62,7 +62,7 @@ void Dispatcher::release(PendingSend& send, Millis at) {
 }
 
 /// [PR-63] The members share the batch's result, unless smaller batches may still succeed.
-void Dispatcher::dissolve(Batch& batch, Millis at) {
+void Dispatcher::finish_batch(Batch& batch, Millis at) {
   batch.transition_to(Stage::ended);
   const bool is_refused = batch.result.error && batch.result.error->code == core::kMessageIllegal;
   if (is_refused && retries_left(batch, deps_.settings) >= 0) {

@@ -39,7 +39,7 @@ class Dispatcher final : StageListener {
   void fail(PendingSend& send, SendError error) override;
 
   void release(PendingSend& send, Millis at);
-  void dissolve(Batch& batch, Millis at);
+  void finish_batch(Batch& batch, Millis at);
   void on_timer(PendingSend& send);
   void on_member_timer(PendingSend& member);
   void interrupt(PendingSend& send);

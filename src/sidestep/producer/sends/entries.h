@@ -35,7 +35,7 @@ class QueueEntry : public SendQueueHook {
   std::uint64_t sequence_ = 0;
   std::size_t bytes_ = 0;  ///< what it counts against the queue's limit
   ServiceState service_ = ServiceState::running;
-  bool is_refused_ = false;  ///< it is in the queue only for its callback
+  bool is_refused_ = false;  ///< rejected; queued only so that its callback gets called
 };
 
 class DeadlineEntry : public boost::intrusive::set_base_hook<> {

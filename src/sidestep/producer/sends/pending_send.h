@@ -34,7 +34,7 @@ struct Caller {
 /// What all attempts of a send share. prepare.h fills it in.
 struct PreparedRequest {
   std::string topic;            ///< with the namespace
-  protocol::SendFields fields;  ///< the properties of a single message lack its id and WAIT
+  protocol::SendFields fields;  ///< for a single message, without UNIQ_KEY and WAIT
   std::string body;
   std::int64_t uncompressed_size = 0;  ///< of the body, in bytes
   std::size_t size_in_batch = 0;       ///< of the whole message, in bytes

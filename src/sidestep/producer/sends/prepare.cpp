@@ -116,7 +116,9 @@ void add_delay(protocol::Properties& properties, const Message& message, const s
   if (set > 1) refuse(where + "delay", "set only one of delay_level, delay and deliver_at");
 }
 
-bool is_delayed(const Message& message) { return message.delay_level != 0 || is_timed(message); }
+bool is_delayed(const Message& message) {
+  return message.delay_level != 0 || has_timed_delivery(message);
+}
 
 /// [PR-63] Returns a property of the message that brokers ignore in a batch, or an empty name.
 std::string_view unbatchable_property(const Message& message) {
@@ -129,7 +131,7 @@ std::string_view unbatchable_property(const Message& message) {
 }
 
 // Every message has the properties UNIQ_KEY and WAIT. They are written straight into its request,
-// so that a message without other properties needs no text of its own.
+// so that a message without other properties needs no separate property string.
 constexpr std::string_view kIdPrefix = "UNIQ_KEY\1";
 
 std::string_view wait_property(const Message& message) {
@@ -226,7 +228,8 @@ void compress(PendingSend& send, const Settings& settings) {
   const auto size = static_cast<std::int64_t>(body.size());
   // validation refuses larger messages later
   if (size <= settings.compress_above || size > settings.max_message_size) return;
-  // [PR-63] A compressed message goes alone, and each key has only one request at a time.
+  // [PR-63] Leave ordered messages uncompressed: a compressed message cannot be batched, and each
+  // key has only one request in flight.
   const bool is_ordered =
       settings.linger > Duration::zero() && (send.options.selector || send.options.queue);
   if (is_ordered && send.mode == core::Mode::async && body.size() <= settings.batch_size / 2)
@@ -312,7 +315,7 @@ const std::string& Preparer::next_id(Millis now) {
   return id_;
 }
 
-bool is_timed(const Message& message) {
+bool has_timed_delivery(const Message& message) {
   return message.delay != Duration::zero() ||
          message.deliver_at != std::chrono::system_clock::time_point();
 }
@@ -366,7 +369,7 @@ protocol::Result<std::string> Preparer::head(const PendingSend& send, const std:
                               .batch = send.as_batch,
                               .broker_name = broker});
     command.language = protocol::Language::cpp;
-    command.version = protocol::kVersion;  // older clients are not asked to go away [PR-8]
+    command.version = protocol::kVersion;  // older clients do not receive GO_AWAY [PR-8]
     command.oneway = oneway;
     signer_.sign(command, {});  // each request replaces the signature
     auto prepared = protocol::SendHead::prepare(command);

@@ -17,11 +17,11 @@ void compress(PendingSend& send, const Settings& settings);
 std::optional<SendError> run_validator(const Settings& settings, std::span<const Message> messages);
 
 /// Whether the message has `delay` or `deliver_at`, so that it can be recalled.
-bool is_timed(const Message& message);
+bool has_timed_delivery(const Message& message);
 
 /// [PR-63] Whether brokers take the message of a prepared send in a batch.
 bool brokers_accept_in_batch(const PendingSend& send);
-/// Makes the request of a batch from those of such sends, and empties their bodies.
+/// Merges the requests of batchable sends into one batch request, and clears their bodies.
 PreparedRequest merge_requests(std::span<const SharedSend> members);
 
 class Preparer {
@@ -30,8 +30,8 @@ class Preparer {
   Preparer(const Settings& settings, const Signer& signer, protocol::ClientOrigin origin)
       : settings_(settings), signer_(signer), origin_(std::move(origin)) {}
 
-  /// Prepares the send's message, or its messages as one batch [PR-22]. Moves a body that is sent
-  /// as it is out of its message. `now`: the time of day in ms since 1970. Errors:
+  /// Prepares the send's message, or its messages as one batch [PR-22]. The body of a single
+  /// uncompressed message is moved into the request. `now`: Unix time in ms. Errors:
   /// `invalid_message`, naming the part (`properties.KEYS`, `messages[1].topic`).
   std::optional<SendError> prepare(PendingSend& send, Millis now);
   /// The part of an attempt's frame before the body. Errors: as protocol::encode_head().

@@ -12,15 +12,15 @@ namespace sidestep::producer {
 
 namespace {
 
-/// Servers choose a part of an error's text, so its bytes are limited [PR-54].
+/// Error messages include text from servers, so their size in bytes is limited [PR-54].
 constexpr std::size_t kMaxErrorText = 4000;
 /// [PR-20] The limit for refused sends that wait for the producer's thread, and the minimum size
 /// charged for each.
 constexpr std::size_t kMaxRefusedBytes = 33554432, kMinRefusedBytes = 2048;
 
-/// [PR-61] The memory overhead per send, charged against max_pending_bytes. The first kFreeRecords
-/// sends are exempt, so that a small limit applies to the messages alone.
-constexpr std::size_t kRecordBytes = 4096, kFreeRecords = 16384;
+/// [PR-61] The memory overhead per send, charged against max_pending_bytes. The first
+/// kExemptRecords sends are exempt, so that a small limit applies to the messages alone.
+constexpr std::size_t kRecordBytes = 4096, kExemptRecords = 16384;
 /// Waking a blocked caller for each free slot would cost more than the send.
 constexpr std::size_t kSlotsPerWake = 256;
 
@@ -29,7 +29,7 @@ constexpr std::size_t kSlotsPerWake = 256;
 thread_local SendList* next_refusals = nullptr;
 
 std::size_t record_bytes(std::size_t sends) {
-  return (sends - std::min(sends, kFreeRecords)) * kRecordBytes;
+  return (sends - std::min(sends, kExemptRecords)) * kRecordBytes;
 }
 
 /// Calls the callback. A failed send gives its messages back [PR-68].
@@ -61,11 +61,12 @@ bool completion::is_refusing() { return next_refusals != nullptr; }
 SendQueue::SendQueue(const Settings& settings, std::function<void()> wake)
     : max_count_(settings.max_pending),
       max_bytes_(settings.max_pending_bytes),
-      full_text_("the message was not sent: the pending async sends have reached max_pending (" +
-                 std::to_string(max_count_) + ") or max_pending_bytes (" +
-                 std::to_string(max_bytes_) + "); " +
-                 (settings.block_when_full ? "check the brokers, or raise the timeout"
-                                           : "send more slowly, or set Settings::block_when_full")),
+      queue_full_message_(
+          "the message was not sent: the pending async sends have reached max_pending (" +
+          std::to_string(max_count_) + ") or max_pending_bytes (" + std::to_string(max_bytes_) +
+          "); " +
+          (settings.block_when_full ? "check the brokers, or raise the timeout"
+                                    : "send more slowly, or set Settings::block_when_full")),
       wake_(std::move(wake)) {}
 
 void SendQueue::open() {
@@ -174,7 +175,7 @@ SendError SendQueue::refusal_error(bool is_too_large) const {
   if (is_too_large)
     return invalid("body", "is larger than Settings::max_pending_bytes, " +
                                std::to_string(max_bytes_) + " bytes");
-  return {SendErrorKind::queue_full, 0, "", full_text_};
+  return {SendErrorKind::queue_full, 0, "", queue_full_message_};
 }
 
 void SendQueue::refuse(PendingSend& send, SendError error) {
@@ -213,7 +214,8 @@ void SendQueue::count(const SendResult& result) {
     counters_.latency_buckets[i] += result.time.total.count() <= Counters::kBounds[i] ? 1 : 0;
 }
 
-/// The callback may use the slot of its send. A flush ends only after the callback.
+/// A send's slot is freed before its callback runs, so the callback can send again. A flush ends
+/// only after the callback.
 void SendQueue::complete(std::span<PendingSend* const> sends) {
   const bool is_batch = sends.size() > 1;
   SendList ended;  // the user's functions in the sends are destroyed without the lock

@@ -43,7 +43,7 @@ class SendQueue {
   /// `wake` must make the producer's thread call take() soon. It runs under the queue's lock.
   SendQueue(const Settings& settings, std::function<void()> wake);
 
-  /// Sends may be sent between open() and close(). close() also ends the waits of callers.
+  /// Sends are accepted between open() and close(). close() also wakes blocked callers.
   void open();
   void close();
 
@@ -73,7 +73,7 @@ class SendQueue {
   static std::size_t measure(PendingSend& send);
 
   // These functions need the lock.
-  /// `spare`: so many further slots must be free.
+  /// `spare`: the number of additional slots that must be free.
   bool fits(const PendingSend& send, std::size_t spare = 0) const;
   void admit(SendList& from, PendingSend& send);
   void block_until_admitted(std::unique_lock<std::mutex>& lock, SendList& from, PendingSend& send);
@@ -82,7 +82,7 @@ class SendQueue {
   void count(const SendResult& result);
 
   const std::size_t max_count_, max_bytes_;
-  const std::string full_text_;
+  const std::string queue_full_message_;
   const std::function<void()> wake_;
   mutable std::mutex mutex_;
   std::condition_variable admitted_;

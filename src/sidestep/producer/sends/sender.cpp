@@ -14,7 +14,7 @@ namespace {
 
 sidestep::SendOptions loop_options(const PendingSend& send, const Settings& settings, Millis now) {
   const Millis attempt_timeout =
-      attempt_timeout_of(settings, send.mode, send.timeout, is_timed(send.message));
+      attempt_timeout_of(settings, send.mode, send.timeout, has_timed_delivery(send.message));
   return {.timeout = milliseconds(std::max<Millis>(send.deadline() - now, 0)),
           .retries = retries_left(send, settings),
           .attempt_timeout = milliseconds(std::max<Millis>(attempt_timeout, 0)),

@@ -158,7 +158,7 @@ struct JsonCodec<std::map<K, T>> {
     if (!value.is_object()) reject(path, "must be an object", ValueError::Kind::wrong_type);
     std::map<K, T> all;
     for (const auto& [name, element] : value.get_object()) {
-      // first, because the path of each value inside repeats the name
+      // Validate the key first, because it is copied into the path of every nested value.
       K key = read_key<K>(view(name), path, options);
       const std::string where = path + "." + std::string(view(name));
       if (!all.emplace(std::move(key), read_value<T>(element, where, options)).second)
