@@ -307,7 +307,7 @@ Action select_and_attempt(Producer& producer, Send& send) {
   return attempt_at(producer, send, choice->queue, choice->broker);
 }
 
-/// The steps at the end of the page.
+/// The steps of next() in the specification.
 Action continue_send(Producer& producer, Send& send) {
   const AttemptState* open = newest_open(producer, send);
   const bool is_overdue = open != nullptr && wait_of(producer, *open) >= open->limit;

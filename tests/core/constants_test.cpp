@@ -27,7 +27,13 @@ Numbers joined(std::initializer_list<Numbers> parts) {
   return all;
 }
 
-Numbers row(const Millis* levels) { return {levels, levels + java::kLevels}; }
+/// A latency table, row by row.
+Numbers steps(const Millis* latencies, const Millis* isolations) {
+  Numbers all;
+  for (std::int32_t i = 0; i < java::kLevels; ++i)
+    all.insert(all.end(), {latencies[i], isolations[i]});
+  return all;
+}
 
 /// The broker's error codes for which this holds.
 template <class Holds>
@@ -40,12 +46,10 @@ Numbers codes(Holds holds) {
 
 /// Each requirement with the numbers of the code that its text has, in this order.
 const std::map<std::string, Numbers> kInCode{
-    {"FT-2", joined({row(classic::kLatencyMax),
-                     row(classic::kNotAvailableDuration),
-                     {classic::kErrorLatency}})},
+    {"FT-2", joined({{classic::kErrorLatency},
+                     steps(classic::kLatencyMax, classic::kNotAvailableDuration)})},
     {"FT-3",
-     joined(
-         {row(modern::kLatencyMax), row(modern::kNotAvailableDuration), {modern::kErrorLatency}})},
+     joined({{modern::kErrorLatency}, steps(modern::kLatencyMax, modern::kNotAvailableDuration)})},
     {"FT-18", {kTimeEnd}},
     {"QL-10", {kWritable}},
     {"QL-14", {kMaxQueues}},
@@ -72,7 +76,6 @@ const std::map<std::string, Numbers> kInCode{
     {"ST-30", joined({codes([](std::int32_t code) {
                         return may_mean_stale_route(code) && !is_weak_stale_route_hint(code);
                       }),
-                      {1},  // "step 1"
                       codes(is_weak_stale_route_hint)})},
     {"ST-31", codes(may_mean_stale_route)},
     {"ST-32", {kFirstBackOff, kMaxBackOff}},
@@ -95,15 +98,24 @@ Numbers numbers_in(const std::string& text) {
   return found;
 }
 
-/// The text of each requirement, from its colon to the end of the line.
+/// The text of each requirement, from its colon on, with its indented lines and its table.
 std::map<std::string, std::string> requirements() {
   static const std::regex kLine(R"(- \*\*([A-Z]+-\d+)\*\*[^:]*:(.*))");
   std::map<std::string, std::string> texts;
   for (const auto& page : std::filesystem::recursive_directory_iterator(SPEC_PAGES)) {
     std::ifstream in(page.path());
     std::smatch match;
-    for (std::string line; std::getline(in, line);)
-      if (std::regex_match(line, match, kLine)) texts[match[1]] = match[2];
+    std::string id;
+    for (std::string line; std::getline(in, line);) {
+      if (std::regex_match(line, match, kLine)) {
+        id = match[1];
+        texts[id] = match[2];
+      } else if (line.starts_with(' ') || line.starts_with('|')) {
+        if (!id.empty()) texts[id] += "\n" + line;
+      } else if (!line.empty()) {
+        id.clear();
+      }
+    }
   }
   return texts;
 }
