@@ -130,6 +130,19 @@ TEST(BrokerHealth, ABrokerThatLeavesTheRouteIsLoggedAndForgotten) {
   EXPECT_EQ(run.sim.producer->counters().brokers.size(), 1U);
 }
 
+TEST(BrokerHealth, RouteChangesOfManyTopicsAreSummarized) {
+  Observed run;
+  for (int i = 0; i < 100; ++i) {
+    const std::string topic = "U" + std::to_string(i);
+    run.sim.publish(topic, 1);
+    run.sim.send({.topic = topic, .body = "x"});
+    run.sim.publish(topic, 2);
+  }
+  run.sim.environment.run_for(65000);
+  ASSERT_EQ(run.log.size(), 11U);
+  EXPECT_EQ(run.log.back().text, "route changes that were not logged: 90");
+}
+
 TEST(BrokerHealth, FailedRouteQueriesAreSummarized) {
   Observed run;
   run.sim.name_server.stop();

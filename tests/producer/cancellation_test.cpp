@@ -32,6 +32,24 @@ struct TwoSends {
   }
 };
 
+// [PR-20]
+TEST(Cancellation, ACancellableSendIsRefusedOnTheProducersThread) {
+  boost::asio::cancellation_signal signal;
+  std::optional<SendResult> refused;
+  SimCluster sim(1);
+  sim.start({.max_pending = 1});
+  sim.broker(0).freeze(true);
+  sim.stream(1, 10);
+  sim.producer->async_send({.topic = "T", .body = "x"}, boost::asio::bind_cancellation_slot(
+                                                            signal.slot(), [&](SendResult result) {
+                                                              refused = std::move(result);
+                                                            }));
+  EXPECT_FALSE(refused);
+  sim.environment.run_for(0);
+  EXPECT_EQ(refused.value().error.value().kind, SendErrorKind::queue_full);
+  sim.broker(0).freeze(false);
+}
+
 // [PR-116]
 TEST(Cancellation, EndsTheWaitOfAFlushAndTheSendsOfAShutdown) {
   boost::asio::cancellation_signal signal;

@@ -133,6 +133,33 @@ TEST(ReportedCases, ASendsRouteQueryGoesAheadOfPolls) {
   EXPECT_TRUE(sim.send_sync().ok());
 }
 
+/// How long it takes until the sends to 500 unknown topics have ended.
+Millis time_for_500_topics(SimCluster& sim) {
+  const Millis start = sim.environment.now();
+  for (int i = 0; i < 500; ++i) sim.stream(1, 0, {.topic = "U" + std::to_string(i), .body = "x"});
+  sim.environment.run_until(start + 60000, [&] { return sim.producer->pending() == 0; });
+  return sim.environment.now() - start;
+}
+
+// [PR-115]
+TEST(ReportedCases, AHungSecondNameServerHoldsNoTurn) {
+  SimCluster sim;
+  test_cluster::NameServer second(sim.environment, {"names-2", 9876});
+  second.freeze(true);
+  sim.publish("TBW102", 1);
+  sim.start({.name_servers = "names:9876;names-2:9876"});
+  EXPECT_LE(time_for_500_topics(sim), 1000);
+  EXPECT_EQ(sim.producer->counters().sent, 500U);
+}
+
+// [PR-115]
+TEST(ReportedCases, TheTimeoutsOfQueuedRouteQueriesDoNotAddUp) {
+  SimCluster sim;
+  sim.name_server.freeze(true);
+  sim.start();
+  EXPECT_LE(time_for_500_topics(sim), 6000);
+}
+
 // [PR-18]
 TEST(ReportedCases, AShortPollOutlastsTheRestartOfANameServer) {
   SimCluster sim;

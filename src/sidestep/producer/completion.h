@@ -26,13 +26,17 @@ using DefaultToken = void;  // each call needs a token
 #endif
 
 /// Calls `make_canceller` if the handler can be cancelled, and its result when that happens.
+/// Returns whether it can.
 template <class Handler, class MakeCanceller>
-void on_cancellation([[maybe_unused]] Handler& handler,
+bool on_cancellation([[maybe_unused]] Handler& handler,
                      [[maybe_unused]] MakeCanceller make_canceller) {
 #if BOOST_VERSION >= 107700
-  if (auto slot = boost::asio::get_associated_cancellation_slot(handler); slot.is_connected())
+  if (auto slot = boost::asio::get_associated_cancellation_slot(handler); slot.is_connected()) {
     slot.assign([cancel = make_canceller()](boost::asio::cancellation_type) { cancel(); });
+    return true;
+  }
 #endif
+  return false;
 }
 
 /// The function that starts an operation. Adapters such as cancel_after need its executor.

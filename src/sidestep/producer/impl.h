@@ -94,6 +94,17 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     queue_->push(send);
   }
 
+  /// [PR-20] Makes a refused send complete on the producer's thread, like any other. An adapter
+  /// such as cancel_after has a timer there, and would lose its handler in a race with the caller.
+  SendCallback defer_refusal(SendCallback done) {
+    return [&environment = environment_, done = std::move(done)](SendResult&& result) mutable {
+      if (!completion::is_refusing()) return done(std::move(result));
+      environment.post([held = std::move(done), refusal = std::move(result)]() mutable {
+        held(std::move(refusal));
+      });
+    };
+  }
+
   /// [PR-23] The pending sends must end within `limit`. The pending shutdown owns this object.
   void begin_shutdown(Duration limit, std::function<void()> done) {
     if (is_in_child()) return done();

@@ -140,7 +140,8 @@ std::function<void()> Producer::make_shutdown_canceller() {
   };
 }
 
-void Producer::submit(SharedSend send, SendCallback done) {
+void Producer::submit(SharedSend send, bool is_cancellable, SendCallback done) {
+  if (is_cancellable) done = impl_->defer_refusal(std::move(done));
   impl_->submit(std::move(send), false, std::move(done));
 }
 void Producer::begin_flush(const std::shared_ptr<FlushHandler>& flush) {

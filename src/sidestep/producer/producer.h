@@ -86,10 +86,12 @@ class Producer {
 
   /// `token` is a Boost.Asio completion token for void(SendResult): a function, use_future,
   /// use_awaitable. A function is called on the producer's thread, so it must not block. It must
-  /// not throw either: an exception ends the process.
+  /// not throw either: an exception ends the process, or, if you run the context, leaves the
+  /// producer unusable.
   ///
   /// The default token is `deferred`, so `co_await producer.async_send(message)` works. It needs
-  /// Boost 1.80, and adapters such as `cancel_after` need 1.86 [PR-116].
+  /// Boost 1.80, and adapters such as `cancel_after` need 1.86 [PR-116]. Their timers run on
+  /// get_executor(), so the producer must exist until your handler has run.
   ///
   /// If the queue is full, the send ends with `queue_full`, and its function runs on your
   /// thread, inside async_send() [PR-20]. With Settings::block_when_full, async_send() first waits
@@ -195,8 +197,10 @@ class Producer {
     const auto start = [this](auto handler, auto&& pending_call) {
       std::shared_ptr<PendingSend> send =
           make_send(std::forward<decltype(pending_call)>(pending_call));
-      completion::on_cancellation(handler, [&] { return make_canceller(send); });
-      submit(std::move(send), completion::once<void(SendResult&&)>(std::move(handler)));
+      const bool is_cancellable =
+          completion::on_cancellation(handler, [&] { return make_canceller(send); });
+      submit(std::move(send), is_cancellable,
+             completion::once<void(SendResult&&)>(std::move(handler)));
     };
     return completion::initiate<void(SendResult), Token>(this, start, token, std::move(call));
   }
@@ -207,7 +211,7 @@ class Producer {
   std::function<void()> make_canceller(const std::shared_ptr<PendingSend>& send);
   std::function<void()> make_canceller(const std::shared_ptr<FlushHandler>& flush);
   std::function<void()> make_shutdown_canceller();
-  void submit(std::shared_ptr<PendingSend> send, SendCallback done);
+  void submit(std::shared_ptr<PendingSend> send, bool is_cancellable, SendCallback done);
   void begin_flush(const std::shared_ptr<FlushHandler>& flush);
   void begin_shutdown(Duration limit, std::function<void()> done);
   SendResult wait_for(Call call);

@@ -11,10 +11,11 @@ constexpr Millis kUnresponsiveAfter = 1500;
 /// A broker that fails now and then must not alternate between two states.
 constexpr Millis kRecoveryTime = 5000;
 
-/// The problem that an attempt shows, if any. Healthy brokers also refuse illegal messages, and
-/// close idle connections.
+/// The problem that an attempt shows, if any. Healthy brokers also refuse illegal messages, ask
+/// for a new connection, and close idle ones.
 std::optional<BrokerHealth> problem_of(const AttemptRecord& attempt) {
-  if (attempt.code == core::kMessageIllegal || attempt.outcome == AttemptOutcome::closed_reused)
+  if (attempt.code == core::kMessageIllegal || attempt.code == core::kGoAway ||
+      attempt.outcome == AttemptOutcome::closed_reused)
     return std::nullopt;
   switch (status_of(attempt)) {
     case AttemptStatus::cancelled: return std::nullopt;
@@ -94,7 +95,8 @@ void HealthTracker::update_health(bool isolated, Millis now) {
   if (has_succeeded_ && now - problem_at_ >= kRecoveryTime) health_ = healthy;
   const Millis wait = in_flight_ > 0 ? now - waiting_since_ : 0;
   const Millis latency = std::max(latency_, wait);
-  if (wait >= kUnresponsiveAfter) {
+  // The attempts at an unreachable broker wait for a connection, not for a response.
+  if (wait >= kUnresponsiveAfter && (health_ != unreachable || has_succeeded_)) {
     set_problem(unresponsive,
                 "no response for " + std::to_string(wait) +
                     " ms, requests in flight: " + std::to_string(in_flight_),

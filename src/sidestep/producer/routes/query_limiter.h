@@ -1,17 +1,18 @@
-// [PR-115] Limits the number of route queries in progress. Without it, the queries for many topics
-// would wait in a slow name server's socket, and time out there.
+// [PR-115] Limits the number of route queries that wait for their first response. Without it, the
+// queries for many topics would wait in a slow name server's socket, and time out there.
 #pragma once
 
 #include <list>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 
 namespace sidestep::producer {
 
 class QueryLimiter {
  public:
-  static constexpr int kMaxQueries = 32;
+  static constexpr std::size_t kMaxQueries = 32;
 
   /// Queues a topic, unless it is queued already. `is_urgent`: a send waits for its route, so it
   /// goes ahead of the polls.
@@ -24,16 +25,24 @@ class QueryLimiter {
     positions_[topic] = {&queue, queue.insert(queue.end(), topic)};
   }
 
-  /// The next topic whose query may start now, if any. Call on_query_end() after that query.
+  /// The next topic whose query may start now, if any. It holds a slot until release().
   std::optional<std::string> pop() {
-    if (in_progress_ == kMaxQueries || positions_.empty()) return std::nullopt;
-    ++in_progress_;
+    if (slots_.size() == kMaxQueries) return std::nullopt;
+    std::optional<std::string> topic = pop_without_slot();
+    if (topic) slots_.insert(*topic);
+    return topic;
+  }
+
+  /// The next topic, regardless of the limit.
+  std::optional<std::string> pop_without_slot() {
+    if (positions_.empty()) return std::nullopt;
     std::string topic = (urgent_.empty() ? polls_ : urgent_).front();
     erase(topic);
     return topic;
   }
 
-  void on_query_end() { --in_progress_; }
+  /// Frees the topic's slot, if it has one.
+  void release(const std::string& topic) { slots_.erase(topic); }
 
  private:
   using Queue = std::list<std::string>;
@@ -49,7 +58,7 @@ class QueryLimiter {
 
   Queue urgent_, polls_;
   std::map<std::string, Position> positions_;
-  int in_progress_ = 0;
+  std::set<std::string> slots_;
 };
 
 }  // namespace sidestep::producer

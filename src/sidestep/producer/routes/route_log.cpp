@@ -6,6 +6,8 @@ namespace sidestep::producer {
 
 namespace {
 
+constexpr std::uint64_t kMaxLoggedChanges = 10;  ///< per summary interval
+
 /// "4 queues on broker a at 10.0.0.1:10911, …". The route must be valid.
 std::string describe_route(const RouteData& route, const Brokers& brokers) {
   const QueueList list = std::get<PublishInfo>(to_publish_info(route)).list;
@@ -25,6 +27,7 @@ std::string describe_route(const RouteData& route, const Brokers& brokers) {
 void RouteLog::on_query(const std::string& topic, const std::string& result, bool has_failed,
                         core::Millis now) {
   if (!log_) return;
+  summarize_changes(now);
   log_({LogLevel::debug, "looked up topic " + topic + ": " + result});
   if (!has_failed) {
     if (warned_topic_ != topic) return;
@@ -50,16 +53,30 @@ void RouteLog::on_route(const std::string& topic, const RouteData& route, const 
   const auto [entry, is_first] = routes_.try_emplace(topic, description);
   if (!is_first && std::exchange(entry->second, description) == description) return;
   if (description.empty())
-    log_({LogLevel::warning, "topic " + topic + " has no writable queue"});
+    log_change({LogLevel::warning, "topic " + topic + " has no writable queue"});
   else if (!is_first)
-    log_({LogLevel::info, "the route of topic " + topic + " has changed: " + description});
+    log_change({LogLevel::info, "the route of topic " + topic + " has changed: " + description});
 }
 
 void RouteLog::on_deleted(const std::string& topic) {
   routes_.erase(topic);
   if (warned_topic_ == topic) warned_topic_.reset();
   if (log_)
-    log_({LogLevel::warning, "topic " + topic + " counts as deleted: no name server knows it"});
+    log_change(
+        {LogLevel::warning, "topic " + topic + " counts as deleted: no name server knows it"});
+}
+
+void RouteLog::log_change(const LogRecord& record) {
+  if (++changes_ <= kMaxLoggedChanges) log_(record);
+}
+
+void RouteLog::summarize_changes(core::Millis now) {
+  if (now - summarized_at_ < kLogSummaryInterval) return;
+  if (changes_ > kMaxLoggedChanges)
+    log_({LogLevel::info,
+          "route changes that were not logged: " + std::to_string(changes_ - kMaxLoggedChanges)});
+  summarized_at_ = now;
+  changes_ = 0;
 }
 
 }  // namespace sidestep::producer

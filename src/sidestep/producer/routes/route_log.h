@@ -19,11 +19,17 @@ class RouteLog {
   void on_deleted(const std::string& topic);
 
  private:
+  /// One broker may change the routes of many topics, so only the first few changes are logged.
+  void log_change(const LogRecord& record);
+  void summarize_changes(core::Millis now);
+
   Log log_;
   std::map<std::string, std::string> routes_;  ///< by topic: its latest route in words
   std::optional<core::Millis> warned_at_;      ///< the latest warning about a failed query …
   std::optional<std::string> warned_topic_;    ///< … and its topic, until that query succeeds
   std::uint64_t suppressed_ = 0;               ///< failed queries since that warning
+  core::Millis summarized_at_ = 0;
+  std::uint64_t changes_ = 0;  ///< of routes, since then
 };
 
 }  // namespace sidestep::producer

@@ -221,6 +221,7 @@ std::string Routes::skipped_entries(const std::string& topic) const {
 
 void Routes::stop() {
   stopped_ = true;
+  log_.set_log({});  // the queries in progress fail because of the shutdown
   for (auto& [name, topic] : topics_) topic.next.reset();
 }
 
@@ -251,7 +252,8 @@ void Routes::schedule_next(TopicState& entry) {
 
 void Routes::enqueue_query(TopicState& entry) {
   entry.next.reset();
-  limiter_.push(entry.topic, !entry.waiting.empty() || entry.refresh_requested);
+  if (entry.is_template) return start_query(entry);  // its sends have had their turn
+  limiter_.push(entry.topic, !entry.waiting.empty());
   start_queued_queries();
 }
 
@@ -260,21 +262,30 @@ void Routes::start_queued_queries() {
 }
 
 void Routes::start_query(TopicState& entry) {
-  if (stopped_) return;
+  if (stopped_ || entry.in_flight) return;
   entry.in_flight = true;
   entry.last_route_query = environment_.now();
   entry.next.reset();
   const bool is_refresh = std::exchange(entry.refresh_requested, false);
   if (is_refresh && entry.route_unchanged)
     name_servers_.rotate_servers();  // it may be stale [PR-65]
-  name_servers_.async_query(
-      protocol::to_command(protocol::RouteRequest{entry.topic}),
-      make_classifier(has_queues(entry.topic), signer_),
-      [this, topic = entry.topic, is_refresh](const NameServerResult& response) {
-        on_route_response(topic, response, is_refresh);
-        limiter_.on_query_end();
-        start_queued_queries();
-      });
+  const auto on_response = [this, topic = entry.topic,
+                            classify = make_classifier(has_queues(entry.topic), signer_)](
+                               const protocol::Command& response) {
+    limiter_.release(topic);  // the query may go on to a server that hangs
+    start_queued_queries();
+    return classify(response);
+  };
+  const auto on_end = [this, topic = entry.topic, is_refresh](const NameServerResult& result) {
+    limiter_.release(topic);
+    on_route_response(topic, result, is_refresh);
+    start_queued_queries();
+    // If no server responds, taking turns would only add up the timeouts.
+    if (std::holds_alternative<RouteQueryFailure>(result))
+      while (const auto next = limiter_.pop_without_slot()) start_query(state_of(*next));
+  };
+  name_servers_.async_query(protocol::to_command(protocol::RouteRequest{entry.topic}), on_response,
+                            on_end);
 }
 
 void Routes::on_route_response(const std::string& topic, const NameServerResult& response,
