@@ -67,6 +67,7 @@ class LatencyFaultTolerance {
     update(state_.table(), broker_name, current_latency,
            detail::millis(not_available_duration, "not_available_duration"), true, now);
   }
+  /// [FT-8] Also records whether the broker is reachable.
   void update_fault_item(std::string_view broker_name, SaturatedDuration current_latency,
                          SaturatedDuration not_available_duration, bool reachable, Time now)
     requires std::same_as<Rule, Modern>
@@ -152,6 +153,7 @@ class LatencyFaultTolerance {
 template <class Rule>
 class TopicPublishInfo {
  public:
+  /// Creates a topic for use with `strategy`. Throws FaultStrategyError for an invalid Route.
   TopicPublishInfo(MQFaultStrategy<Rule>& strategy, const Route& route)
       : topic_(new detail::TopicState<Rule>{
             strategy.state_, std::make_shared<Info>(strategy.state_, detail::queues_of(route))}) {}
@@ -198,6 +200,7 @@ class TopicPublishInfo {
     const detail::Lock lock(state().mutex);
     return topic_->info->counter_of(thread);
   }
+  /// Sets the thread's counter, for example to reproduce a selection.
   void set_send_which_queue(std::int32_t value, const ThreadKey& thread = ThreadKey::current()) {
     const detail::Lock lock(state().mutex);
     topic_->info->counter_of(thread) = value;
@@ -244,6 +247,7 @@ class TopicPublishInfo {
   std::shared_ptr<detail::TopicState<Rule>> topic_;
 };
 
+/// The initial settings of an MQFaultStrategy.
 struct FaultStrategySettings {
   /// [FT-5] Whether brokers are isolated at all. It is off by default, as in Java.
   bool send_latency_fault_enable = false;
@@ -261,12 +265,14 @@ struct FaultStrategySettings {
   detail::TieBreakerSource tie_breaker{};
 };
 
+/// Selects a queue for each attempt, and isolates brokers according to their latency.
 /// `Rule` is Classic or Modern. A call that the rule lacks does not compile.
 template <class Rule>
 class MQFaultStrategy {
  public:
   using Levels = std::vector<std::chrono::milliseconds>;
 
+  /// Starts with an empty fault table. Throws FaultStrategyError for an invalid latency table.
   explicit MQFaultStrategy(const FaultStrategySettings& settings = {})
       : state_(std::make_shared<detail::SharedState<Rule>>(
             settings.random ? settings.random : detail::random_source(settings.seed),
@@ -344,10 +350,12 @@ class MQFaultStrategy {
     const core::Millis latency = detail::latency_millis(current_latency);
     return std::chrono::milliseconds(state_->pure.compute_not_available_duration(latency));
   }
+  /// [FT-18] The thresholds of the latency table, in ascending order.
   Levels latency_max() const {
     const detail::Lock lock(state_->mutex);
     return {state_->pure.latency_max, state_->pure.latency_max + state_->pure.levels};
   }
+  /// [FT-18] The isolation for each threshold of latency_max().
   Levels not_available_duration() const {
     const detail::Lock lock(state_->mutex);
     const core::Millis* durations = state_->pure.not_available_duration;
@@ -358,6 +366,7 @@ class MQFaultStrategy {
     set_tables(latency_max, not_available_duration, "latency_max");
   }
 
+  /// [FT-5] Whether brokers are isolated at all.
   bool is_send_latency_fault_enable() const {
     const detail::Lock lock(state_->mutex);
     return state_->pure.send_latency_fault_enable;
@@ -368,6 +377,7 @@ class MQFaultStrategy {
     state_->pure.send_latency_fault_enable = on;
   }
 
+  /// The fault table. The reference is valid as long as the strategy exists.
   LatencyFaultTolerance<Rule>& latency_fault_tolerance() { return table_; }
   const LatencyFaultTolerance<Rule>& latency_fault_tolerance() const { return table_; }
 

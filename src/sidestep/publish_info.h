@@ -16,6 +16,7 @@
 
 namespace sidestep {
 
+/// The queues of a topic that a producer may send to; the result of to_publish_info().
 struct PublishInfo {
   QueueList list;      ///< set_queues() of each rule accepts it
   bool order = false;  ///< [QL-1] the list comes from RouteData::order_topic_conf
@@ -25,6 +26,7 @@ struct PublishInfo {
 
 /// [RT-7] Why route data could not be converted to a PublishInfo.
 struct RouteError {
+  /// A required part is missing or invalid, or the list would exceed kMaxQueues [QL-14].
   enum Kind : std::uint8_t { malformed, too_many_queues };
   Kind kind = malformed;
   std::string part;  ///< the first part that is wrong, such as `queueDatas[1].brokerName`

@@ -12,6 +12,7 @@ namespace sidestep {
 
 inline constexpr std::int32_t kWritable = 2;  ///< [QL-10] the bit of `perm` for write permission
 
+/// A topic's queue counts and permissions on one broker.
 struct QueueData {
   std::optional<std::string> broker_name;
   std::int32_t read_queue_nums = 0;
@@ -21,6 +22,7 @@ struct QueueData {
   bool operator==(const QueueData&) const = default;
 };
 
+/// The addresses of a broker's master and slaves, by broker id.
 struct BrokerData {
   std::optional<std::string> broker_name;
   /// key 0 is the master
@@ -40,6 +42,7 @@ struct QueueMapping {
   bool operator==(const QueueMapping&) const = default;
 };
 
+/// The route of one topic. to_publish_info() converts it to a queue list.
 struct RouteData {
   /// The order configuration: brokers and their queue counts in a fixed order, such as `a:4;b:8`.
   std::optional<std::string> order_topic_conf;

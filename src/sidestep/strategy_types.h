@@ -29,7 +29,9 @@ using Duration = std::chrono::steady_clock::duration;
 /// A Duration as an argument or a setting. The plain conversion of a value such as
 /// `milliseconds::max()` would overflow before it could be validated; this one saturates.
 struct SaturatedDuration : Duration {
+  /// A duration of 0.
   constexpr SaturatedDuration() : Duration(0) {}
+  /// Converts `value`, clamping it to the range of Duration.
   template <class Rep, class Period>
     requires std::convertible_to<std::chrono::duration<Rep, Period>, Duration>
   constexpr SaturatedDuration(std::chrono::duration<Rep, Period> value)
@@ -48,10 +50,13 @@ struct SaturatedDuration : Duration {
 /// [FT-18] One column of a latency table, such as `{550ms, 3s}`. If unset, the rule's own applies.
 struct LatencyLevels : std::optional<std::vector<std::chrono::milliseconds>> {
   LatencyLevels() = default;
+  /// Sets the column from a braced list.
   LatencyLevels(std::initializer_list<std::chrono::milliseconds> levels) : optional(levels) {}
+  /// Takes a vector, an optional vector or nullopt.
   LatencyLevels(std::convertible_to<optional> auto levels) : optional(std::move(levels)) {}
 };
 
+/// One queue of a topic. Each broker's queue ids start at 0.
 struct MessageQueue {
   std::string broker_name;
   std::int32_t queue_id = 0;
@@ -91,6 +96,7 @@ struct QueueList {
 /// In a program without exceptions, the call prints that text to stderr and aborts.
 class FaultStrategyError : public std::invalid_argument {
  public:
+  /// `part` names the argument or setting, and `problem` says what is wrong with it.
   FaultStrategyError(const std::string& part, const std::string& problem)
       : std::invalid_argument(part + ": " + problem), part_size_(part.size()) {}
 

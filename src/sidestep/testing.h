@@ -68,6 +68,7 @@ struct InputError : std::invalid_argument {
 
 /// The selector violates a guarantee. what() has the shrunk scenario, in words and as a script.
 struct Violation : std::logic_error {
+  /// `message` becomes what(), `name` the guarantee, and `lines` the script.
   Violation(const std::string& message, std::string name, std::string lines)
       : std::logic_error(message), guarantee(std::move(name)), script(std::move(lines)) {}
 

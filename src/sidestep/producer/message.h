@@ -16,15 +16,17 @@ namespace sidestep::producer {
 
 using sidestep::MessageQueue;
 
+/// A message to send. `topic` and `body` are required [VA-1].
 struct Message {
   std::string topic;
   std::string body;
   std::string tags{};               ///< one word
   std::vector<std::string> keys{};  ///< search keys; each is one word
 
-  // Set at most one of these three. Brokers before 5.0 know only the first.
-  std::int32_t delay_level = 0;  ///< 0: no delay; from 1 on: one of the broker's delay levels
-  Duration delay{};              ///< until consumers get the message
+  /// 0: no delay; from 1 on: one of the broker's delay levels. Set at most one of `delay_level`,
+  /// `delay` and `deliver_at`. Brokers before 5.0 know only the first.
+  std::int32_t delay_level = 0;
+  Duration delay{};                                    ///< until consumers get the message
   std::chrono::system_clock::time_point deliver_at{};  ///< an absolute delivery time
 
   bool wait_stored = true;  ///< the broker responds after flushing and replicating as configured
@@ -48,11 +50,13 @@ Selector by_key(std::string_view key);
 struct KeySelector {
   std::string key;
   std::int32_t hash;
+  /// Returns the index of the key's queue. `queues` must not be empty.
   std::size_t operator()(std::span<const MessageQueue> queues) const;
 };
 
 struct OptionsRef;
 
+/// The timeout and the destination of one send.
 struct SendOptions {
   std::optional<Duration> timeout{};    ///< for the whole send; absent: as in Settings
   std::optional<MessageQueue> queue{};  ///< send only to this queue

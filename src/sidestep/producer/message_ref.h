@@ -17,6 +17,7 @@
 
 namespace sidestep::producer {
 
+/// A Message, or a reference to one.
 template <class T>
 concept IsMessage = std::same_as<std::remove_cvref_t<T>, Message>;
 
@@ -37,6 +38,7 @@ struct MessageRef {
   const protocol::Properties& properties = kEmpty<protocol::Properties>;
   const std::string& id = kEmpty<std::string>;
 
+  /// Returns a Message that owns its data.
   Message copy() const;
 };
 
@@ -44,11 +46,13 @@ struct MessageRef {
 class QueueRef {
  public:
   QueueRef() = default;
+  /// Refers to the name of the broker, which must outlive this object.
   QueueRef(std::string_view broker, std::int32_t id) : broker_(broker), id_(id), is_set_(true) {}
   QueueRef(const MessageQueue& queue) : QueueRef(queue.broker_name, queue.queue_id) {}
   /// GCC 12 would destroy the broker's name twice; write `{"broker-a", 0}`
   QueueRef(MessageQueue&&) = delete;
 
+  /// Returns the queue, or nullopt if none is set.
   std::optional<MessageQueue> copy() const;
 
  private:
@@ -63,6 +67,7 @@ struct OptionsRef {
   QueueRef queue{};
   const Selector& selector = kEmpty<Selector>;
 
+  /// Returns SendOptions that own their data.
   SendOptions copy() const;
 };
 

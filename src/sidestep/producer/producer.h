@@ -35,6 +35,7 @@ class PendingSend;
 template <class T>
 concept IsToken = !std::convertible_to<T, OptionsRef> && !std::convertible_to<T, Duration>;
 
+/// Sends messages to RocketMQ brokers. Call start() before the first send. Thread-safe.
 class Producer {
  public:
   using executor_type = boost::asio::any_io_executor;
@@ -84,6 +85,8 @@ class Producer {
   /// to the socket.
   SendResult send_oneway(Message message, SendOptions options = {});
 
+  /// Sends a message without waiting for the outcome.
+  ///
   /// `token` is a Boost.Asio completion token for void(SendResult): a function, use_future,
   /// use_awaitable. A function is called on the producer's thread, so it must not block. It must
   /// not throw either: an exception ends the process, or, if you run the context, leaves the

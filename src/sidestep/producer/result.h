@@ -21,6 +21,7 @@ enum class SendStatus : std::int32_t {
   flush_slave_timeout = 12
 };
 
+/// Why a send failed.
 enum class SendErrorKind : std::uint8_t {
   not_started,
   shut_down,
@@ -46,6 +47,7 @@ const char* text(SendErrorKind kind);
 /// Says how an attempt ended: AttemptRecord::outcome.
 const char* text(AttemptOutcome outcome);
 
+/// The error of a failed send. SendResult::may_be_stored says whether a resend risks a duplicate.
 struct SendError {
   SendErrorKind kind = SendErrorKind::cancelled;
   std::int32_t code = 0;  ///< for `broker_error` the broker's response code
@@ -101,6 +103,7 @@ struct SendResult {
 
   std::vector<AttemptRecord> attempts{};
   TimeSpent time{};
+  /// Whether the send succeeded, with any store status.
   bool ok() const { return !error; }
 };
 

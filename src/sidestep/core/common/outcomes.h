@@ -36,6 +36,7 @@ enum class AttemptOutcome : std::uint8_t {
   written,  ///< the request was handed to the socket; the attempt goes on
 };
 
+/// Whether the attempt failed while resolving the address or connecting to it.
 constexpr bool connect_failed(AttemptOutcome what) {
   return what == AttemptOutcome::connect_refused || what == AttemptOutcome::connect_timed_out ||
          what == AttemptOutcome::name_not_resolved;

@@ -9,6 +9,7 @@
 
 namespace sidestep::producer {
 
+/// The severity of a LogRecord, in ascending order.
 enum class LogLevel : std::uint8_t {
   debug,    ///< each connect, disconnect and route query
   info,     ///< a recovery, or a changed route
