@@ -45,6 +45,31 @@ nav:
       - docs/test-your-client.md
       - docs/java-advice.md
       - docs/java-advice.zh-CN.md
+  - API:  # scripts/site/api.py generates api/NAME.md from src/sidestep/NAME.h
+      - Core:
+          - api/fault_strategy.md
+          - api/strict.md
+          - api/strategy_types.md
+          - api/send_types.md
+          - api/core/common/outcomes.md
+          - api/enum_names.md
+          - api/publish_info.md
+          - api/route_data.md
+          - api/validation.md
+          - api/thread_key.md
+      - Producer:
+          - api/producer/producer.md
+          - api/producer/settings.md
+          - api/producer/message.md
+          - api/producer/message_ref.md
+          - api/producer/result.md
+          - api/producer/counters.md
+          - api/producer/durations.md
+          - api/producer/io/log.md
+          - api/producer/secure/credentials.md
+          - api/producer/secure/tls.md
+      - Testing:
+          - api/testing.md
   - Specification:
       - spec/README.md
       - spec/vocabulary.md

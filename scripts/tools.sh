@@ -25,6 +25,7 @@ packages() {
     cargo) echo cargo-web rustc-web ;;  # Debian's package `cargo` is too old
     chromium) echo chromium fonts-dejavu-core ;;
     fonts) echo fonts-dejavu-core fonts-wqy-microhei ;;
+    doxygen) echo doxygen ;;
     python) echo python3 ;;
     bench) echo libbenchmark-dev ;;
     cover) echo gcovr ;;
@@ -47,7 +48,7 @@ packages() {
 # The program that we run from a package, if any. CMake reports missing compilers and libraries.
 program_of() {
   case $1 in
-    cmake | git | python3 | gcovr | npm | chromium | strace | mmdebstrap | promtool) echo "$1" ;;
+    cmake | git | python3 | gcovr | npm | chromium | strace | mmdebstrap | promtool | doxygen) echo "$1" ;;
     ninja-build | cargo-web | gnuplot-nox) echo "${1%-*}" ;;
     maven) echo mvn ;;
     default-jdk-headless) echo javac ;;

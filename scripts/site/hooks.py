@@ -1,8 +1,9 @@
 """Lets MkDocs build the site from pages that are written for GitHub, and that stay where they are.
 
 - Each Markdown file and picture has the same path in the site, except those of tests and of .github.
-- A link to any other file leads to the repository. While that has no address, the link only shows
-  the file's path. A link to a missing file fails the build.
+- A link to any other file leads to the repository. While that has no address, it leads to a
+  copy of the file, or a listing of the folder, in source/. A link to a missing file fails the build.
+- api.py generates the pages in api/.
 - A line that ends with `<!-- form: NAME -->` becomes tools/playground/NAME.html.
 - A line `[TEXT](PAGE) <!-- table: HEAD -->` is a link on GitHub. The site shows the table of PAGE
   whose first cell is HEAD instead.
@@ -17,9 +18,12 @@ from mkdocs.structure.files import File, Files
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../.."))
 sys.path.append(os.path.join(ROOT, "scripts/lint"))
+import api
+import sources
 import tree
 
 LOG = logging.getLogger("mkdocs.hooks")
+LINKED_SOURCES = set()
 ASSETS = {
     "assets/site.css": "scripts/site/site.css",
     "assets/mermaid.js": "build/site/mermaid/dist/mermaid.min.js",
@@ -64,6 +68,10 @@ def on_files(files, config):
             *(file for file in files if file.src_dir != config.docs_dir),
             *(served(path) for path in tree.files(ROOT) if is_served(path)),
             *(
+                File.generated(config, path, content=text)
+                for path, text in api.pages(ROOT, config.nav).items()
+            ),
+            *(
                 File.generated(config, path, abs_src_path=os.path.join(ROOT, source))
                 for path, source in ASSETS.items()
             ),
@@ -89,7 +97,12 @@ def site_link(page, found, files, repository):
         return posixpath.join(found[1], "README.md") + anchor
     if not os.path.exists(os.path.join(ROOT, path)):
         LOG.warning("%s links to %s, which does not exist", page, path)
-    return f"{repository}/blob/HEAD/{path}{anchor}" if repository else f"file:{path}"
+        return found[0]
+    if repository:
+        return f"{repository}/blob/HEAD/{path}{anchor}"
+    LINKED_SOURCES.add(path)
+    # The scheme keeps MkDocs from looking for a page that is written only after the build.
+    return f"source:{sources.link(page, path)}{anchor}"
 
 
 def python_markdown(text):
@@ -122,7 +135,7 @@ def on_page_markdown(markdown, page, config, files):
 
 
 def on_page_content(html, **_):
-    html = re.sub(r'<a href="file:([^"]*)">(.*?)</a>', r'<abbr title="\1">\2</abbr>', html)
+    html = html.replace('<a href="source:', '<a href="')
     return FORM.sub(lambda found: tree.text(ROOT, f"tools/playground/{found[1]}.html"), html)
 
 
@@ -137,3 +150,7 @@ def on_post_page(output, page, config):
         )
         output = output.replace("</head>", f'<script src="{script}"></script></head>', 1)
     return output
+
+
+def on_post_build(config):
+    sources.write(ROOT, LINKED_SOURCES, config.site_dir)

@@ -34,7 +34,7 @@ build_playground() {
 
 cmd_site() {
   no_options site "$@"
-  need build venv fonts wasm
+  need build venv fonts wasm doxygen
   find_clang
   need_programs npm chromium
   if ! cmp -s scripts/site/requirements.txt $SITE/venv/requirements.txt; then

@@ -13,6 +13,7 @@ import sys
 import tempfile
 import threading
 import unittest
+import urllib.parse
 
 from playwright.sync_api import expect, sync_playwright
 
@@ -21,7 +22,9 @@ PHONE, DESKTOP = {"width": 360, "height": 740}, {"width": 1400, "height": 900}
 LAPTOP = {"width": 1280, "height": 650}  # what a browser leaves of 768 lines
 PLAYGROUND = pathlib.Path(__file__).resolve().parents[3] / "docs/playground.md"
 PAGES = sorted(
-    str(file.relative_to(SITE)) for file in SITE.rglob("*.html") if file.name != "404.html"
+    str(file.relative_to(SITE))
+    for file in SITE.rglob("*.html")
+    if file.name != "404.html" and not file.is_relative_to(SITE / "source")
 )
 SHOWN = (
     "index.html",
@@ -30,6 +33,7 @@ SHOWN = (
     "docs/findings.html",
     "docs/test-your-client.html",
     "docs/java-advice.html",
+    "api/producer/settings.html",
 )
 # The theme draws each diagram into a closed shadow tree, which a test cannot read.
 OPEN_SHADOWS = (
@@ -362,6 +366,7 @@ class Site(unittest.TestCase):
         for query, page in {
             "pickOneAtLeast": "spec/classic.html",
             "sendDefaultImpl call timeout": "docs/java-advice.html",
+            "async_send_batch": "api/producer/producer.html",
             "隔离": "README.zh-CN.html",
         }.items():
             with self.subTest(query):
@@ -370,6 +375,20 @@ class Site(unittest.TestCase):
                 expect(
                     tab.locator(f".md-search-result__link[href*='{page}']").first
                 ).to_be_visible()
+
+    def test_each_local_link_has_a_target(self):
+        for page in set(SITE.rglob("*.html")) - {SITE / "404.html"}:
+            links = re.findall(r'<a href="(?!https?:|mailto:)([^"#?]+)', page.read_text("utf-8"))
+            targets = {page.parent / urllib.parse.unquote(link) for link in links}
+            self.assertEqual([path for path in targets if not path.exists()], [], page)
+
+    @unittest.skipIf(os.environ.get("SIDESTEP_REPOSITORY"), "the links lead to the repository")
+    def test_the_api_reference_links_to_the_line_of_a_declaration(self):
+        tab = self.tab(PHONE)
+        self.show(tab, "api/testing.html")
+        tab.locator("#checker ~ p").get_by_role("link", name="Source").first.click()
+        expect(tab.locator(":target")).to_contain_text("class Checker {")
+        expect(tab.locator(":target")).to_be_in_viewport()
 
     def test_no_page_exists_twice(self):
         titles = [
