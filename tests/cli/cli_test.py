@@ -64,8 +64,32 @@ class CommandLine(Scratch):
         self.assertRegex(run("explain", "sendDefaultImpl")[1], r"(?s)^spec/send.md: .*SL-20")
         for name in "checkMessage", "tryToFindTopicPublishInfo", "ThreadLocal", "FaultItem":
             self.assertIn(name, run("explain", name)[1])
+        self.assertIn("faultItemTable", run("explain", "LatencyFaultToleranceImpl")[1])
+        self.assertIn("previous attempt", run("explain", "lastBrokerName")[1])
         self.assertEqual(run("explain", ".")[0], 2)
         self.assertRegex(run("explain", "moves-on")[1], r"^GU-4 ")
+
+    def test_the_demo_traces_the_selections_and_the_fault_table_of_classic(self):
+        out = run("demo", "--steps")[1]
+        self.assertEqual("".join(re.findall(r"^  (\d)\. ", out, re.MULTILINE)), "1234" * 3 + "34")
+        self.assertEqual(
+            re.findall(r"select +(\S+), .*(round-robin|isolated broker|pickOneAtLeast)", out),
+            [
+                ("a/0", "round-robin"),
+                ("b/0", "isolated broker"),
+                ("b/0", "round-robin"),
+                ("a/1", "pickOneAtLeast"),
+            ],
+        )
+        self.assertIn("a: latency 600 ms, isolated until 30600 ms", out)
+        self.assertIn("a: latency 600 ms, available", out)
+        self.assertIn("b: latency 3000 ms, isolated until 634000 ms", out)
+
+    def test_the_demo_names_its_rule_and_gives_healthy_brokers_equal_shares(self):
+        self.assertIn("the rule strict", run("demo")[1])
+        for row in run("demo", "--rule", "modern")[1].splitlines()[-5:]:
+            shares = [int(cell) for cell in row.split()[2:5]]
+            self.assertLessEqual(max(shares) - min(shares), 4, row)  # a broker has four queues
 
     def test_the_demo_isolates_as_long_as_the_rule_says(self):
         def seconds_without_b(rule):

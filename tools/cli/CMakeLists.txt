@@ -2,6 +2,7 @@
 add_executable(sidestep
   access_options.cpp
   check_command.cpp
+  classic_trace.cpp
   conform_command.cpp
   demo_command.cpp
   explain_command.cpp
@@ -17,7 +18,8 @@ add_executable(sidestep
   terminal.cpp)
 sidestep_embed(sidestep cli/built_in.h cli::built_in_scenarios tools/simulator/scenarios/*.json)
 sidestep_embed(sidestep cli/built_in.h cli::built_in_check_cases tools/check/cases.json)
-sidestep_embed(sidestep cli/built_in.h cli::built_in_pages spec/*.md spec/strict/*.md)
+sidestep_embed(sidestep cli/built_in.h cli::built_in_pages spec/*.md)
+sidestep_embed(sidestep cli/built_in.h cli::built_in_strict_pages spec/strict/*.md)
 sidestep_embed(sidestep cli/built_in.h cli::built_in_properties_page docs/properties.md)
 target_compile_options(sidestep PRIVATE $<$<CONFIG:Release>:-O1>)  # the libraries do the work
 target_compile_definitions(sidestep PRIVATE SIDESTEP_VERSION="${PROJECT_VERSION}")

@@ -4,6 +4,7 @@
 #include <iostream>
 #include <memory>
 
+#include "cli/classic_trace.h"
 #include "cli/commands.h"
 #include "cli/options.h"
 #include "simulator/simulate.h"
@@ -22,7 +23,13 @@ simulator::Scenario slow_broker_scenario() {
                               .from = kSlowFrom * 1000,
                               .to = kSlowTo * 1000,
                               .delay = kDelay};
-  return {.about = "the demo", .producers = 1, .load = 8, .end = kEnd * 1000, .faults = {slow}};
+  // One thread, because Java's rules spread messages evenly only within each thread [IX-10].
+  return {.about = "the demo",
+          .round_trip_us = 8000,
+          .producers = 1,
+          .threads = 1,
+          .end = kEnd * 1000,
+          .faults = {slow}};
 }
 
 std::string phase_label(std::size_t second) {
@@ -53,7 +60,8 @@ void run_demo(const std::string& rule) {
       {"from", "what happens", "to a", "to b", "to c", "slow", "failed"}};
   for (std::size_t from = 0; from < kEnd; from += kRowSeconds)
     rows.push_back(row(statistics.seconds(), from));
-  std::cout << "One producer sends to three brokers, in simulated time.\n"
+  std::cout << "One thread sends to three brokers with the rule " << rule
+            << ", in simulated time.\n"
             << simulator::isolation_note(client) << support::table(rows, 2);
 }
 
@@ -67,7 +75,11 @@ void add_demo(CLI::App& app, int& /*exit_code*/) {
       ->check(not_empty())
       ->capture_default_str()
       ->type_name("NAME");
-  command->callback([rule] { run_demo(*rule); });
+  const CLI::Option* steps =
+      command->add_flag("--steps")
+          ->description("instead, trace three sends of classic with its fault table")
+          ->excludes("--rule");
+  command->callback([rule, steps] { *steps ? trace_classic_sends(std::cout) : run_demo(*rule); });
 }
 
 }  // namespace sidestep::cli
