@@ -17,6 +17,7 @@ import subprocess
 import sys
 import tempfile
 import time
+import typing
 
 import results
 
@@ -59,32 +60,38 @@ ROUTE = {
 }
 TOPIC, TIMEOUT = "Load", 3000
 MOST_MESSAGES = 450  # a second, of all clients together. They keep one core busy
-SEEDS = range(1, 6)  # of the simulator; a cell shows the median
+SEEDS = range(1, 41)  # of the simulator. Some results have two modes, so a cell shows their range
 
 # % and ms; in the mean a failed send counts as its timeout
 Figures = collections.namedtuple("Figures", "failed mean")
 Send = collections.namedtuple("Send", "began took stored")
 
 
-class Client(collections.namedtuple("Client", "mode rule switch cap", defaults=(True, -1))):
+class Client(typing.NamedTuple):
+    mode: str
+    rule: str  # "strict", or a release of Java
+    switch: bool = True  # sendLatencyFaultEnable
+    cap: int = -1  # sendMsgMaxTimeoutPerRequest, in ms
+    closes: bool = True  # closeSocketIfTimeout
+
     def __str__(self):
-        return (
-            self.rule
-            if self == OURS
-            else (
-                f"{self.rule}, {'on' if self.switch else 'off'}{', capped' if self.cap > 0 else ''}"
-            )
-        )
+        if self == OURS:
+            return self.rule
+        name = f"{self.rule}, {'on' if self.switch else 'off'}"
+        return name + (", capped" if self.cap > 0 else "") + ("" if self.closes else ", no close")
+
+    @property
+    def jvm(self):
+        """Clients with the same value share a process."""
+        return self.rule, self.cap, self.closes
 
 
-# the release and the cap of each
-JVMS = (("4.9.8", -1), ("5.3.2", -1), ("5.5.0", -1), ("5.5.0", 1000))
 JAVA = [
     Client(mode, release, switch, cap)
     for mode in ("sync", "async")
-    for release, cap in JVMS
+    for release, cap in (("4.9.8", -1), ("5.3.2", -1), ("5.5.0", -1), ("5.5.0", 1000))
     for switch in (False, True)
-]
+] + [Client("sync", "5.5.0", switch=False, closes=False)]
 OURS = Client("async", "strict")  # a sync send of our producer only waits for an async one
 
 
@@ -92,7 +99,7 @@ OURS = Client("async", "strict")  # a sync send of our producer only waits for a
 
 
 def simulated(sidestep, folder, scenario, client):
-    """None for a client that the simulator does not have."""
+    """The figures for each seed, or None for a client that the simulator does not have."""
     if client != OURS and (client.rule, client.mode) != ("5.5.0", "sync"):
         return None
     paths = [os.path.join(folder, name) for name in ("scenario.json", "clients.json")]
@@ -102,6 +109,8 @@ def simulated(sidestep, folder, scenario, client):
         "settings": {"send_latency_fault_enable": client.switch},
         "attempt_timeout": max(client.cap, 0),
     }
+    if not client.closes:
+        form["close_on_timeout"] = False
     for path, content in zip(paths, (scenario, [form])):
         with open(path, "w", encoding="utf-8") as stream:
             json.dump(content, stream)
@@ -111,9 +120,7 @@ def simulated(sidestep, folder, scenario, client):
         ]
         for seed in SEEDS
     ]
-    return Figures(
-        statistics.median(run.failed for run in runs), statistics.median(run.mean for run in runs)
-    )
+    return [Figures(run.failed, run.mean) for run in runs]
 
 
 # ---- real ----
@@ -159,19 +166,21 @@ def rate_of(scenario):
     return scenario["brokers"] * scenario["rate"] * scenario["load"] / 100 / scenario["producers"]
 
 
-def start_java(stack, release, cap, scenario, clusters):
+def start_java(stack, jvm, scenario, clusters):
     """Load.java describes its input and its output."""
+    release, cap, closes = jvm
     run = os.path.join(results.ROOT, "tests/external/jars/run.sh")
     options = [
         "-Xss256k",
         "-Djava.net.preferIPv4Stack=true",
         "-Dcom.rocketmq.remoting.client.worker.size=1",
+        f"-Dcom.rocketmq.remoting.client.closeSocketIfTimeout={closes}",
     ]
     java = start(stack, [run, release, *options, "Load"])
     producers = [
         f"{clusters[client].address} {client.mode} {client.switch} {cap}"
         for client in clusters
-        if (client.rule, client.cap) == (release, cap)
+        if client.jvm == jvm
     ]
     print(
         f"{rate_of(scenario)} {FROM - 1000} {END}",
@@ -247,7 +256,8 @@ def run_scenario(sidestep, folder, scenario, clients):
     ]
     with contextlib.ExitStack() as stack:
         clusters = {client: Cluster(sidestep, scenario, stack) for client in clients}
-        jvms = [start_java(stack, release, cap, scenario, clusters) for release, cap in JVMS]
+        needed = {client.jvm for client in clients if client != OURS}
+        jvms = [start_java(stack, jvm, scenario, clusters) for jvm in needed]
         if any(java.stdout.readline() != "ready\n" for java in jvms):
             sys.exit("the Java producers did not start")
         began = time.monotonic()
@@ -285,21 +295,23 @@ def real(sidestep, folder, scenario):
 # ---- side by side ----
 
 
-def differ(a, b, least):
-    return max(a, b) > 2 * min(a, b) and abs(a - b) > least
+def differs(measured, simulated_values, least):
+    """Whether the measurement is far from every simulated value."""
+    return all(
+        max(measured, value) > 2 * min(measured, value) and abs(measured - value) > least
+        for value in simulated_values
+    )
 
 
 def cell(measured, predicted):
     if predicted is None:
         return f"{measured.failed:.1f} · {measured.mean:.0f}"
-    mark = (
-        " **≠**"
-        if differ(measured.failed, predicted.failed, 1) or differ(measured.mean, predicted.mean, 50)
-        else ""
-    )
+    failed, means = zip(*predicted)
+    is_far = differs(measured.failed, failed, 1) or differs(measured.mean, means, 50)
+    low, high = round(min(failed)), round(max(failed))
     return (
-        f"{measured.failed:.1f} ({predicted.failed:.1f}) ·"
-        f" {measured.mean:.0f} ({predicted.mean:.0f}){mark}"
+        f"{measured.failed:.1f} ({low if low == high else f'{low}–{high}'}) ·"
+        f" {measured.mean:.0f} ({statistics.median(means):.0f}){' **≠**' if is_far else ''}"
     )
 
 

@@ -57,10 +57,10 @@ CAUSES = {
 }
 JAVA_CLIENTS = (JAVA, "modern")  # with sendLatencyFaultEnable off and on
 COMPARED = ("strict", *JAVA_CLIENTS, *BALANCERS, "oracle")
-# For each scenario, the best of JAVA_CLIENTS and of the settings in CAPPED.
-BEST_JAVA, CAPPED = "modern-best", os.path.join(os.path.dirname(__file__), "capped.json")
-with open(CAPPED, encoding="utf-8") as file:
-    CAPPED_CLIENTS = [client["name"] for client in json.load(file)]
+# For each scenario, the best of JAVA_CLIENTS and of the settings in TUNED.
+BEST_JAVA, TUNED = "modern-best", os.path.join(os.path.dirname(__file__), "tuned.json")
+with open(TUNED, encoding="utf-8") as file:
+    TUNED_CLIENTS = [client["name"] for client in json.load(file)]
 BASELINES = (*JAVA_CLIENTS, BEST_JAVA)
 RANKED = ("strict", BEST_JAVA, *COMPARED[1:])
 NOTHING_FAILS = (
@@ -93,8 +93,8 @@ HARD_CASES = (
 
 
 def best_java(name, results):
-    """The result of BEST_JAVA in a scenario. `results` must include JAVA_CLIENTS and CAPPED."""
-    java = [results[name, client] for client in (*JAVA_CLIENTS, *CAPPED_CLIENTS)]
+    """The result of BEST_JAVA in a scenario. `results` must include JAVA_CLIENTS and TUNED."""
+    java = [results[name, client] for client in (*JAVA_CLIENTS, *TUNED_CLIENTS)]
     return min(java, key=lambda result: (result.failed, result.mean))
 
 
@@ -174,7 +174,7 @@ def facts(sidestep):
 def hard_cases_table(sidestep):
     balancers = ("peak-ewma", "oracle")  # peak-ewma is the best real one
     of = simulate(
-        sidestep, *HARD_CASES, *named("strict", *JAVA_CLIENTS, *balancers), "--clients", CAPPED
+        sidestep, *HARD_CASES, *named("strict", *JAVA_CLIENTS, *balancers), "--clients", TUNED
     )
     of |= {(name, BEST_JAVA): best_java(name, of) for name in HARD_CASES}
     clients = ("strict", JAVA, BEST_JAVA, *balancers)
@@ -248,7 +248,7 @@ def run_random(sidestep, folder):
     for seed in SEEDS:
         stem, command = os.path.join(folder, f"load-{seed}"), (sidestep, *names, "--seed", seed)
         results = cached(f"{stem}.csv", *command, *named(*COMPARED))
-        results |= cached(f"{stem}-capped.csv", *command, "--clients", CAPPED)
+        results |= cached(f"{stem}-tuned.csv", *command, "--clients", TUNED)
         scenarios = output(sidestep, "--random", EACH, "--seed", seed, "--print").splitlines()
         for name, line in zip(names, scenarios):
             yield ScenarioRuns(seed, name, json.loads(line), results)
@@ -266,7 +266,7 @@ def bad_losses(sidestep, folder):
             ours, java = results[name, "strict"], results[name, JAVA]
             if ours.failed - java.failed > BAD_LOSS:
                 tuned = simulate(
-                    sidestep, name, "--seed", TAIL_SEED, *named(*JAVA_CLIENTS), "--clients", CAPPED
+                    sidestep, name, "--seed", TAIL_SEED, *named(*JAVA_CLIENTS), "--clients", TUNED
                 )
                 yield number, json.loads(scenarios[number - 1]), (
                     ours,

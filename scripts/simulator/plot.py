@@ -16,7 +16,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 SCENARIOS = os.path.join(HERE, "../../tools/simulator/scenarios")
 TITLES = {
     "strict": "sidestep (strict)",
-    "modern-best": "Java 5.5.1, best of six",
+    "modern-best": "Java 5.5.1, best of twelve",
     "modern-off": "Java 5.5.1, default",
     "modern": "Java 5.5.1, isolation on",
     "kafka": "like Kafka",

@@ -153,21 +153,21 @@ void draw_async_defaults(support::Random& random, Scenario& scenario) {
   scenario.retry_until_timeout = true;
 }
 
-/// "2 of 8 slow, 1 of 8 killed (flapping), surge".
+/// "8 brokers: 2 slow, 1 killed (flapping), surge, all slow from the start".
 std::string describe(const Scenario& scenario) {
   std::vector<std::string> parts;
   for (const Fault& fault : scenario.faults) {
     const std::int64_t brokers =
         fault.brokers.empty() ? scenario.brokers : std::ssize(fault.brokers);
-    const std::string who =
-        affects_producers(fault.kind)
-            ? ""
-            : std::to_string(brokers) + " of " + std::to_string(scenario.brokers) + " ";
-    const std::string what(fault.from == 0 ? "far" : sidestep::enum_name(fault.kind));
+    const std::string count = brokers == scenario.brokers ? "all" : std::to_string(brokers);
+    const std::string who = affects_producers(fault.kind) ? "" : count + " ";
+    const std::string what =
+        std::string(sidestep::enum_name(fault.kind)) + (fault.from == 0 ? " from the start" : "");
     const std::string code = fault.code ? " " + std::to_string(*fault.code) : "";
     parts.push_back(who + what + code + (fault.period ? " (flapping)" : ""));
   }
-  return parts.empty() ? "no fault" : support::join(parts, ", ");
+  if (parts.empty()) return "no fault";
+  return std::to_string(scenario.brokers) + " brokers: " + support::join(parts, ", ");
 }
 
 }  // namespace
