@@ -43,6 +43,7 @@ nav:
       - docs/test-your-port.md
       - docs/test-in-cpp.md
       - docs/test-your-client.md
+      - docs/run-a-simulation.md
       - docs/java-advice.md
       - docs/java-advice.zh-CN.md
   - API:  # scripts/site/api.py generates api/NAME.md from src/sidestep/NAME.h

@@ -172,7 +172,8 @@ def report(clients, args, folder):
     with embedded(args.sidestep, folder) as address:
         figures = measure_all(clients, address, EMBEDDED, args.rounds, folder)
     parts += ["### Test servers", table.of_servers(EMBEDDED, figures, versions)]
-    parts += [TARGETS, table.targets(EMBEDDED, figures, decoder_rates(args.wire))]
+    # The targets mostly repeat the table above, so the page omits them.
+    print(TARGETS, table.targets(EMBEDDED, figures, decoder_rates(args.wire)), sep="\n\n")
     with real(folder) as address:
         figures = measure_all(clients, address, REAL, args.rounds, folder)
     parts += [f"### Real servers {SERVERS}", table.of_servers(REAL, figures, versions)]

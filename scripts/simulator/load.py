@@ -27,20 +27,20 @@ CAUSES = {
         " simulated Java client accepts their responses afterwards."
     ),
     834: (
-        "Brokers need 1 s, so a hedge from the faulty broker comes too late. Java's ten threads"
-        " happen to meet that broker only once."
+        "Brokers need 1 s, so a hedge from one that loses responses comes too late. Java's ten"
+        " threads happen to meet that broker only once."
     ),
     1447: (
-        "Four brokers stay isolated for 20 s after they recover, which overloads the others at 90 %"
-        " load."
+        "Four of 16 brokers stay isolated for 20 s after they recover, which overloads the others"
+        " at 90 % load."
     ),
     1854: (
-        "Traffic moves to the nine remaining brokers at once and overloads them. Java collapses"
-        " too, but later, once it has stopped sending to the dead ones."
+        "Seven of 16 brokers are killed, and their traffic overloads the others at once. Java"
+        " collapses too, but later, once it has stopped sending to the dead ones."
     ),
     2231: (
-        "The remaining broker is overloaded and gets more attempts than from Java. Sends in flight"
-        " during the client's pause also fail."
+        "One of two brokers is killed, and the other is overloaded with more attempts than from"
+        " Java. Sends in flight during the client's pause also fail."
     ),
     2335: (
         "Brokers need half of the timeout, so a hedge from the grey broker comes too late. Each of"
@@ -255,8 +255,7 @@ def run_random(sidestep, folder):
 
 
 def bad_losses(sidestep, folder):
-    """The number, the scenario, and the results of `strict`, JAVA and BEST_JAVA, for each bad loss."""
-    scenarios = output(sidestep, "--random", TAIL, "--seed", TAIL_SEED, "--print").splitlines()
+    """The number, and the results of `strict`, JAVA and BEST_JAVA, for each bad loss."""
     for first in range(1, TAIL + 1, PIECE):
         path = os.path.join(folder, f"load-{TAIL_SEED}-{first}.csv")
         numbers = range(first, first + PIECE)
@@ -268,26 +267,21 @@ def bad_losses(sidestep, folder):
                 tuned = simulate(
                     sidestep, name, "--seed", TAIL_SEED, *named(*JAVA_CLIENTS), "--clients", TUNED
                 )
-                yield number, json.loads(scenarios[number - 1]), (
-                    ours,
-                    java,
-                    best_java(name, tuned),
-                )
+                yield number, (ours, java, best_java(name, tuned))
 
 
 def losses_table(losses):
     if not losses:
         return "There is no such scenario.\n"
     return markdown(
-        ("scenario", "what happens", "strict", JAVA, BEST_JAVA, "cause"),
+        ("scenario", "strict", JAVA, BEST_JAVA, "cause"),
         [
             (
                 f"`random-{number}`",
-                scenario["about"],
                 *(f"{result.failed:.1f}" for result in results),
                 CAUSES.get(number, "unknown"),
             )
-            for number, scenario, results in losses
+            for number, results in losses
         ],
     )
 

@@ -8,4 +8,6 @@ gtest_discover_tests(simulator_test PROPERTIES LABELS simulator)
 add_test(NAME simulator.load COMMAND Python3::Interpreter -B ${PROJECT_SOURCE_DIR}/scripts/simulator/load.py $<TARGET_FILE:sidestep>)
 add_test(NAME simulator.page COMMAND Python3::Interpreter -B ${PROJECT_SOURCE_DIR}/scripts/lint/readme.py ${PROJECT_SOURCE_DIR}
   --page docs/simulator.md --bin $<TARGET_FILE_DIR:sidestep>)
-set_tests_properties(simulator.load simulator.page PROPERTIES LABELS simulator)
+add_test(NAME simulator.guide COMMAND Python3::Interpreter -B ${PROJECT_SOURCE_DIR}/scripts/lint/readme.py ${PROJECT_SOURCE_DIR}
+  --page docs/run-a-simulation.md --bin $<TARGET_FILE_DIR:sidestep>)
+set_tests_properties(simulator.load simulator.page simulator.guide PROPERTIES LABELS simulator)

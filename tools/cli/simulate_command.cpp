@@ -45,7 +45,7 @@ in which the first rule does worse. Two columns count scenarios, against modern-
   fails more  the rule fails more messages
   needless    it stores more duplicates, after allowing one for each send that it saves
 
-To write your own scenarios and clients, see docs/simulator.md.
+To write your own scenarios and clients, see docs/run-a-simulation.md.
 Examples: sidestep simulate pause grey --rule modern --rule modern-off
           sidestep simulate --random 300 --seed 7
           sidestep simulate random-12 --seed 7 --print)";

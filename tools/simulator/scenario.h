@@ -1,5 +1,5 @@
 // What a simulation runs: brokers, their load, and the faults that happen to them. JSON form:
-// docs/simulator.md.
+// docs/run-a-simulation.md.
 #pragma once
 
 #include <cstdint>

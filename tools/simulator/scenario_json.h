@@ -1,5 +1,5 @@
-// The members of scenarios and clients in JSON, in the order of docs/simulator.md. Private to this
-// library.
+// The members of scenarios and clients in JSON, in the order of docs/run-a-simulation.md. Private
+// to this library.
 #pragma once
 
 #include "simulator/client.h"
