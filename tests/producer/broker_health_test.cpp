@@ -83,6 +83,32 @@ TEST(BrokerHealth, HealthyBrokersAndIllegalMessagesLogNothing) {
   EXPECT_EQ(run.log.size(), 0U);
 }
 
+TEST(BrokerHealth, ABrokerThatEndsAUsedConnectionStaysHealthy) {
+  for (Reaction next : {Reaction{.kind = Reaction::Kind::refuse, .code = kGoAway},
+                        Reaction{.kind = Reaction::Kind::close}}) {
+    Observed run;
+    run.sim.broker(0).react([&next](auto&) { return std::exchange(next, {}); });
+    const auto result = run.sim.send({.topic = "T", .body = "x"}, {.queue = {{"a", 0}}});
+    EXPECT_EQ(brokers_tried(result), "a a");
+    run.traffic(2000);
+    EXPECT_EQ(run.metrics('a').health, BrokerHealth::healthy);
+  }
+}
+
+TEST(BrokerHealth, ABrokerStaysUnreachableWhileItsConnectsTimeOut) {
+  SimCluster sim(1);
+  sim.environment.inject([](IoStep step, std::size_t, const Address& to) {
+    const bool is_dropped = step == IoStep::connect && to.host == "host-a";
+    return is_dropped ? IoFault{IoFault::Kind::silence} : IoFault{};
+  });
+  sim.start();
+  sim.stream(40, 100);
+  for (int second = 0; second < 6; ++second) {
+    sim.stream(10, 100);
+    EXPECT_EQ(sim.producer->counters().brokers.at("a").health, BrokerHealth::unreachable);
+  }
+}
+
 TEST(BrokerHealth, ALastingProblemIsSummarizedUntilTheBrokerRecovers) {
   Observed run(producer::ModernRule{});
   run.set('b', BrokerHealth::busy);
@@ -95,7 +121,9 @@ TEST(BrokerHealth, ALastingProblemIsSummarizedUntilTheBrokerRecovers) {
             std::string::npos)
       << run.last_line('b');
   run.set('b', BrokerHealth::healthy);
-  run.traffic(7000);
+  run.traffic(4000);
+  EXPECT_EQ(run.metrics('b').health, BrokerHealth::busy) << "a recovery takes 5 s";
+  run.traffic(3000);
   EXPECT_EQ(run.last_line('b'), "broker b at host-b:10911 has recovered");
   EXPECT_EQ(run.log.back().level, LogLevel::info);
   EXPECT_EQ(run.metrics('b').health, BrokerHealth::healthy);

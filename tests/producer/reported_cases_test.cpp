@@ -153,6 +153,18 @@ TEST(ReportedCases, AHungSecondNameServerHoldsNoTurn) {
 }
 
 // [PR-115]
+TEST(ReportedCases, TheQueryForTheTemplateTopicNeedsNoTurn) {
+  SimCluster sim;
+  sim.publish("TBW102", 1);
+  sim.name_server.react([](auto&) { return Reaction{.delay = 100}; });
+  sim.start();
+  const auto first = sim.stream(1, 0, {.topic = "U", .body = "x"});
+  EXPECT_GT(time_for_500_topics(sim), 1000);
+  ASSERT_EQ(stored(first), 1);
+  EXPECT_EQ(first->front().time.total, 200ms) << "one query for the topic, one for the template";
+}
+
+// [PR-115]
 TEST(ReportedCases, TheTimeoutsOfQueuedRouteQueriesDoNotAddUp) {
   SimCluster sim;
   sim.name_server.freeze(true);
