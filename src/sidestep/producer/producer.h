@@ -94,7 +94,8 @@ class Producer {
   ///
   /// The default token is `deferred`, so `co_await producer.async_send(message)` works. It needs
   /// Boost 1.80, and adapters such as `cancel_after` need 1.86 [PR-116]. Their timers run on
-  /// get_executor(), so the producer must exist until your handler has run.
+  /// get_executor(), so the producer must exist until your handler has run. Use them on the
+  /// executor that runs your handler: elsewhere, an early expiry races with the start of the send.
   ///
   /// If the queue is full, the send ends with `queue_full`, and its function runs on your
   /// thread, inside async_send() [PR-20]. With Settings::block_when_full, async_send() first waits
