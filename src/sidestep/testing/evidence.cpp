@@ -128,10 +128,9 @@ void check_scenario(const Runner& runner, const IsolationRule& rule, const Scena
     const Evidence shrunk = search.shrink(scenario, {script, *answers, violation});
     const GuaranteeText& text = text_of(violation.guarantee);
     const std::string name(text.name), lines = lines_of(shrunk.script);
-    const std::string message =
-        "the selector violates " + name + ": " + std::string(text.sentence) + "\n    " +
-        support::join(to_text(shrunk, rule), "\n    ") +
-        "\nTo repeat this scenario, pass these lines to Checker::replay():\n" + lines;
+    std::string message = "the selector violates " + name + ": " + std::string(text.sentence) +
+                          "\n    " + support::join(to_text(shrunk, rule), "\n    ");
+    message += "\nTo repeat this scenario, pass these lines to Checker::replay():\n" + lines;
     throw Violation(message, name, lines);
   }
 }

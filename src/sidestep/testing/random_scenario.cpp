@@ -87,6 +87,7 @@ class Generator {
   /// A latency at which the tables begin a level.
   Millis any_level() {
     std::vector<Millis> latencies;
+    latencies.reserve(rule_.levels.size());
     for (const auto& level : rule_.levels) latencies.push_back(level.first);
     return latencies.empty() ? kFast : random_.of(latencies);
   }
