@@ -60,6 +60,7 @@ class CommandLine(Scratch):
         )
         self.assertNotIn("selectOneMessageQueue(", out)
         self.assertEqual(run("explain", "LatencyFaultTolerance.pickOneAtLeast()")[1], out)
+        self.assertEqual(run("explain", "LatencyFaultTolerance#pickOneAtLeast")[1], out)
         self.assertIn("spec/modern.md: MQFaultStrategy\n", run("explain", "latencyMax")[1])
         self.assertRegex(run("explain", "sendDefaultImpl")[1], r"(?s)^spec/send.md: .*SL-20")
         for name in "checkMessage", "tryToFindTopicPublishInfo", "ThreadLocal", "FaultItem":

@@ -34,7 +34,10 @@ class TracedProducer {
       now_ += latency;
       step = send.report(step.attempt, outcome, 0, now_);
       out_ << "  4. send      " << (step.stored() ? "stored" : "failed") << " after "
-           << latency.count() << " ms\n";
+           << latency.count() << " ms";
+      if (!step.stored())
+        out_ << ", which isolates like a latency of " << core::classic::kErrorLatency << " ms";
+      out_ << "\n";
       print_fault_table();
     }
   }
@@ -64,8 +67,10 @@ class TracedProducer {
     const MessageQueue& next = list[static_cast<std::size_t>(counter_before + 1) % list.size()];
     out_ << "  3. select    " << *step.queue << ", ";
     if (topic_.send_which_queue() != counter_before + 1)
-      out_ << "from pickOneAtLeast, because "
-           << (step.attempt > 1 ? "the last broker" : "every broker") << " is isolated\n";
+      out_ << "from pickOneAtLeast: "
+           << (step.attempt > 1 ? "a retry seeks the last broker, now isolated"
+                                : "every broker is isolated")
+           << "\n";
     else if (next == *step.queue)
       out_ << "the next queue in round-robin order\n";
     else

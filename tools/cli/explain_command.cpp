@@ -70,7 +70,7 @@ std::string property_text(const proptests::Property& property) {
 /// section of its own, such as a field, gets the sections that mention it.
 std::vector<std::string> java_name_texts(const std::string& subject) {
   std::string name = subject.substr(0, subject.find('('));
-  name.erase(0, name.rfind('.') + 1);
+  name.erase(0, name.find_last_of(".#") + 1);
   if (name.empty()) return {};
   std::vector<std::string> own, mentions;
   for (const auto& [file, page] : built_in_pages()) {
