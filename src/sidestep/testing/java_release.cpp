@@ -100,7 +100,7 @@ std::vector<JavaRelease> java_releases() {
 
 JavaRelease java_release(const std::string& name) {
   if (name == "classic") return java_release("4.2.0");
-  if (name == "modern") return java_releases().back();
+  if (name == "modern") return java_release("5.5.1");
   for (const JavaRelease& release : java_releases())
     if (release.name == name) return release;
   throw InputError(name + ": no such rule; " + advice_for_unknown(name));

@@ -28,7 +28,7 @@ jars_of() {
   local version=$1 part published=$1
   case $version in 4.[01].0) published=$version-incubating ;; esac
   for part in client common remoting; do echo "org.apache.rocketmq rocketmq-$part $published jars/$version"; done
-  case $version in 5.5.*) echo "com.alibaba.fastjson2 fastjson2 2.0.59 jars/$version" ;; esac  # sending needs a newer one than the shared jar
+  case $version in 5.[5-9].*) echo "com.alibaba.fastjson2 fastjson2 2.0.59 jars/$version" ;; esac  # sending needs a newer one than the shared jar
   case $version in
     4.[012].0) ;;                                                                                # uses slf4j directly
     4.* | 5.0.*) echo "org.apache.rocketmq rocketmq-logging $version jars/$version" ;;
