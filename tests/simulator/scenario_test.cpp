@@ -144,10 +144,11 @@ TEST(RandomScenario, CoversSizesSendsAndFaults) {
   std::string all;
   for (std::uint64_t number = 1; number <= 300; ++number)
     all += write_scenario(random_scenario(1, number));
-  for (const char* part : {R"("brokers":2,)", R"("brokers":16,)", R"("producers":300,)",
-                           R"("threads":8,)", R"("mode":"oneway")", R"("topics":[{},{"brokers")",
-                           R"("period")", "no fault", " far", "error 13", R"("retries":0)",
-                           R"("timeout":30000,"hedging_delay":1000,"retry_until_timeout":true)"})
+  for (const char* part :
+       {R"("brokers":2,)", R"("brokers":16,)", R"("producers":300,)", R"("threads":8,)",
+        R"("mode":"oneway")", R"("topics":[{},{"brokers")", R"("period")", "no fault",
+        "slow from the start", "error 13", R"("retries":0)",
+        R"("timeout":30000,"hedging_delay":1000,"retry_until_timeout":true)"})
     EXPECT_NE(all.find(part), std::string::npos) << part;
   for (const std::string kind : {"slow", "grey", "loses_responses", "killed", "frozen", "busy",
                                  "error", "weak", "refused_messages", "client_pause", "surge"})
