@@ -17,7 +17,7 @@ Event with_injected_bug(Event event) {
     ++begin->retries;
   if (auto* seen = std::get_if<Report>(&event)) {
     if (injected == ignores_refusals && seen->what == AttemptOutcome::connect_refused)
-      seen->what = AttemptOutcome::deadline_exceeded;
+      seen->what = AttemptOutcome::no_address;
     if (injected == blames_for_missing_topic && seen->code == 17) seen->code = 14;
     if (injected == any_status_is_ok && seen->what == AttemptOutcome::response) seen->code = 0;
   }

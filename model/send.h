@@ -136,8 +136,7 @@ class Send {
       case connect_refused:
       case connect_timed_out:
       case name_not_resolved: return {SendOutcome::remoting_error, 10001};
-      case timed_out:
-      case deadline_exceeded: return {SendOutcome::remoting_error, 10002};
+      case timed_out: return {SendOutcome::remoting_error, 10002};
       default: return {SendOutcome::remoting_error, -1};
     }
   }

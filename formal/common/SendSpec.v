@@ -77,7 +77,7 @@ Definition outcome_of what code :=
   | AttemptOutcome.connect_refused
   | AttemptOutcome.connect_timed_out
   | AttemptOutcome.name_not_resolved => TransportError 10001
-  | AttemptOutcome.timed_out | AttemptOutcome.deadline_exceeded => TransportError 10002
+  | AttemptOutcome.timed_out => TransportError 10002
   | AttemptOutcome.flow_control => FlowControl
   | AttemptOutcome.undecodable => Undecodable
   | AttemptOutcome.cancelled => Cancelled

@@ -29,7 +29,7 @@ import sys
 STRICT_FUNCTIONS = (
     "broker_slot_of comes_before position_of select_strict broker_attempts_after waits_for_route"
     " send_begin send_route_query_succeeded send_selected send_none_selected send_observed"
-    " send_timer step"
+    " send_timer step passes_over"
 ).split()
 SEND_FUNCTIONS = ["Send::next_attempt", "Send::report", "SendLoop::end_only_attempt"]
 # By rule: the header to translate, and the functions that its callers use.

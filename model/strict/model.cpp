@@ -9,16 +9,25 @@ Action perform(Producer& producer, const SetClock& event) {
   return NoAction{};
 }
 
+/// [ST-6]
+std::vector<std::string> brokers_of_route(const Topic& topic) {
+  std::vector<std::string> brokers = brokers_in(topic);
+  brokers.insert(brokers.end(), topic.list.brokers.begin(), topic.list.brokers.end());
+  return brokers;
+}
+
 bool is_in_a_route(const Producer& producer, const std::string& broker) {
   return std::ranges::any_of(producer.topics, [&](const auto& topic) {
-    return contains(topic.second.list.brokers, broker);
+    return contains(brokers_of_route(topic.second), broker);
   });
 }
 
 Action perform(Producer& producer, const SetRoute& event) {
   Topic& topic = producer.topics[event.topic];
   topic.has_route = true;
-  for (const std::string& broker : std::exchange(topic.list, event.list).brokers)
+  const std::vector<std::string> old_brokers = brokers_of_route(topic);
+  topic.list = event.list;
+  for (const std::string& broker : old_brokers)
     if (!is_in_a_route(producer, broker)) producer.items.erase(broker);  // [ST-6]
   return NoAction{};
 }
@@ -50,8 +59,6 @@ Action perform(Producer& producer, const auto& event_of_send) {
 /// [PR-52]
 bool is_in_use(const Producer& producer, const std::string& broker) {
   if (is_in_a_route(producer, broker)) return true;
-  for (const auto& [name, topic] : producer.topics)
-    if (contains(brokers_in(topic), broker)) return true;
   for (const auto& [slot, send] : producer.sends)
     if (contains(send.brokers, broker) || send.owner_of_named == broker) return true;
   return false;

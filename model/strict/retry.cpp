@@ -32,7 +32,6 @@ std::int64_t attempt_timeout_of(const Begin& begin) {
 LastError error_of(AttemptOutcome what, std::int32_t code) {
   switch (what) {
     case AttemptOutcome::broker_error: return {SendOutcome::broker_error, code};
-    case AttemptOutcome::deadline_exceeded: return {SendOutcome::call_timeout, 0};
     case AttemptOutcome::connect_refused:
     case AttemptOutcome::connect_timed_out:
     case AttemptOutcome::name_not_resolved:
@@ -91,8 +90,7 @@ bool is_connect_failure(AttemptOutcome what) {
 
 /// [ST-19]
 bool reached_no_broker(AttemptOutcome what) {
-  return is_connect_failure(what) || what == AttemptOutcome::no_address ||
-         what == AttemptOutcome::deadline_exceeded;
+  return is_connect_failure(what) || what == AttemptOutcome::no_address;
 }
 
 }  // namespace sidestep::model::strict

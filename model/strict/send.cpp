@@ -287,8 +287,17 @@ Action select_and_attempt(Producer& producer, Send& send) {
   for (std::size_t i = 0; i < send.brokers.size(); ++i) {
     if (send.attempts[i].open) no_candidates.push_back(send.brokers[i]);
   }
-  const std::optional<Choice> choice = select(producer, topic, send, no_candidates);
   const AttemptState* open = newest_open(producer, send);
+  const auto may_try = [&](const std::string& broker) {
+    return open == nullptr || (is_much_faster(producer, send, broker, *open) &&
+                               !waits_for_backlog(producer, send, broker, *open));
+  };
+  for (const std::string& broker : brokers_in(topic)) {
+    if (!may_try(broker) &&
+        is_isolated(producer, broker, threshold_of(producer, brokers_in(topic))))
+      no_candidates.push_back(broker);
+  }
+  const std::optional<Choice> choice = select(producer, topic, send, no_candidates);
   if (!choice) {
     if (send.route_is_stale) return query_fresh_route(producer, send);
     if (open != nullptr) return select_again_later(producer, send);
@@ -296,15 +305,17 @@ Action select_and_attempt(Producer& producer, Send& send) {
       return back_off(producer, send);  // [ST-37]
     return fail(producer, send);
   }
-  if (open != nullptr && !is_much_faster(producer, send, choice->broker, *open))
-    return select_again_later(producer, send);
-  if (open != nullptr && waits_for_backlog(producer, send, choice->broker, *open))
-    return select_again_later(producer, send);
+  if (!may_try(choice->broker)) return select_again_later(producer, send);
   if (const auto delay =
           delay_before_attempt(producer, send, last_attempt_at(send.brokers, choice->broker)))
     return *delay;
   use_choice(producer, topic, *choice);
   return attempt_at(producer, send, choice->queue, choice->broker);
+}
+
+bool is_delayed(const Producer& producer, const Send& send) {
+  return (send.phase == SendPhase::back_off || send.phase == SendPhase::fresh_route) &&
+         producer.now < send.delayed_until;
 }
 
 /// The steps of next() in the specification.
@@ -316,10 +327,8 @@ Action continue_send(Producer& producer, Send& send) {
   // [ST-34]
   if (left(producer, send) <= 0 || (open == nullptr && !can_start_attempt(producer, send)))
     return fail(producer, send);
-  if (send.phase == SendPhase::back_off || send.phase == SendPhase::fresh_route) {
-    if (producer.now < send.delayed_until)
-      return wait_for(producer, send, send.delayed_until - producer.now);
-  }
+  if (is_delayed(producer, send))
+    return wait_for(producer, send, send.delayed_until - producer.now);
   send.phase = SendPhase::response;
   if (open != nullptr && !is_overdue)
     return wait_for(producer, send, open->limit - wait_of(producer, *open));
@@ -375,16 +384,27 @@ void remember_failure(Send& send, std::size_t number, AttemptOutcome what, std::
 
 /// [ST-52]
 bool is_overrun(const Producer& producer, const Send& send, const Report& report) {
-  return send.begin.blocking && left(producer, send) <= 0 &&
+  return send.begin.blocking && producer.now > send.timer_at &&
          std::ranges::count(send.attempts, true, &AttemptState::open) == 1 &&
          (report.what == AttemptOutcome::response || report.what == AttemptOutcome::timed_out);
 }
 
-Action end_after_overrun(Producer& producer, Send& send, std::size_t number, const Report& report) {
-  const std::int64_t now = std::exchange(producer.now, std::min(producer.now, send.timer_at));
+/// [ST-27]
+bool is_success(const Send& send, const Report& report) {
+  return report.what == AttemptOutcome::response &&
+         (report.code == kSuccess || !send.begin.retry_not_ok);
+}
+
+Action resume_after_overrun(Producer& producer, Send& send, std::size_t number,
+                            const Report& report) {
+  const std::int64_t now = std::exchange(producer.now, send.timer_at);
   close_attempt(producer, send, number, result_of(report.what, report.code));
-  producer.now = now;
   remember_failure(send, number, report.what, report.code);
+  const bool goes_on = !is_success(send, report) && can_start_attempt(producer, send);
+  // A wait that needs no selection counts from the deadline.
+  if (goes_on && (send.named() || is_delayed(producer, send))) continue_send(producer, send);
+  producer.now = now;
+  if (goes_on) return resume(producer, send, Timer{});
   return fail(producer, send);  // a store status takes precedence
 }
 
@@ -428,7 +448,8 @@ Action resume(Producer& producer, Send& send, const Report& report) {
   const std::size_t number = observed_attempt(send, report);
   const std::optional<SendOutcome> aborted = outcome_if_aborted(report.what);
   if (number == 0 && !report.is_cancel()) return NoAction{};  // [ST-50]
-  if (is_overrun(producer, send, report)) return end_after_overrun(producer, send, number, report);
+  if (is_overrun(producer, send, report))
+    return resume_after_overrun(producer, send, number, report);
   follow_named_queue(producer, send);
   detect_stall(producer, send);
   if (aborted) {  // [ST-34]
@@ -444,9 +465,7 @@ Action resume(Producer& producer, Send& send, const Report& report) {
     return continue_send(producer, send);
   }
   close_attempt(producer, send, number, result_of(report.what, report.code));
-  // [ST-27]
-  if (report.what == AttemptOutcome::response &&
-      (report.code == kSuccess || !send.begin.retry_not_ok)) {
+  if (is_success(send, report)) {
     abandon_open_attempts(producer, send);
     return finish(producer, send, SendOutcome::stored, report.code);
   }

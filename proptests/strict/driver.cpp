@@ -91,9 +91,11 @@ struct Driver::Caller {
     attempts.emplace_back();
     core::FaultTable table = state.table;
     const std::vector<core::FaultItem> items = state.items;
+    const bool is_overrun = send.state_->is_overrun(event.what, driver.now_);
+    const Millis recorded_at = is_overrun ? send_state.timer_at : driver.now_;
     const core::SendAction action =
-        core::StrictSend{send_state, attempts.data(), table, driver.now_}.step(event);
-    if (action.kind == core::SendActionKind::select) observe_isolated(send);
+        core::StrictSend{send_state, attempts.data(), table, recorded_at}.step(event);
+    if (action.kind == core::SendActionKind::select || is_overrun) observe_isolated(send);
     std::ranges::copy(items, state.items.begin());
   }
 

@@ -97,10 +97,10 @@ bool waits_for(SendHistory& send, const Event& event, bool is_ignored) {
          (send.looks_up_until != core::kNever && !is_ignored);
 }
 
-/// [ST-52] Whether a blocking transport has waited for its attempt beyond the send's timeout.
+/// [ST-52] Whether a blocking transport has waited for its attempt beyond the deadline.
 bool is_overrun(const SendHistory& send, const Event& event, Millis now) {
   const auto* report = std::get_if<Report>(&event);
-  return report != nullptr && send.request.blocking && send.time_left(now) <= 0 &&
+  return report != nullptr && send.request.blocking && now > send.timer_due &&
          std::ranges::count_if(send.attempts, &AttemptHistory::is_open) == 1 &&
          (report->what == AttemptOutcome::response || report->what == AttemptOutcome::timed_out);
 }
@@ -110,6 +110,13 @@ std::optional<Millis> timer_limit(const Action& action) {
   if (const auto* waiting = std::get_if<Waiting>(&action)) return waiting->limit;
   if (const auto* route_query = std::get_if<RouteQuery>(&action)) return route_query->limit;
   return std::nullopt;
+}
+
+/// [ST-6] The brokers of a route.
+std::set<std::string> brokers_of(const QueueList& list) {
+  std::set<std::string> brokers(list.brokers.begin(), list.brokers.end());
+  for (const MessageQueue& queue : list.queues) brokers.insert(list.owner_of(queue));
+  return brokers;
 }
 
 /// Somebody has moved the cursor, so no queue has been passed over.
@@ -132,7 +139,8 @@ std::optional<Transition> Observer::observe_event(const Event& event, const Outc
   transition.fits = waits_for(send, event, transition.does<NoAction>() != nullptr);
   if (!transition.fits) return transition;
 
-  if (is_overrun(send, event, now_)) now_ = std::min(now_, send.timer_due);
+  const bool has_overrun = is_overrun(send, event, now_);
+  if (has_overrun) now_ = send.timer_due;
   if (now_ - send.timer_due > 100) {
     for (AttemptHistory& attempt : send.attempts) attempt.stalled = true;
   }
@@ -148,7 +156,7 @@ std::optional<Transition> Observer::observe_event(const Event& event, const Outc
     if (!transition.brings_no_queues) send.had_queues = true;
     send.looks_up_until = core::kNever;
   }
-  transition.is_timer = std::holds_alternative<Timer>(event);
+  transition.is_timer = std::holds_alternative<Timer>(event) || has_overrun;
   if (transition.is_timer && !send.ends.empty()) send.may_have_backed_off = true;
   transition.limit = timer_limit(outcome.action);
   if (const auto* attempt = transition.does<Attempt>())
@@ -178,7 +186,8 @@ void Observer::observe_action(const Transition& transition) {
     send.looks_up_until = send.timer_due;
     send.ends_before_route_query = send.ends.size();
   } else if (transition.does<Waiting>()) {
-    send.had_tried_all = send.had_tried_all || !send.has_untried_broker();
+    send.had_tried_all =
+        send.had_tried_all || !send.has_untried_broker() || transition.may_return();
   } else if (const auto* end = transition.does<Finished>()) {
     if (end->outcome == SendOutcome::client_error && send.has_open_attempt())
       last_ack_latency_ = std::clamp<Millis>(send.request.timeout, 0, kMaxWait);
@@ -197,10 +206,8 @@ void Observer::observe_outside_sends(const Event& event) {
 void Observer::observe_route(const SetRoute& event) {
   TopicHistory& topic = topics_[event.topic];
   const QueueList old = std::exchange(topic.list, event.list);
-  for (const std::string& name : old.brokers) {
-    const auto has_it = [&](const auto& t) {
-      return std::ranges::count(t.second.list.brokers, name) > 0;
-    };
+  for (const std::string& name : brokers_of(old)) {
+    const auto has_it = [&](const auto& t) { return brokers_of(t.second.list).contains(name); };
     if (std::ranges::none_of(topics_, has_it)) forget(name);  // [ST-6]
   }
   if (old.queues == topic.list.queues && old.owners == topic.list.owners) return;

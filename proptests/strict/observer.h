@@ -125,7 +125,7 @@ struct SendHistory {
   bool clock_went_back = false;
   bool had_two_open = false;   ///< two of its attempts were open at the same time
   bool had_queues = false;     ///< at its start, or after a route query
-  bool had_tried_all = false;  ///< it has waited when the list had no untried broker
+  bool had_tried_all = false;  ///< it has waited without an untried broker, or with may_return()
   /// [ST-32] a timer came after a failure, and since the latest attempt started. That attempt may
   /// still have been open: a send also backs off before a hedged request.
   bool may_have_backed_off = false;
@@ -151,7 +151,7 @@ struct Transition {
   Millis last_ack_latency = 0;
   SendHistory& send;
   const Action& action;
-  /// the brokers that were isolated at the selection; only property 1 reads this
+  /// the brokers that were isolated at the selection; only property 1 and may_return() read this
   const std::set<std::string>& isolated;
   bool fits = false;  ///< the send waits for this event
   bool is_begin = false, is_timer = false, is_write = false, aborts = false;
@@ -169,6 +169,15 @@ struct Transition {
   /// The rule has chosen the queue of an attempt.
   bool chooses() const { return chosen != nullptr && !send.request.queue && !resent; }
   bool is_first() const { return send.attempts.empty(); }
+  /// [ST-14] The exception to property 4: one attempt is open, another has ended, and each untried
+  /// broker is isolated.
+  bool may_return() const {
+    return send.has_open_attempt() &&
+           !std::ranges::all_of(send.attempts, &AttemptHistory::is_open) &&
+           std::ranges::all_of(send.topic->brokers, [&](const ListedBroker& broker) {
+             return send.has_tried(*broker.history) || isolated.contains(broker.history->name);
+           });
+  }
 };
 
 class Observer {

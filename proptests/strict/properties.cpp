@@ -171,8 +171,7 @@ Millis attempt_timeout_of(const SendHistory& s) {
 }
 
 bool was_not_sent(AttemptEnd end) {
-  return no_connection(end.what) || end.what == AttemptOutcome::no_address ||
-         end.what == AttemptOutcome::deadline_exceeded;
+  return no_connection(end.what) || end.what == AttemptOutcome::no_address;
 }
 
 bool has_throttling_code(AttemptEnd end) {
@@ -325,7 +324,7 @@ bool has_reason_to_wait(const Transition& m, Millis wait_limit) {
     return a.is_open &&
            (wait + limit <= hedging_delay_of(m.send, a) || (wait <= longest && is_short_step));
   };
-  return m.send.had_tried_all || m.now + limit <= m.send.looks_up_until ||
+  return m.send.had_tried_all || m.may_return() || m.now + limit <= m.send.looks_up_until ||
          std::ranges::any_of(m.send.attempts, is_reason);
 }
 
@@ -530,7 +529,7 @@ Finding tries_every_broker(const Transition& m) {
   if (fails(m))
     return broken_by(
         "the send fails, although it has attempts and time left for an untried broker");
-  if (m.chooses() && s.has_tried(*m.chosen))
+  if (m.chooses() && s.has_tried(*m.chosen) && !m.may_return())
     return broken_by("the retry goes back to broker " + m.chosen->name + " before all are tried");
   if (m.chooses() && !m.is_first() && m.chosen->last.kind != BrokerResult::stored) {
     if (const BrokerHistory* const better = prompt_broker(m, [](Millis) { return true; }))
@@ -638,6 +637,13 @@ Finding named_queue_is_kept(const Transition& m) {
   if (queue == wanted && (m.resent || goes_to_owner(m))) return {Finding::holds};
   return broken_by("the attempt goes to queue " + text(queue, " at broker ", m.chosen->name) +
                    ", not to the named one");
+}
+
+// [ST-24]
+Finding named_send_never_hedges(const Transition& m) {
+  if (m.chosen == nullptr || !m.send.request.queue) return {};
+  if (!m.send.has_open_attempt()) return {Finding::holds};
+  return broken_by("an attempt at the named queue starts while another one is open");
 }
 
 Finding stored_if_one_broker_is_fast(const Transition& m) {

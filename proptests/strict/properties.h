@@ -44,7 +44,7 @@ Finding avoidance(const Transition& m);
 Finding return_(
     const Transition& m);  // NOLINT(readability-identifier-naming): `return` is a keyword
 /// 4. A send does not give up, go back or keep waiting while it can try another broker. A retry
-/// prefers a broker whose last response was good.
+/// prefers a broker whose last response was good. Transition::may_return() is the exception.
 Finding tries_every_broker(const Transition& m);
 /// 5. A broker that is about as fast as the fastest gets its share, however slow that is.
 Finding equal_shares(const Transition& m);
@@ -64,6 +64,8 @@ Finding fails_for_a_reason(const Transition& m);
 Finding no_double_share(const Transition& m);
 /// 9. Each attempt of a send to a named queue goes to this queue.
 Finding named_queue_is_kept(const Transition& m);
+/// 9. A send to a named queue starts no attempt while another one is open.
+Finding named_send_never_hedges(const Transition& m);
 /// 10. With usual settings and up to three brokers, a send is stored if one broker stores promptly.
 Finding stored_if_one_broker_is_fast(const Transition& m);
 /// 2. A broker that has failed or is busy has a gap of 0.5 s between first attempts, given any
@@ -101,7 +103,7 @@ struct Property {
 };
 
 /// The properties of one run.
-inline constexpr std::array<Property, 20> kProperties{
+inline constexpr std::array<Property, 21> kProperties{
     {{1, "isolated_broker_is_never_chosen", properties::isolated_broker_is_never_chosen},
      {2, "avoidance", properties::avoidance},
      {3, "return_", properties::return_},
@@ -114,6 +116,7 @@ inline constexpr std::array<Property, 20> kProperties{
      {4, "fails_for_a_reason", properties::fails_for_a_reason},
      {5, "no_double_share", properties::no_double_share},
      {9, "named_queue_is_kept", properties::named_queue_is_kept},
+     {9, "named_send_never_hedges", properties::named_send_never_hedges},
      {10, "stored_if_one_broker_is_fast", properties::stored_if_one_broker_is_fast},
      {2, "failed_broker_is_skipped", properties::failed_broker_is_skipped},
      {4, "any_stored_message_counts", properties::any_stored_message_counts},

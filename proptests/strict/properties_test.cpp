@@ -69,6 +69,7 @@ TEST(Property, retry_pauses) { expect_no_counterexample(); }
 TEST(Property, one_accurate_result) { expect_no_counterexample(); }
 TEST(Property, hopeless_send_ends) { expect_no_counterexample(); }
 TEST(Property, chosen_queue_exists) { expect_no_counterexample(); }
+TEST(Property, named_send_never_hedges) { expect_no_counterexample(); }
 TEST(Property, named_queue_is_kept) { expect_no_counterexample(); }
 TEST(Property, names_and_dates_do_not_matter) { expect_no_counterexample(); }
 TEST(Property, stored_if_one_broker_is_fast) { expect_no_counterexample(); }

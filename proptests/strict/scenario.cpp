@@ -38,7 +38,7 @@ constexpr Reply kReplies[] = {{AttemptOutcome::connect_refused},
                               error_reply(204),
                               error_reply(205),
                               error_reply(215),
-                              {AttemptOutcome::deadline_exceeded},
+                              {AttemptOutcome::response, 12},
                               {AttemptOutcome::bad_argument},
                               {AttemptOutcome::flow_control},
                               {AttemptOutcome::interrupted},
@@ -80,8 +80,8 @@ std::string broker_name(std::size_t number) { return {static_cast<char>('a' + nu
 /// Whether the attempt ends before its request has left.
 bool is_unsent(AttemptOutcome what) {
   return no_connection(what) || what == AttemptOutcome::send_failed ||
-         what == AttemptOutcome::no_address || what == AttemptOutcome::deadline_exceeded ||
-         what == AttemptOutcome::bad_argument || what == AttemptOutcome::flow_control;
+         what == AttemptOutcome::no_address || what == AttemptOutcome::bad_argument ||
+         what == AttemptOutcome::flow_control;
 }
 
 /// Acts as the brokers, the name server, the timers and the user of one producer.

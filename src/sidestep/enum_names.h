@@ -10,23 +10,11 @@ namespace sidestep::core {
 
 /// The name of the enumerator.
 inline const char* name_of(AttemptOutcome what) {
-  constexpr std::array kNames{"response",
-                              "broker_error",
-                              "connect_refused",
-                              "connect_timed_out",
-                              "name_not_resolved",
-                              "send_failed",
-                              "undecodable",
-                              "closed_fresh",
-                              "closed_reused",
-                              "timed_out",
-                              "no_address",
-                              "deadline_exceeded",
-                              "bad_argument",
-                              "flow_control",
-                              "interrupted",
-                              "cancelled",
-                              "written"};
+  constexpr std::array kNames{
+      "response",          "broker_error", "connect_refused", "connect_timed_out",
+      "name_not_resolved", "send_failed",  "undecodable",     "closed_fresh",
+      "closed_reused",     "timed_out",    "no_address",      "bad_argument",
+      "flow_control",      "interrupted",  "cancelled",       "written"};
   static_assert(kNames.size() - 1 == static_cast<std::size_t>(AttemptOutcome::written));
   return kNames.at(static_cast<std::size_t>(what));
 }

@@ -80,7 +80,7 @@ struct QueueList {
   std::vector<MessageQueue> queues{};  ///< at most 65536
   /// [QL-16] For a static topic, the broker that has each queue. Otherwise empty.
   std::vector<std::string> owners{};
-  /// [ST-6] The brokers of the route, with or without queues.
+  /// [ST-6] The brokers of the route. Those with a queue in the list may be left out.
   std::vector<std::string> brokers{};
   bool operator==(const QueueList&) const = default;
 

@@ -164,7 +164,7 @@ TEST_F(ModernSend, RefusesToWaitForBusyBrokers) {
 
 // [SL-21] [SL-22]
 TEST_F(ModernSend, GivesAnAttemptTheRemainingTime) {
-  send({{send_failed, 0, 1s}, {timed_out, 0, 2s}, {deadline_exceeded, 0, 0s}});
+  send({{send_failed, 0, 1s}, {timed_out, 0, 2s}, {timed_out, 0, 0s}});
   EXPECT_EQ(limits, (std::vector<Duration>{3s, 2s, 0s}));
   EXPECT_EQ(send({{timed_out, 0, 3001ms}}), Result(SendOutcome::call_timeout, 0, 1));
 }
@@ -220,9 +220,9 @@ TYPED_TEST(JavaSend, RetriesOnlyCertainCodes) {
 // [SL-32]
 TYPED_TEST(JavaSend, EndsWithTheCodeOfTheLastError) {
   const std::pair<Outcome, int> cases[] = {
-      {{broker_error, 14}, 14},     {{connect_refused}, 10001},   {{connect_timed_out}, 10001},
-      {{name_not_resolved}, 10001}, {{deadline_exceeded}, 10002}, {{no_address}, 10003},
-      {{bad_argument}, 10003},      {{closed_reused}, -1},        {{flow_control}, -1}};
+      {{broker_error, 14}, 14},     {{connect_refused}, 10001}, {{connect_timed_out}, 10001},
+      {{name_not_resolved}, 10001}, {{timed_out}, 10002},       {{no_address}, 10003},
+      {{bad_argument}, 10003},      {{closed_reused}, -1},      {{flow_control}, -1}};
   for (const auto& [last, code] : cases)
     EXPECT_EQ(this->send({{timed_out}, last}, {.retries = 1}),
               Result(SendOutcome::client_error, code, 2));

@@ -192,6 +192,29 @@ TEST(Strict, NoAttemptStartsAfterAnOverrun) {
   EXPECT_EQ(strategy.fault_item(first.queue->broker_name).cost, 1000);
 }
 
+// [ST-52]
+TEST(Strict, AnOverrunOfOneAttemptIsolatesTheBroker) {
+  Strategy strategy;
+  strategy.set_route("T", {{"a", 1}, {"b", 1}});
+  Send send(strategy, "T", {.attempt_timeout = 1s});
+  const Step first = send.start(Time(0s));
+  const Step second = send.report(1, timed_out, 0, Time(1150ms));
+  EXPECT_EQ(second.attempt, 2);
+  EXPECT_EQ(second.deadline, Time(2150ms));
+  EXPECT_EQ(strategy.isolated(Time(1150ms)), std::set{first.broker});
+}
+
+// [ST-6]
+TEST(Strict, AQueueKeepsTheFaultItemOfItsBroker) {
+  Strategy strategy;
+  strategy.set_queues("T", {.queues = {{"a", 0}, {"b", 0}}});
+  strategy.set_route("U", {{"a", 1}});
+  Send send(strategy, "U");
+  send.report(send.start(Time(0s)).attempt, timed_out, 0, Time(3s));
+  strategy.remove_topic("U");
+  EXPECT_TRUE(strategy.is_isolated("T", "a", Time(3s)));
+}
+
 // [ST-10]
 TEST(Strict, IsolatesWithinATopic) {
   Strategy strategy;

@@ -122,7 +122,7 @@ std::optional<Step> SimulatedSends::attempt(Time now, std::int32_t slot, const S
   };
   const Time deadline = deadline_of(step, now);
   // [SL-22] With no time left, the attempt fails before anything reaches the broker.
-  if (deadline <= now) return ends_with(AttemptOutcome::deadline_exceeded);
+  if (deadline <= now) return ends_with(AttemptOutcome::timed_out);
   const std::int32_t broker = broker_number(step.broker);
   Send& send = at(slot);
   send.attempt = step.attempt;

@@ -10,4 +10,5 @@ let select_in_rotation view cursor =
 
 let functions =
   Obj.[ ("step", repr strictSend_step); ("select_strict", repr select_in_rotation); ("broker_slot_of", repr broker_slot_of); ("position_of", repr position_of);
-        ("broker_attempts_after", repr broker_attempts_after); ("is_isolated", repr is_isolated) ]
+        ("broker_attempts_after", repr broker_attempts_after); ("is_isolated", repr is_isolated);
+        ("passes_over", repr strictSend_passes_over) ]

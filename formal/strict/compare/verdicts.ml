@@ -33,6 +33,7 @@ let properties = [
   ("fails_for_a_reason", at_latest fails_for_a_reason);
   ("no_double_share", at_latest no_double_share);
   ("named_queue_is_kept", at_latest named_queue_is_kept);
+  ("named_send_never_hedges", at_latest named_send_never_hedges);
   ("failed_broker_is_skipped", at_latest failed_broker_is_skipped);
   ("any_stored_message_counts", at_latest any_stored_message_counts);
   ("no_needless_hedge", at_latest no_needless_hedge);

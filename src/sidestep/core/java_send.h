@@ -36,8 +36,7 @@ constexpr bool is_always_retried(std::int32_t code) {
 constexpr std::int32_t error_code(AttemptOutcome what, std::int32_t response_code) {
   if (what == AttemptOutcome::broker_error) return response_code;
   if (connect_failed(what)) return kClientConnectFailed;
-  if (what == AttemptOutcome::timed_out || what == AttemptOutcome::deadline_exceeded)
-    return kClientTimeout;
+  if (what == AttemptOutcome::timed_out) return kClientTimeout;
   return is_client_exception(what) ? kClientBrokerNotExist : kNoCode;
 }
 

@@ -68,10 +68,13 @@ class StrictSendState {
     // [ST-50] The loop would take `cancelled` from an aborted socket for the end of the whole send.
     if (!made()[static_cast<std::size_t>(attempt - 1)].open) return current_step();
     const core::SendEvent event = core::send_observed(what, code, attempt);
+    return is_overrun(what, now) ? drive_after_overrun(event, now) : drive(event, now);
+  }
+
+  /// [ST-52] Whether a blocking transport has waited for its attempt beyond the deadline.
+  bool is_overrun(AttemptOutcome what, core::Millis now) const {
     const bool has_waited = what == AttemptOutcome::response || what == AttemptOutcome::timed_out;
-    const bool is_overrun =
-        blocking_ && state_.open == 1 && now - state_.started >= state_.request.timeout;
-    return has_waited && is_overrun ? end_after_overrun(event, now) : drive(event, now);
+    return has_waited && blocking_ && state_.open == 1 && now > state_.timer_at;
   }
 
   Step timer(core::Millis now) {
@@ -114,9 +117,9 @@ class StrictSendState {
   Step current_step() const { return {.deadline = time_of(state_.timer_at), .end = end_}; }
 
   /// [ST-52] The loop would take an overrun for a stall of the client, and never isolate a broker
-  /// that hangs. So it gets the event at the deadline, and then learns that the time is up.
-  Step end_after_overrun(const core::SendEvent& event, core::Millis now) {
-    now_ = core::min_ms(now, state_.timer_at);
+  /// that hangs. So it gets the event at the deadline, and then a timer event with the true time.
+  Step drive_after_overrun(const core::SendEvent& event, core::Millis now) {
+    now_ = state_.timer_at;
     const core::SendAction action = step_rule(event);
     Step step = drive(core::send_timer(), now);
     step.refresh_route |= action.refresh;
@@ -164,6 +167,9 @@ class StrictSendState {
     const std::int32_t cursor = strategy_->cursor_of(entry());
     core::SelectionView view = strategy_->view_of(rotation, !made().empty(), now_);
     if (state_.request.retry_until_timeout) view.rested = state_.backed_off_after;  // [ST-37]
+    // Only a hedged request can pass over a broker, so other selections skip this linear scan.
+    const bool hedges = state_.open > 0;
+    if (hedges) exclude_passed_over(view);
     const core::Choice choice = core::select_strict(view, core::position_of(cursor, rotation.size));
     core::SendEvent event = core::send_none_selected();
     if (choice.position != core::kNoPosition) {
@@ -171,6 +177,7 @@ class StrictSendState {
       event = core::send_selected(queue, broker_attempts[queue.broker].tried);
     }
     for (const core::AttemptState& attempt : made()) broker_attempts[attempt.queue.broker] = {};
+    if (hedges) std::ranges::fill(broker_attempts, core::BrokerAttempts{});
     const core::SendAction action = step_rule(event);
     if (action.kind == core::SendActionKind::attempt) {
       // [ST-15] The cursor moves only now, so a send that waits instead does not skip a queue.
@@ -180,9 +187,17 @@ class StrictSendState {
     return action;
   }
 
+  /// [ST-14]
+  void exclude_passed_over(const core::SelectionView& view) {
+    const core::Millis threshold = core::threshold_of(view);
+    for (const core::RotationBroker& broker : entry().rotation->brokers())
+      strategy_->broker_attempts[broker.id].excluded |= rule().passes_over(broker.id, threshold);
+  }
+
+  core::StrictSend rule() { return {state_, attempts_.data(), strategy_->table, now_}; }
+
   core::SendAction step_rule(const core::SendEvent& event) {
-    const core::SendAction action =
-        core::StrictSend{state_, attempts_.data(), strategy_->table, now_}.step(event);
+    const core::SendAction action = rule().step(event);
     if (action.kind == core::SendActionKind::finish) end_ = action.end;
     return action;
   }

@@ -46,21 +46,25 @@ struct StrictState {
     std::vector<core::Queue> list;
     for (std::size_t i = 0; i < route.queues.size(); ++i) {
       const auto& [name, id] = route.queues[i];
-      list.push_back({hold(route.owners.empty() ? name : route.owners[i]), id});
+      list.push_back({enter_route(route.owners.empty() ? name : route.owners[i]), id});
     }
-    for (const std::string& name : route.brokers) {
-      const core::BrokerId broker = hold(name);
-      ++routes_with[broker];
-    }
-    for (const core::Queue& queue : topic.list) release(queue.broker);
-    for (const std::string& name : topic.route.brokers) {
-      const core::BrokerId broker = *names.find(name);
-      if (--routes_with[broker] == 0) items[broker] = {};  // [ST-6] no topic uses it
-      release(broker);
-    }
+    for (const std::string& name : route.brokers) enter_route(name);
+    for (const core::Queue& queue : topic.list) leave_route(queue.broker);
+    for (const std::string& name : topic.route.brokers) leave_route(*names.find(name));
     topic.rotation.emplace().build(list);
     topic.list = std::move(list);
     topic.route = std::move(route);
+  }
+
+  /// Counts one mention of a broker in a route, as one of its brokers or as the owner of a queue.
+  core::BrokerId enter_route(std::string_view name) {
+    const core::BrokerId broker = hold(name);
+    ++route_mentions[broker];
+    return broker;
+  }
+  void leave_route(core::BrokerId broker) {
+    if (--route_mentions[broker] == 0) items[broker] = {};  // [ST-6] no topic uses it
+    release(broker);
   }
 
   /// [ST-13] The first use with a queue draws the cursor.
@@ -75,7 +79,7 @@ struct StrictState {
     const core::BrokerId broker = names.hold(name);
     items.resize(names.size());
     broker_attempts.resize(names.size());
-    routes_with.resize(names.size());
+    route_mentions.resize(names.size());
     table.items = items.data();
     return broker;
   }
@@ -104,7 +108,7 @@ struct StrictState {
   BrokerNames names;
   std::vector<core::FaultItem> items;                 ///< by broker
   std::vector<core::BrokerAttempts> broker_attempts;  ///< by broker; set only during a selection
-  std::vector<std::int32_t> routes_with;              ///< by broker: how many routes have it
+  std::vector<std::int64_t> route_mentions;           ///< by broker; see enter_route()
   core::FaultTable table;
   Topics topics;
   RandomSource random;

@@ -124,7 +124,7 @@ TEST_F(StrictFaultTable, EachOutcomeHasItsCost) {
     expect(what, 0, failing, failing);
   for (const auto what : {timed_out, interrupted, cancelled})
     expect(what, 0, "available 100", "isolated 200");
-  for (const auto what : {closed_reused, no_address, deadline_exceeded, bad_argument, flow_control})
+  for (const auto what : {closed_reused, no_address, bad_argument, flow_control})
     expect(what, 0, "unknown", "unknown");
 }
 

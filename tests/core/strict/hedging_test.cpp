@@ -49,6 +49,38 @@ TEST_F(StrictHedging, TheExampleOfTheSpecification) {
   EXPECT_EQ(report(response), "stored");
 }
 
+// [ST-14]
+TEST_F(StrictHedging, PassesOverAnIsolatedBrokerThatHangs) {
+  one_open({.retry_until_timeout = true});
+  waits("c", 0);
+  EXPECT_EQ(timer(11000), "try b0 1000, refresh");
+  EXPECT_EQ(report_code(215), "wait 100");
+  took("b", 5);  // b stores another message, so it is a baseline again [ST-7]
+  EXPECT_EQ(health("c"), "isolated 1000");
+  EXPECT_EQ(timer(11100), "wait 100");  // the back-off
+  EXPECT_EQ(timer(11200), "try b0 1000");
+  // Without an open attempt, the untried broker comes first again.
+  report_attempt(1, closed_reused);
+  EXPECT_EQ(report(closed_reused), "try c0 1000");
+}
+
+// [ST-14]
+TEST_F(StrictHedging, TriesAnIsolatedBrokerThatIsWorthAHedge) {
+  two_open();
+  took("c", 200);
+  took("c", 200);
+  EXPECT_EQ(health("c"), "isolated 200");
+  EXPECT_EQ(report(closed_reused), "try c0 1000");
+}
+
+// [ST-14]
+TEST(StrictCore, PassesOverNoBrokerWithoutAnOpenAttempt) {
+  core::SendState state;
+  core::FaultItem hung{.attempted_at = 0, .silent_since = 0};
+  core::FaultTable table{.items = &hung};
+  EXPECT_FALSE((core::StrictSend{state, nullptr, table, 1000}.passes_over(0, 25)));
+}
+
 // [ST-21]
 TEST_F(StrictHedging, LaterAttemptsLeaveTimeForAThirdBroker) {
   two_open();

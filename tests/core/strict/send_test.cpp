@@ -74,13 +74,12 @@ TEST_F(StrictSend, MakesOneAttemptMoreThanItHasRetries) {
 // [ST-19] [ST-30]
 TEST_F(StrictSend, AnAttemptThatReachedNoBrokerUsesNoRetry) {
   for (const bool oneway : {false, true}) {
-    for (const auto what :
-         {no_address, connect_refused, connect_timed_out, name_not_resolved, deadline_exceeded}) {
+    for (const auto what : {no_address, connect_refused, connect_timed_out, name_not_resolved}) {
       reset(brokers(4));
       EXPECT_EQ(begin({.oneway = oneway}), oneway ? "try a0 3000" : "try a0 1000");
       const std::string limit = oneway ? " 2250" : " 1000";
       for (const char* next : {"try c0", "try b0", "try d0"})
-        EXPECT_EQ(report(what), next + limit + (what == deadline_exceeded ? "" : ", refresh"));
+        EXPECT_EQ(report(what), next + limit + ", refresh");
     }
   }
 }
@@ -373,7 +372,6 @@ TEST_F(StrictSend, EndsWithItsLastError) {
     now = 12995;
     return report(what, code);
   };
-  EXPECT_EQ(after(deadline_exceeded, 0), "timeout");
   EXPECT_EQ(after(connect_refused, 0), "client error 10001, refresh");
   EXPECT_EQ(after(timed_out, 0), "client error 10002");
   EXPECT_EQ(after(no_address, 0), "client error 10003, refresh");

@@ -28,9 +28,8 @@ enum class AttemptOutcome : std::uint8_t {
   closed_reused,  ///< the connection was closed without a response; it had been used before
   timed_out,      ///< no response, and the attempt is abandoned
   no_address,     ///< the address of the broker is unknown
-  deadline_exceeded,  ///< no time was left, and nothing was sent
-  bad_argument,       ///< a local error, such as an invalid request or no free socket
-  flow_control,       ///< the client itself has too many requests in flight
+  bad_argument,   ///< a local error, such as an invalid request or no free socket
+  flow_control,   ///< the client itself has too many requests in flight
   interrupted,
   cancelled,
   written,  ///< the request was handed to the socket; the attempt goes on

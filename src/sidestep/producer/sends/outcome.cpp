@@ -147,7 +147,6 @@ const char* text(AttemptOutcome what) {
     case closed_reused: return "connection closed";
     case timed_out: return "no response in time";
     case no_address: return "the broker has no address";
-    case deadline_exceeded: return "no time was left to send";
     case flow_control: return "too many requests are in flight";
     case written: return "the request was handed to the socket";
     case interrupted:

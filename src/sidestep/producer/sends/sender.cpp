@@ -111,14 +111,20 @@ void Sender::end_loop(PendingSend& send, const Step& last) {
 // ---- Timers ----
 
 /// [PR-71] Sends that were refused together must not retry together, so a back-off gets up to 50 %
-/// of jitter. The late timer counts against no broker, because no attempt is open.
+/// of jitter. While an attempt is open, the jitter must be too short to look like a stall [ST-26].
 void Sender::wait(PendingSend& send, Millis due) {
-  if (send.open_attempts.empty() && !send.waits_for_route() &&
-      waits_for_brokers(deps_.settings, send.mode)) {
-    listener_.on_back_off(send);
-    const Millis max_jitter = std::max<Millis>((due - event_at_) / 2, 1);
-    due += static_cast<std::uint32_t>(deps_.environment.random_number()) % max_jitter;
+  const bool had_failure = send.result.attempts.size() > send.open_attempts.size();
+  Millis max_jitter = 0;
+  if (!send.waits_for_route() && waits_for_brokers(deps_.settings, send.mode)) {
+    if (send.open_attempts.empty()) {
+      listener_.on_back_off(send);
+      max_jitter = std::max<Millis>((due - event_at_) / 2, 1);
+    } else if (had_failure && due + core::kLateTimer < send.deadline()) {
+      max_jitter = core::kLateTimer * 4 / 5;
+    }
   }
+  if (max_jitter > 0)
+    due += static_cast<std::uint32_t>(deps_.environment.random_number()) % max_jitter;
   deadlines_.arm(send, due);
 }
 
