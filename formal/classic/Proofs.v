@@ -1,9 +1,8 @@
 (* Proves Statements.v. A lemma NAME_spec says what the C++ function of that name gives. *)
-From Sidestep Require Import Java Statements.
+From Sidestep Require Import Java Statements StrategySpec.
 
 (* ---- Counters and positions ---- *)
 
-Definition stepped c := if c =? int_max then 0 else Z.abs (c + 1).
 Lemma stepped_range c : is_i32 c -> 0 <= stepped c <= int_max /\ (0 <= c < int_max -> stepped c = c + 1).
 Proof. unfold stepped. done. Qed.
 (* java_abs() gives the absolute value, but leaves the smallest int as it is, like Java. *)

@@ -2,7 +2,16 @@
    have the statements. *)
 From Sidestep Require Import SendStatements.
 (* The proofs are not imported, so they cannot change the meaning of a name. *)
-From Sidestep Require SendSpecProofs Agreement Proofs SendProofs.
+From Sidestep Require StrategyAgreement SendSpecProofs Agreement Proofs SendProofs.
+
+(* The fault table and the selection give the results and states of StrategySpec.v, with any
+   counters and latency tables. *)
+Theorem strategy_meets_specification : StrategySpec.strategy_meets_specification.
+Proof. exact StrategyAgreement.strategy_agrees. Qed.
+
+(* By default, sendLatencyFaultEnable is off and the latency tables are Java's. *)
+Theorem strategy_has_java_defaults : StrategySpec.strategy_has_java_defaults.
+Proof. exact StrategyAgreement.defaults_agree. Qed.
 
 (* With sendLatencyFaultEnable on and the counter far from its overflow, a first attempt goes to an
    available broker if the list has one. *)

@@ -6,9 +6,17 @@ import pathlib
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
-from injection import GIVES_UP_EARLY, Bug, refute_all  # noqa: E402
+from injection import GIVES_UP_EARLY, Bug, refute_all, wrong_default, wrong_result  # noqa: E402
 
 BUGS = [
+    wrong_default("550, 1000, 2000, 3000,", "550, 1500, 2500, 3500,"),
+    wrong_result(
+        "FaultItem{true, current_latency,",
+        "FaultItem{true, 0,",
+        "same_item",
+        "(table sample_strategy) 0 5 0 0",
+        "fun f => item f 0",
+    ),
     Bug(
         "first_attempts_avoid_isolated_brokers",
         "is_available(broker, now) && is_wanted",

@@ -1,17 +1,22 @@
 (* Lemmas that the proofs about classic.h and modern.h share. NAME_spec says what the C++ function of that name gives. *)
-From Sidestep Require Export Names.
+From Sidestep Require Export JavaSpec.
 
 Ltac run := enter; execute.
 Ltac call lemma := eapply ensures_then; [apply lemma|].
 Ltac done := cbn in *; unpack; splits; try solve [assumption | reflexivity | arithmetic | auto].
-
-Notation with_counter t x := (T.set_send_which_queue t (ThreadLocalIndex.make x)).
+Ltac by_division := change (2 ^ 31) with 2147483648 in *; Z.div_mod_to_equations; lia.
 
 (* Java's addition wraps around. *)
 Lemma add_spec a b : is_i32 a -> 0 <= b <= int_max ->
   ensures (java_add a b) (fun x => x = if a + b <=? int_max then a + b else a + b - 4294967296).
 Proof. cbn. intros. run; arithmetic. Qed.
 #[global] Arguments java_add : simpl never.
+Lemma add_value a b : is_i32 a -> 0 <= b <= int_max -> value (java_add a b) = wrapped (a + b).
+Proof.
+  intros A B. rewrite (proj2 (add_spec a b A B)). unfold wrapped. cbn in A. by_cases; by_division.
+Qed.
+Lemma wrapped_is_int x : is_i32 (wrapped x). Proof. unfold wrapped, is_i32. by_division. Qed.
+#[global] Arguments wrapped : simpl never.
 
 (* n probes in a row reach each of n positions. *)
 Lemma round_is_whole x n p : 0 <= p < n -> exists i, 0 <= i < n /\ (x + i) mod n = p.
@@ -33,3 +38,36 @@ Proof.
   - intros [] Seen. execute. split; [lia|]. exists (-1). splits; [lia|lia|apply Seen; lia|easy].
 Qed.
 #[global] Arguments MQFaultStrategy_compute_not_available_duration : simpl never.
+
+(* ---- Values, for the agreement with StrategySpec.v ---- *)
+
+(* Computes the value of statements, and opens no call. *)
+Ltac evaluate := cbn [value bind need ret negb].
+
+Lemma for_value {S} n body f (s : S) : 0 <= n -> (forall i s, value (body i s) = f i s) ->
+  value (for_loop 0 n body s) = loop 0 n f s.
+Proof.
+  intros N Body. apply (loop_rule (fun i code => value code = loop 0 i f s)); [easy..|].
+  intros i code I Before. rewrite loop_last, <- Before by lia. apply Body.
+Qed.
+
+(* A loop with `return` stops at the first round that passes its test. `state i`: before round i. *)
+Lemma search_value {S R} (state : Z -> S) (test : Z -> bool) (found : Z -> R) n body after :
+  (forall i next, 0 <= i < n ->
+     value (body i (state i) next) = if test i then found i else value (next (state (i + 1)))) ->
+  value (search_loop 0 n body (state 0) after) =
+  match first_of n test with Some i => found i | None => value (after (state (Z.max 0 n))) end.
+Proof.
+  intros Body. unfold search_loop, first_of, numbers. rewrite Z.sub_0_r.
+  assert (Left : Z.of_nat (0 + Z.to_nat n) = Z.max 0 n) by lia.
+  assert (Below : forall i, 0 <= i < Z.max 0 n -> 0 <= i < n) by lia.
+  set (last := Z.max 0 n) in *. clearbody last. change 0 with (Z.of_nat 0).
+  revert Left. generalize 0%nat. induction (Z.to_nat n) as [|k IH]; intros i Left; cbn.
+  - now rewrite <- Left, Nat.add_0_r.
+  - rewrite Body by (apply Below; lia). destruct (test _); [easy|].
+    rewrite <- IH by lia. now rewrite Nat2Z.inj_succ.
+Qed.
+
+Lemma duration_value s latency :
+  value (MQFaultStrategy_compute_not_available_duration s latency) = duration_of s latency.
+Proof. apply (search_value (fun _ => tt)). intros. cbn. now by_cases. Qed.

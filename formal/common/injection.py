@@ -37,8 +37,20 @@ def differs_in(part):
     return f"apply proj1, (f_equal ({part})) in H. vm_compute in H. discriminate H."
 
 
-# Both send loops are built on java_send.h, so these bugs apply to both rules.
-SEND_BUGS = [
+def wrong_default(old, new):
+    proof = "vm_compute in Holds. decompose [and] Holds. discriminate."
+    return Bug("strategy_has_java_defaults", old, new, proof)
+
+
+def wrong_result(old, new, claim, arguments, part):
+    """With these arguments, the two sides of a claim of StrategySpec.v differ in `part`."""
+    proof = f"pose proof (f_equal ({part}) ({claim} Holds {arguments})) as H. now vm_compute in H."
+    return Bug("strategy_meets_specification", old, new, proof)
+
+
+# These bugs apply to both rules, whose send loops are built on java_send.h.
+SHARED_BUGS = [
+    wrong_default("send_latency_fault_enable = false", "send_latency_fault_enable = true"),
     Bug(
         "send_meets_specification",
         "return kClientTimeout;",
@@ -143,9 +155,10 @@ def refute_all(folder, rule, wording, bugs):
     prepare(folder, "Machine", "Logic")
     files = [
         *(COMMON / name for name in ("Names.v", "SendSpec.v", "SendRuns.v", "SendSample.v")),
-        *(ROOT / "formal" / rule / name for name in wording),
+        COMMON / "JavaSpec.v",
+        *(ROOT / "formal" / rule / name for name in ("StrategySpec.v", *wording)),
     ]
-    for statement, old, new, proof, header in bugs + SEND_BUGS:
+    for statement, old, new, proof, header in bugs + SHARED_BUGS:
         translation = translate(folder, rule, header or f"{rule}.h", old, new)
         if not is_refuted(folder, "Logic", translation, files, statement, proof):
             sys.exit(f"injection.py: Coq does not show that `{new}` makes {statement} false")

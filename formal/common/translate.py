@@ -4,6 +4,7 @@ usage: translate.py SRC RULE > Source.v
 
 It knows only this C++, and refuses everything else:
 - bool, int32_t, uint32_t, int64_t, enums, and plain structs of these and of pointers to arrays
+- a constexpr array of numbers, but only as the initial value of such a pointer
 - comparisons, + - * / %, && || !, ?:, and casts between the integers
 - if, switch without break, return, continue, and loops of the form `for (T i = from; i < to; ++i)`
 - functions that change only their own variables, and methods that also change their object or a
@@ -231,11 +232,21 @@ def struct_lines(name):
 
 
 def has_default(field):
-    """Whether the field has an initial value that is no address."""
+    """Whether the field has an initial value that is no address, or that of a whole array."""
     name = type_of(field)
     if is_reference(field) or name.endswith("*"):
-        return False
+        return any(bare(c).get("castKind") == "ArrayToPointerDecay" for c in children(field))
     return bool(children(field)) or name in structs and not points_elsewhere(name)
+
+
+def constant_array(node):
+    """The elements of the constexpr array that the expression names."""
+    array = declarations.get(bare(node).get("referencedDecl", {}).get("id"), {})
+    lists = children(array, "InitListExpr") if array.get("constexpr") else []
+    numbers = [constant(element) for elements in lists for element in children(elements)]
+    if None in numbers or not numbers or not type_of(array).endswith(f"[{len(numbers)}]"):
+        refuse(array or node, "is no constexpr array with a number for each element")
+    return f"(array_of ({numbers[0]}) [{'; '.join(map(str, numbers[1:]))}])"
 
 
 def default_of(field):
@@ -245,6 +256,8 @@ def default_of(field):
             if type_of(field) in structs
             else refuse(field, "has no initial value")
         )
+    if (initial := bare(children(field)[0])).get("castKind") == "ArrayToPointerDecay":
+        return constant_array(children(initial)[0])
     needs = []
     value = Function().value(children(field)[0], needs)
     return refuse(field, "has an initial value that is no constant") if needs else value

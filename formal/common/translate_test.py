@@ -45,6 +45,14 @@ class Refusals(unittest.TestCase):
             reason="changes a pointer",
         )
 
+    def test_array_whose_elements_are_not_all_known(self):
+        self.check(
+            "HOLE; struct S { const int* a = kTable; int f() const { return a[0]; } };",
+            accepted="constexpr int kTable[2] = {1, 2}",
+            refused=["int kTable[2] = {1, 2}", "constexpr int kTable[2] = {1}"],
+            reason="is no constexpr array",
+        )
+
     def test_copy_of_a_struct_with_a_reference(self):
         self.check(
             """struct R { int& x; };

@@ -1,18 +1,10 @@
 (* What one selection of modern.h does, in terms of the fault items. NAME_spec says what the C++ function of that name gives. *)
-From Sidestep Require Export Java Statements.
-
-Ltac by_division := change (2 ^ 31) with 2147483648 in *; Z.div_mod_to_equations; lia.
+From Sidestep Require Export Java Statements StrategySpec.
 
 (* ---- The counter ---- *)
 
-Definition wrapped x := (x + 2^31) mod 4294967296 - 2^31.
-(* The topic after k probes, and the position of probe number k, counted from 1. *)
-Definition advanced t k := with_counter t (wrapped (counter t + k)).
-Definition probe t k := (counter t + k) mod 2^31 mod T.size t.
 Notation probed t k := (broker_at t (probe t k)).
-Arguments wrapped : simpl never.
 
-Lemma wrapped_is_int x : is_i32 (wrapped x). Proof. unfold wrapped, is_i32. by_division. Qed.
 Lemma wrapped_index x k : (wrapped x + k) mod 2^31 = (x + k) mod 2^31. Proof. unfold wrapped. by_division. Qed.
 Lemma not_advanced t : is_i32 (counter t) -> advanced t 0 = t.
 Proof. destruct t as [? ? [c]]. unfold advanced, wrapped. cbn. intros. do 2 f_equal. by_division. Qed.
@@ -47,8 +39,8 @@ Arguments without_sign_bit : simpl never.
 Lemma increment_spec c : is_i32 c ->
   ensures (ThreadLocalIndex_increment_and_get (ThreadLocalIndex.make c)) (eq ((c + 1) mod 2^31, ThreadLocalIndex.make (wrapped (c + 1)))).
 Proof.
-  intros C. destruct (add_spec c 1 C) as [? Add]; [lia|].
-  assert (Sum : value (java_add c 1) = wrapped (c + 1)) by (rewrite Add; unfold wrapped; cbn in C; by_cases; by_division).
+  intros C. destruct (add_spec c 1 C) as [? _]; [lia|].
+  assert (Sum : value (java_add c 1) = wrapped (c + 1)) by now apply add_value.
   destruct (sign_bit_spec _ (wrapped_is_int (c + 1))) as [? Index]. enter. cbn [ThreadLocalIndex.value]. rewrite Sum. execute.
   cbn. rewrite Index. f_equal. unfold wrapped. by_division.
 Qed.
@@ -62,7 +54,6 @@ Proof.
 Qed.
 
 (* A reset moves the counter to a random index below the largest int. *)
-Definition was_reset t random := with_counter t (random mod 2^31 mod int_max).
 Lemma reset_spec t random : is_i32 random -> ensures (TopicPublishInfo_reset_index t random) (eq (was_reset t random)).
 Proof.
   intros R. destruct (sign_bit_spec _ R) as [? Index]. run. run. unfold was_reset. cbn. rewrite Index, Z.rem_mod_nonneg by by_division. easy.

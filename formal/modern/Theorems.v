@@ -2,7 +2,16 @@
    SendStatements.v have the statements. *)
 From Sidestep Require Import SendStatements.
 (* The proofs are not imported, so they cannot change the meaning of a name. *)
-From Sidestep Require SendSpecProofs Agreement Proofs SendProofs Shares RoundRobin.
+From Sidestep Require StrategyAgreement SendSpecProofs Agreement Proofs SendProofs Shares RoundRobin.
+
+(* The fault table and the selection give the results and states of StrategySpec.v, with any
+   counters and latency tables. *)
+Theorem strategy_meets_specification : StrategySpec.strategy_meets_specification.
+Proof. exact StrategyAgreement.strategy_agrees. Qed.
+
+(* By default, sendLatencyFaultEnable is off and the latency tables are Java's. *)
+Theorem strategy_has_java_defaults : StrategySpec.strategy_has_java_defaults.
+Proof. exact StrategyAgreement.defaults_agree. Qed.
 
 (* Far from the counter's overflow, the chosen broker is neither isolated nor the last one, if the
    list has such a broker. *)

@@ -7,6 +7,7 @@ import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
 from injection import GIVES_UP_EARLY, Bug, differs_in, one_send, refute_all  # noqa: E402
+from injection import wrong_default, wrong_result  # noqa: E402
 
 
 def one_selection(history, last, contradiction):
@@ -22,7 +23,24 @@ def one_selection(history, last, contradiction):
 # `H` says that the broker 0 is not isolated, or not both isolated and unreachable or the last.
 BUT_IT_IS = "apply H. change (Queue.broker _) with 0. conditions."
 
+ONE_ITEM = "(Spec.update_item (table sample) 0 5 0 true 0)"
+
 BUGS = [
+    wrong_default("{0, 0, 2000, 5000, 6000, 10000, 30000}", "{0, 0, 0, 0, 0, 10000, 0}"),
+    wrong_result(
+        "fault_item_table[name] = FaultItem{};",
+        "fault_item_table[name].current_latency = 0;",
+        "same_removal",
+        f"{ONE_ITEM} 0",
+        "fun f => has_item f 0",
+    ),
+    wrong_result(
+        "|| !is_reachable(b)",
+        "|| is_reachable(b)",
+        "same_pick",
+        f"{ONE_ITEM} (array_of 0 [1]) ltac:(easy)",
+        "Z.eqb 0",
+    ),
     # [FT-7] A fast response ends an isolation, as up to 5.1.3.
     Bug(
         "isolated_broker_is_never_chosen",
