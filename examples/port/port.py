@@ -25,8 +25,9 @@ class TopicPublishInfo:
 
 
 class MQFaultStrategy:
-    def __init__(self, send_latency_fault_enable):
+    def __init__(self, send_latency_fault_enable=False):
         self.enabled = send_latency_fault_enable
+        self.table = list(zip(LATENCY_MAX, NOT_AVAILABLE_DURATION))
         self.isolated_until = collections.defaultdict(int)
         self.reachable = collections.defaultdict(lambda: True)
 
@@ -34,17 +35,21 @@ class MQFaultStrategy:
         if not self.enabled:
             return
         latency = ERROR_LATENCY if failed else latency
-        reached = [d for limit, d in zip(LATENCY_MAX, NOT_AVAILABLE_DURATION) if latency >= limit]
+        reached = [d for limit, d in self.table if latency >= limit]
         end = now + (reached[-1] if reached else 0)
         self.isolated_until[broker] = max(self.isolated_until[broker], end)
         self.reachable[broker] = reachable
 
+    def is_available(self, broker, now):
+        return now >= self.isolated_until[broker]
+
     def select_one_message_queue(self, topic, last, reset_index, now):
         """`last` is the broker of the previous attempt, or None."""
-        if self.enabled and reset_index:
+        is_off = not self.enabled
+        if reset_index and not is_off:
             topic.counter = random.randrange(len(topic.queues))
         return (
-            topic.next_queue(lambda b: b != last and now >= self.isolated_until[b])
+            topic.next_queue(lambda b: b != last and (is_off or self.is_available(b, now)))
             or topic.next_queue(lambda b: b != last and self.reachable[b])
             or topic.next_queue(lambda b: True)
         )

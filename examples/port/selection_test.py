@@ -1,13 +1,20 @@
-"""Runs the selection vectors: selection_test.py spec/vectors/modern_selection.txt"""
+"""Runs the selection vectors: selection_test.py spec/vectors/modern_selection.txt [java-fails]
+
+With `java-fails` it skips the cases that Java fails, for a port that has its defects.
+"""
 import pathlib
 import sys
 
 from port import MQFaultStrategy, TopicPublishInfo
 
+is_skipped = False
 for number, line in enumerate(pathlib.Path(sys.argv[1]).read_text().splitlines(), 1):
     kind, name, *rest = line.split()
     if kind == "case":
         strategy, topics, now = MQFaultStrategy(name == "on"), {}, 0
+        is_skipped = rest[0] in sys.argv[2:]
+    elif is_skipped:
+        continue
     elif kind == "route":
         topics[name] = TopicPublishInfo(dict(zip(rest[::2], map(int, rest[1::2]))))
     elif kind == "update":

@@ -2,35 +2,30 @@
 with the names of spec/vectors/README.md. Times are in ms."""
 
 RETRIED_CODES = {1, 2, 14, 16, 17, 204, 205, 1500}
-TRANSPORT_ERRORS = {"connect_failed": 10001, "timed_out": 10002, "request_failed": -1}
+TRANSPORT_ERRORS = {"connect_failed", "timed_out", "request_failed"}
+FAILED = "failed", None
 
 
-def unwrapped(kind, code):
-    """The result of a send that ends with this outcome, without a retry."""
-    if kind in TRANSPORT_ERRORS:
-        return "transport_error", TRANSPORT_ERRORS[kind]
-    return {
-        "error_code": ("broker_error", code),
-        "client_error": ("client_error", -1),
-        "invalid_response": ("unchecked_error", None),
-    }.get(kind, (kind, code))
+def result_of(kind, code):
+    """The result of a send that ends with this outcome."""
+    return (kind, code) if kind in ("stored", "written") else FAILED
 
 
 def send_to_queue(queue, transport, options):
-    return unwrapped(*transport(queue, options["sendMsgTimeout"]))
+    return result_of(*transport(queue, options["sendMsgTimeout"]))
 
 
 def send(strategy, topic, transport, clock, options):
     """`transport(queue, time_limit)` makes one attempt, and returns its outcome."""
     retries = 0 if options["mode"] == "oneway" else options["retryTimesWhenSendFailed"]
     deadline = clock() + options["sendMsgTimeout"]
-    last = stored = error = None
+    last = stored = None
     for attempt in range(1 + retries):
         queue = strategy.select_one_message_queue(topic, last, attempt > 0, clock())
         last, start = queue.broker, clock()
         limit = deadline - start
         if limit < 0:
-            return stored or ("call_timeout", None)
+            break
         if attempt < retries:
             limit = min(limit, options.get("sendMsgMaxTimeoutPerRequest", limit))
 
@@ -43,10 +38,7 @@ def send(strategy, topic, transport, clock, options):
             stored = kind, code
         elif kind == "error_code":
             if code not in RETRIED_CODES:
-                return stored or unwrapped(kind, code)
-            error = "client_error", code
-        elif kind in TRANSPORT_ERRORS or kind == "client_error":
-            error = "client_error", TRANSPORT_ERRORS.get(kind, 10003)
-        else:
-            return unwrapped(kind, code)
-    return stored or error
+                break
+        elif kind not in TRANSPORT_ERRORS and kind != "client_error":
+            return result_of(kind, code)
+    return stored or FAILED

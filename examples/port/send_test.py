@@ -1,4 +1,4 @@
-"""Runs the send vectors: send_test.py spec/vectors/modern_send.json"""
+"""Runs the send vectors: send_test.py spec/vectors/modern_send.json [FLAG_TO_SKIP…]"""
 import json
 import pathlib
 import sys
@@ -6,7 +6,7 @@ import sys
 from port import MessageQueue
 from send import send, send_to_queue
 
-FIXED_DEFECTS = set()  # the flags of the cases to skip
+CALLS = {"select", "send", "update"}  # a client without a fault table leaves out "update"
 
 
 class Stub:
@@ -14,7 +14,8 @@ class Stub:
 
     def __init__(self, case):
         self.case, self.now = case, 1_000_000
-        self.expected = iter([*case["expectedCalls"], case["expectedResult"]])
+        calls = [call for call in case["expectedCalls"] if call["call"] in CALLS]
+        self.expected = iter([*calls, case["expectedResult"]])
 
     def expect(self, **got):
         wanted = next(self.expected)
@@ -35,7 +36,7 @@ class Stub:
 
 
 for case in json.loads(pathlib.Path(sys.argv[1]).read_text())["cases"]:
-    if FIXED_DEFECTS.isdisjoint(case["flags"]):
+    if set(case["flags"]).isdisjoint(sys.argv[2:]):
         stub, options = Stub(case), case["options"]
         if options["mode"] == "named":
             kind, code = send_to_queue(MessageQueue("a", 0), stub.transport, options)

@@ -73,6 +73,23 @@ TEST(Checker, ReportsJavasDefectsOnRequest) {
             "moves-on");
 }
 
+TEST(Checker, AcceptsOnlyKnownFailuresAndReturnsStaleOnes) {
+  Options options{.rule = "classic",
+                  .latency_table = kTable,
+                  .fail_on_inherited = true,
+                  .known_failures = {"exists", "moves-on", "returns", "shares"}};
+  EXPECT_EQ(violated_with(options), "avoids");
+  options.known_failures.insert("avoids");
+  EXPECT_EQ(Checker(kFactory, options).replay_corpus(), std::set<std::string>{"exists"});
+}
+
+TEST(Checker, RoundRobinExpectsNoIsolation) {
+  const SelectorFactory never_isolates = [](bool) { return kFactory(false); };
+  EXPECT_NO_THROW(Checker(never_isolates, {.rule = "round-robin"}).replay_corpus());
+  EXPECT_THROW(Checker(never_isolates).replay_corpus(), Violation);
+  EXPECT_NE(violated_with({.rule = "round-robin"}), "none");
+}
+
 TEST(Checker, ShowsTheMessageOfAnException) {
   const std::string message = replay_error<Violation>(kFactory, {});
   EXPECT_NE(message.find("^ an exception: out of luck"), std::string::npos) << message;
@@ -86,6 +103,10 @@ TEST(Checker, NamesInvalidInput) {
             "latency_table: -1 ms is not from 0 to 24 hours");
   EXPECT_EQ(replay_error<InputError>(kFactory, {.failure_isolation = 25h}),
             "failure_isolation: 90000000 ms is not from 0 to 24 hours");
+  EXPECT_EQ(replay_error<InputError>(kFactory, {.known_failures = {"avoid"}}),
+            "known_failures: avoid is not a guarantee");
+  EXPECT_EQ(replay_error<InputError>(kFactory, {.rule = "round-robin", .latency_table = kTable}),
+            "rule: round-robin takes no latency_table or failure_isolation");
   EXPECT_EQ(replay_error<InputError>(kFactory, {}, "case on\nselect T -"),
             "line 2: the topic T has no route yet");
 }

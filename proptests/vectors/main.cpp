@@ -2,25 +2,64 @@
 // With --check the program writes nothing, and fails if a file is out of date.
 #include <iostream>
 
+#include "members.h"
+#include "support/text.h"
 #include "util/files.h"
+#include "util/json_document.h"
 #include "vectors.h"
 
+namespace sidestep::testing {
+namespace {
+
+/// Pretty-prints JSON, which Boost.JSON cannot do: a short, flat object or array takes one line.
+std::string pretty(const json::value& value, const std::string& indent = "") {
+  constexpr std::size_t kMaxLine = 120;
+  if (value.is_primitive()) return json::serialize(value);
+  const std::string inner = indent + "  ";
+  std::vector<std::string> parts;
+  if (value.is_object()) {
+    for (const auto& member : value.get_object())
+      parts.push_back(json::serialize(member.key()) + ": " + pretty(member.value(), inner));
+  } else {
+    for (const json::value& element : value.get_array()) parts.push_back(pretty(element, inner));
+  }
+  std::string body = support::join(parts, ", ");
+  const bool has_objects = parts.size() > 1 && body.starts_with('{');
+  if (body.size() > kMaxLine || has_objects || body.find('\n') != std::string::npos)
+    body = "\n" + inner + support::join(parts, ",\n" + inner) + "\n" + indent;
+  return value.is_object() ? "{" + body + "}" : "[" + body + "]";
+}
+
+void write_vectors(const std::string& folder, bool only_checks) {
+  const auto update = [&](const std::string& name, const std::string& text) {
+    if (!only_checks) support::write_file(folder + name, text);
+    if (support::read_file(folder + name) != text)
+      throw std::runtime_error(folder + name + " is out of date; run: ./dev update");
+  };
+  const auto handwritten = [&](const std::string& name) {
+    json::object file = support::parse_document(support::read_file(folder + name)).as_object();
+    file["version"] = kVersion;
+    return file;
+  };
+  for (const std::string rule : {"classic", "modern"}) {
+    update(rule + "_selection.txt", selection_vectors(rule));
+    update(rule + "_send.json", pretty(send_vectors(rule)) + "\n");
+    const std::string exact = rule + "_exact.json";
+    update(exact, pretty(exact_vectors(rule, handwritten(exact))) + "\n");
+  }
+  for (const char* name : {"route.json", "validation.json"})
+    update(name, pretty(handwritten(name)) + "\n");
+}
+
+}  // namespace
+}  // namespace sidestep::testing
+
 int main(int argc, char** argv) {
-  using namespace sidestep;
   try {
     const bool only_checks = argc == 3 && std::string_view(argv[1]) == "--check";
     if (argc != 2 && !only_checks)
       throw std::runtime_error("usage: sidestep_write_vectors [--check] FOLDER");
-    const auto update = [&](const std::string& name, const std::string& text) {
-      const std::string file = argv[argc - 1] + ("/" + name);
-      if (!only_checks) support::write_file(file, text);
-      if (support::read_file(file) != text)
-        throw std::runtime_error(file + " is out of date; run: ./dev update");
-    };
-    for (const std::string rule : {"classic", "modern"}) {
-      update(rule + "_selection.txt", testing::selection_vectors(rule));
-      update(rule + "_send.json", testing::send_vectors(rule));
-    }
+    sidestep::testing::write_vectors(std::string(argv[argc - 1]) + "/", only_checks);
     return 0;
   } catch (const std::exception& error) {
     std::cerr << error.what() << "\n";

@@ -95,9 +95,11 @@ class TableCase {
     }
   }
 
-  std::string text(const std::string& name, const Runner& java) const {
+  std::string text(const std::string& name, const std::map<model::Behaviour, Runner>& java) const {
+    const bool passes =
+        std::ranges::all_of(java, [&](const auto& one) { return is_passed_by(one.second); });
     return std::string("case ") + (script_.send_latency_fault_enable ? "on " : "off ") +
-           (is_passed_by(java) ? "java-passes " : "java-fails ") + name + "\n" + lines_;
+           (passes ? "java-passes " : "java-fails ") + name + "\n" + lines_;
   }
 
  private:
@@ -149,7 +151,10 @@ std::string selection_vectors(const std::string& rule_name) {
   std::string table = "# Test vectors for the queue selection of the rule " + rule_name +
                       "\n# version: " + kVersion + "\n# license: " + kLicense +
                       "\n# format: " + kFormat + "\n";
-  const Runner java = java_runner(release, rule);
+  std::map<model::Behaviour, Runner> java;  // all releases whose ports run this file
+  for (const JavaRelease& other : java_releases())
+    if (isolation_rule_of(other.behaviour) == rule)
+      java[other.behaviour] = java_runner(other.behaviour, rule);
   for (const auto& [name, scenario] : scenarios)
     table += TableCase(scenario, rule).text(name, java);
   return table;

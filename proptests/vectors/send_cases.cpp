@@ -1,5 +1,7 @@
 #include "send_cases.h"
 
+#include "core/common/codes.h"
+
 namespace sidestep::testing {
 namespace {
 
@@ -32,7 +34,7 @@ const std::map<std::int32_t, std::string> kErrorCodes{
     {29, "INVALID_PARAMETER"},     {204, "NO_BUYER_ID"},  {205, "NOT_IN_CURRENT_UNIT"},
     {215, "FLOW_CONTROL"},         {1500, "GO_AWAY"},     {9999, "an unknown code"}};
 
-Cases each_outcome() {
+Cases each_outcome(model::Behaviour rule) {
   const model::SendOptions retry_not_ok{.retry_not_ok = true};
   Cases cases;
   for (const auto& [name, status] : kStoreStatuses) {
@@ -51,9 +53,11 @@ Cases each_outcome() {
     cases.push_back(
         {name + " after FLUSH_DISK_TIMEOUT", {"SL-36"}, {kNotFlushed, failure}, retry_not_ok});
   }
-  for (const auto& [code, name] : kErrorCodes)
+  for (const auto& [code, name] : kErrorCodes) {
+    if (rule == model::modern && code == core::kGoAway) continue;  // its transport handles this
     cases.push_back(
         {name + " at the first broker", {"SL-30", "SL-31"}, {{"error_code", code}, kOk}});
+  }
   return cases;
 }
 
@@ -62,6 +66,9 @@ Cases retries() {
       {"no retries are allowed", {"SL-20"}, {kUnavailable}, {.retries = 0}},
       {"one retry is allowed", {"SL-20"}, {kRefused}, {.retries = 1}},
       {"there are more retries than brokers", {"SL-20"}, {kRefused}, {.retries = 4}},
+      {"a broker without an address does not end the send",
+       {"SL-30"},
+       {{"client_error", 0, 0}, kOk}},
       {"the last attempt succeeds", {"SL-20", "SL-50"}, {kRefused, kUnavailable, kOk}},
       {.name = "the only broker is tried again",
        .requirements = {"SL-20"},
@@ -149,7 +156,7 @@ Cases single_attempts() {
 std::vector<SendCase> send_cases(model::Behaviour rule) {
   Cases cases;
   for (const Cases& group :
-       {each_outcome(), retries(), time_limits(),
+       {each_outcome(rule), retries(), time_limits(),
         rule == model::modern ? limits_per_request() : Cases{}, single_attempts()})
     cases.insert(cases.end(), group.begin(), group.end());
   return cases;

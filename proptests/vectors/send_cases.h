@@ -16,8 +16,9 @@ struct SendCase {
   std::vector<std::string> requirements;
   std::vector<ScriptedOutcome> outcomes;  ///< the last one repeats
   model::SendOptions options{};
-  /// Two defects affect almost every retry: `reachable` in modern, and the time limit in classic.
-  /// Only these cases expect them, so that a port which fixes them has few cases to skip.
+  /// Some defects affect many cases: `reachable` in modern, and in classic the time limit and
+  /// `isolation` after a client error. Only these cases expect them, so that a port which fixes
+  /// them has few cases to skip.
   bool expects_all_arguments = false;
   std::int32_t brokers = 3;  ///< the selections take them in turn
 };

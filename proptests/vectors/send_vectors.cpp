@@ -1,17 +1,13 @@
 // The send vectors: runs each case on the model, and writes down the calls of its loop.
-#include <boost/json.hpp>
-
 #include "core/common/codes.h"
+#include "members.h"
 #include "send_cases.h"
 #include "send_names.h"
-#include "support/text.h"
 #include "testing/java_release.h"
 #include "vectors.h"
 
 namespace sidestep::testing {
 namespace {
-
-namespace json = boost::json;
 
 const std::map<std::string, std::string> kFlagNotes{
     {"AttemptWithoutTime",
@@ -53,14 +49,16 @@ class RecordedSend {
   const std::set<std::string>& flags() const { return flags_; }
 
   json::object to_json() const {
-    return {{"name", test_.name},
-            {"requirements", json::value_from(requirements_)},
-            {"flags", json::value_from(flags_)},
-            {"options", options()},
-            {"selections", selections_},
-            {"outcomes", outcomes_},
-            {"expectedCalls", calls_},
-            {"expectedResult", result_}};
+    json::object test{{"name", test_.name},
+                      {"requirements", json::value_from(requirements_)},
+                      {"flags", json::value_from(flags_)},
+                      {"options", options()},
+                      {"selections", selections_},
+                      {"outcomes", outcomes_},
+                      {"expectedCalls", calls_},
+                      {"expectedResult", result_}};
+    if (!java_error_.empty()) test["javaError"] = java_error_;
+    return test;
   }
 
  private:
@@ -106,20 +104,22 @@ class RecordedSend {
   }
 
   void record_update(const std::string& name, Millis latency, bool isolation, bool reachable) {
-    json::object call{
-        {"call", "update"}, {"broker", name}, {"latencyMs", latency}, {"isolation", isolation}};
+    json::object call{{"call", "update"}, {"broker", name}, {"latencyMs", latency}};
+    if (!isolation || outcome_.kind != "client_error" || expects_defect("ClientErrorIsolates"))
+      call["isolation"] = isolation;
     const char* const defect = isolation ? "ReachableInverted" : "ReachableWithoutResponse";
     if (is_modern_ && (outcome_.kind == "stored" || expects_defect(defect)))
       call["reachable"] = reachable;
-    if (isolation && outcome_.kind == "client_error") flags_.insert("ClientErrorIsolates");
     if (outcome_.code == core::kMessageIllegal) flags_.insert("MessageErrorIsolates");
     calls_.push_back(call);
   }
 
   void record_result(model::Send::End end) {
-    result_["kind"] = kResultNames.at(end.outcome);
     using enum core::SendOutcome;
+    result_["kind"] = kResultNames.at(end.outcome);
     if (has_code(end.outcome)) result_["code"] = end.code;
+    if (end.outcome != stored && end.outcome != written)
+      java_error_ = std::exchange(result_, json::object{{"kind", "failed"}});
     if (end.outcome == unchecked) flags_.insert("InvalidResponseEscapes");
     if (end.outcome != stored && is_stored_) flags_.insert("StoreStatusLost");
     const std::set transient{core::kSystemBusy, core::kFlowControl, core::kGoAway};
@@ -139,30 +139,12 @@ class RecordedSend {
   bool is_stored_ = false;
   std::set<std::string> requirements_, flags_;
   json::array selections_, outcomes_, calls_;
-  json::object result_;
+  json::object result_, java_error_;
 };
-
-/// Pretty-prints JSON, which Boost.JSON cannot do: a short, flat object or array takes one line.
-std::string pretty(const json::value& value, const std::string& indent = "") {
-  constexpr std::size_t kMaxLine = 120;
-  if (value.is_primitive()) return json::serialize(value);
-  const std::string inner = indent + "  ";
-  std::vector<std::string> parts;
-  if (value.is_object()) {
-    for (const auto& member : value.get_object())
-      parts.push_back(json::serialize(member.key()) + ": " + pretty(member.value(), inner));
-  } else {
-    for (const json::value& element : value.get_array()) parts.push_back(pretty(element, inner));
-  }
-  std::string body = support::join(parts, ", ");
-  if (body.size() > kMaxLine || (parts.size() > 1 && body.starts_with('{')))
-    body = "\n" + inner + support::join(parts, ",\n" + inner) + "\n" + indent;
-  return value.is_object() ? "{" + body + "}" : "[" + body + "]";
-}
 
 }  // namespace
 
-std::string send_vectors(const std::string& rule_name) {
+json::object send_vectors(const std::string& rule_name) {
   const JavaRelease release = java_release(rule_name);
   json::array cases;
   json::object notes;
@@ -171,15 +153,13 @@ std::string send_vectors(const std::string& rule_name) {
     cases.push_back(send.to_json());
     for (const std::string& flag : send.flags()) notes[flag] = kFlagNotes.at(flag);
   }
-  const json::object file{
-      {"description", "Test vectors for the send loop of the rule " + rule_name},
-      {"javaRelease", release.name},
-      {"version", kVersion},
-      {"license", kLicense},
-      {"format", kFormat},
-      {"flags", notes},
-      {"cases", cases}};
-  return pretty(file) + "\n";
+  return {{"description", "Test vectors for the send loop of the rule " + rule_name},
+          {"javaRelease", release.name},
+          {"version", kVersion},
+          {"license", kLicense},
+          {"format", kFormat},
+          {"flags", notes},
+          {"cases", cases}};
 }
 
 }  // namespace sidestep::testing

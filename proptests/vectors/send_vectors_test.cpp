@@ -4,20 +4,14 @@
 #include <boost/json.hpp>
 
 #include "fault_strategy.h"
+#include "members.h"
 #include "send_names.h"
 #include "util/files.h"
 
 namespace sidestep::testing {
 namespace {
 
-namespace json = boost::json;
 using std::chrono::milliseconds;
-
-template <class T>
-T member_or(const json::value& object, const char* name, T absent) {
-  const json::value* member = object.as_object().if_contains(name);
-  return member != nullptr && !member->is_null() ? json::value_to<T>(*member) : absent;
-}
 
 SendOptions options_of(const json::value& given) {
   SendOptions options;
@@ -45,7 +39,8 @@ class VectorRun {
     }
     expect_same_fault_item();
     ASSERT_TRUE(step_.end);
-    const json::value& result = test_.at("expectedResult");
+    const bool fails = test_.at("expectedResult").at("kind") == "failed";
+    const json::value& result = test_.at(fails ? "javaError" : "expectedResult");
     EXPECT_EQ(result.at("kind"), kResultNames.at(step_.end->outcome).c_str());
     EXPECT_EQ(member_or(result, "code", step_.end->code), step_.end->code);
   }
@@ -89,7 +84,7 @@ class VectorRun {
   void update(const json::value& call) {
     const std::string& broker = broker_in(call, "broker");
     const milliseconds latency(call.at("latencyMs").as_int64());
-    const bool isolation = call.at("isolation").as_bool();
+    const bool isolation = member_or(call, "isolation", true);
     if constexpr (kIsModern) {
       const bool actual = real_.strategy.latency_fault_tolerance().is_reachable(broker);
       twin_.strategy.update_fault_item(broker, latency, isolation,

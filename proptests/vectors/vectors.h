@@ -1,6 +1,7 @@
 // The contents of the files in spec/vectors. Format: spec/vectors/README.md.
 #pragma once
 
+#include <boost/json/object.hpp>
 #include <string>
 
 namespace sidestep::testing {
@@ -12,6 +13,8 @@ inline constexpr const char* kFormat = "see spec/vectors/README.md in sidestep";
 
 /// `rule_name` is "classic" or "modern".
 std::string selection_vectors(const std::string& rule_name);
-std::string send_vectors(const std::string& rule_name);
+boost::json::object send_vectors(const std::string& rule_name);
+/// Returns the file of exact vectors with each expectation replaced by the model's.
+boost::json::object exact_vectors(const std::string& rule_name, boost::json::object file);
 
 }  // namespace sidestep::testing

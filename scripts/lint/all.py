@@ -3,10 +3,11 @@ import citations
 import dependencies
 import files
 import tree
+import vectors
 import version
 
 if __name__ == "__main__":
-    checks = (citations, dependencies, files, version)
+    checks = (citations, dependencies, files, vectors, version)
     tree.main(
         "lint", lambda root: [complaint for one in checks for complaint in one.check(root)], __doc__
     )

@@ -15,6 +15,7 @@ REQUIREMENT = re.compile(rf"^- \*\*((?:{PREFIXES})-\d+)\*\*", re.MULTILINE)
 CITATION = re.compile(rf"\[((?:{PREFIXES})-\d+(?:, (?:{PREFIXES})-\d+)*)\]")
 CODE = (
     "src/",
+    "spec/vectors/",
     "model/",
     "proptests/",
     "fuzz/",

@@ -16,6 +16,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <span>
 #include <stdexcept>
 #include <string>
@@ -51,7 +52,8 @@ using LatencyTable = std::map<std::chrono::milliseconds, std::chrono::millisecon
 
 /// What the selector is expected to do. All times are from 0 to 24 hours.
 struct Options {
-  /// The ported rule: "classic", "modern", or a Java release such as "4.9.8".
+  /// The ported rule: "classic", "modern", a Java release such as "4.9.8", or "round-robin" for a
+  /// selector that never isolates a broker and therefore has no table.
   std::string rule = "modern";
   /// Your own table, instead of the rule's.
   std::optional<LatencyTable> latency_table{};
@@ -59,6 +61,8 @@ struct Options {
   std::optional<std::chrono::milliseconds> failure_isolation{};
   /// Also report the defects that the selector shares with the Java release of `rule`.
   bool fail_on_inherited = false;
+  /// The names of guarantees, such as "shares", whose violations are accepted for now.
+  std::set<std::string> known_failures{};
 };
 
 /// An option or a script is invalid. what() names the option or the line.
@@ -87,7 +91,8 @@ class Checker {
   /// and bytes after the first 1024 are ignored.
   void check(std::span<const std::uint8_t> input) const;
   /// Runs the fixed scenarios and the corpus of our fuzzer. Both are compiled into the library.
-  void replay_corpus() const;
+  /// Returns the known failures that did not occur, so that a test can notice a stale entry.
+  std::set<std::string> replay_corpus() const;
   /// Runs the script of a Violation, or one that `sidestep conform` has saved. It is repeated,
   /// because a selector may start at a random queue. Throws InputError for an invalid script.
   void replay(const std::string& script) const;

@@ -20,7 +20,8 @@ CHANGED_FILES = "port.py", "adapter.py", "send.py", "send_test.py"
 RESET = "topic.counter = random.randrange(len(topic.queues))"
 NEXT = "queue = self.queues[self.counter % len(self.queues)]"
 ANSWER = 'print(f"sidestep: {queue.broker}/{queue.id}", flush=True)'
-FIRST_PASS = "b != last and now >= self.isolated_until[b]"
+USABLE = "(is_off or self.is_available(b, now))"
+FIRST_PASS = f"b != last and {USABLE}"
 
 # Each is a list of (old text, new text).
 SOUND_DESIGNS = {
@@ -45,7 +46,7 @@ BUGS = {
     "answers": [("or topic.next_queue(lambda b: True)", "or topic.queues[len(topic.queues)]")],
     "exists": [("MessageQueue(b, i) for", "MessageQueue(b, i + (n > 3)) for")],
     "avoids": [("max(self.isolated_until[broker], end)", "end")],
-    "moves-on": [(FIRST_PASS, "now >= self.isolated_until[b]")],
+    "moves-on": [(FIRST_PASS, USABLE)],
     "last-resort": [("self.reachable[broker] = reachable", "pass")],
     "returns": [
         ("self.counter +=", "TopicPublishInfo.shared +="),
@@ -65,9 +66,10 @@ LOOP_BUGS = [
     ("clock() - start", 'clock() - deadline + options["sendMsgTimeout"]'),
     ("if attempt < retries", "if True"),
     ("204, 205", "204"),
-    ('stored or ("call', '("call'),
-    ("stored or unwrapped", "unwrapped"),
-    ("stored or error", "error or stored"),
+    ("if limit < 0:", "if limit < 0 and not (stored := None):"),
+    ("in RETRIED_CODES:", "in RETRIED_CODES and not (stored := None):"),
+    ("stored or FAILED", "FAILED"),
+    (' and kind != "client_error"', ""),
     ("stored = kind, code", "stored = stored or (kind, code)"),
 ]
 # The flag of a defect -> its fix.
@@ -87,12 +89,7 @@ CLASSIC = [
     *BUGS["last-resort"],
 ]
 # Java 4.2.0 looks for the last broker in a retry.
-CLASSIC_RETRY = [
-    (
-        FIRST_PASS,
-        "(last in (None, b) if self.enabled else b != last) and now >= self.isolated_until[b]",
-    )
-]
+CLASSIC_RETRY = [(FIRST_PASS, f"(b != last if is_off else last in (None, b)) and {USABLE}")]
 # The port erases isolations in its fallback, as Java does, but on other occasions.
 ERASES = [(f"{FIRST_PASS})", f"{FIRST_PASS}) or self.isolated_until.clear()")]
 REAL_CLOCK = [
@@ -128,9 +125,9 @@ class Ports(Scratch):
         code, out, err = run("conform", "--rule", rule, *chosen, *options, *port, limits=limits)
         return code, out + err
 
-    def passes(self, changes, runner, vectors):
+    def passes(self, changes, runner, vectors, *skipped):
         test = os.path.join(self.changed(changes), runner)
-        command = [sys.executable, "-B", test, f"{ROOT}/spec/vectors/{vectors}"]
+        command = [sys.executable, "-B", test, f"{ROOT}/spec/vectors/{vectors}", *skipped]
         done = subprocess.run(command, capture_output=True, text=True, check=False)
         self.assertRegex(done.stdout + done.stderr, "passed|AssertionError|IndexError")
         return done.returncode == 0
@@ -152,7 +149,27 @@ class SendVectors(Ports):
         for flag, fix in FIXES.items():
             with self.subTest(flag):
                 self.assertFalse(self.passes_send_vectors(fix))
-                self.assertTrue(self.passes_send_vectors(fix, ("= set()", f"= {{{flag!r}}}")))
+                self.assertTrue(self.passes([fix], "send_test.py", "modern_send.json", flag))
+
+    def test_a_client_without_a_fault_table_drops_the_updates(self):
+        no_updates = 'if kind != "invalid_response":', "if False:"
+        self.assertFalse(self.passes_send_vectors(no_updates))
+        self.assertTrue(self.passes_send_vectors(no_updates, (', "update"}', "}")))
+
+
+class ExactVectors(Ports):
+    def passes_exact_vectors(self, changes, *skipped):
+        skipped += "CounterOverflow", "UnusedMethod"
+        return self.passes(changes, "exact_test.py", "modern_exact.json", *skipped)
+
+    def test_the_sample_passes_and_other_safe_designs_fail(self):
+        self.assertTrue(self.passes_exact_vectors([]))
+        for name, changes in SOUND_DESIGNS.items():
+            self.assertFalse(self.passes_exact_vectors(changes), name)
+
+    def test_a_port_with_another_fallback_skips_one_flag(self):
+        self.assertFalse(self.passes_exact_vectors(THREE_STEPS))
+        self.assertTrue(self.passes_exact_vectors(THREE_STEPS, "Fallback"))
 
 
 class Findings(Ports):
@@ -219,6 +236,7 @@ class Findings(Ports):
         self.assertIn("The first Java release without this defect is 5.1.1.", out)
         self.assertIn("\ninherited: a defect that the port shares", out)
         self.assertNotIn("\nown: ", out)
+        self.assertRegex(out, r"Not judged: .*pickOneAtLeast.*\n.*classic_exact.json")
         self.assertEqual(
             self.conform(CLASSIC + CLASSIC_RETRY, "--fail-on-inherited", rule="classic")[0], 1
         )
@@ -252,7 +270,7 @@ class Findings(Ports):
     def test_matching_names_by_prefix_is_found(self):
         by_prefix = [
             (f"b != last and {rest}", f"not b.startswith(last or '-') and {rest}")
-            for rest in ("now", "self")
+            for rest in ("(is_off", "self")
         ]
         self.assertIn("moves-on", findings(self.conform(by_prefix, "--part=vectors")[1]))
         self.assertFalse(self.passes_table(by_prefix))
@@ -276,9 +294,19 @@ class Findings(Ports):
         code, out = self.conform(plain, rule="round-robin")
         self.assertEqual(code, 0, out)
         self.assertEqual(re.findall(r"(\S+) +does not apply", out), ["avoids", "last-resort"])
-        self.assertIn("The send loop was not checked", out)
+        self.assertIn("Not judged: route conversion and the send loop", out)
         out = self.conform(plain + BUGS["moves-on"], rule="round-robin")[1]
         self.assertEqual(findings(out), ["moves-on"])
+
+    def test_a_port_that_probes_too_few_queues_gets_a_finding(self):
+        # Only the first pass is short, and it moves the counter only if it finds a queue.
+        short = [
+            ("def next_queue(self, fits):", "def next_queue(self, fits, fewer=0):"),
+            ("for _ in self.queues:", "for _ in self.queues[fewer:]:"),
+            ("return None", "self.counter += fewer"),
+            (FIRST_PASS, f"{FIRST_PASS}, 1"),
+        ]
+        self.assertIn("avoids", findings(self.conform(short)[1]))
 
     def test_other_tables_are_named_and_the_selection_is_not_blamed(self):
         code, out = self.conform(TYPO_IN_THE_TABLES, "--clock")
@@ -335,7 +363,7 @@ class Findings(Ports):
 
     def test_an_invalid_rule_or_table_is_refused(self):
         for rule, option, words in [
-            ("strict", "--clock", "use classic, modern"),
+            ("strict", "--clock", "ports of this rule cannot be tested"),
             ("modern", "--tables=550", '"550" is neither'),
             ("modern", "--tables=900:5,failure:9,550:2", "must ascend, but 550 follows 900"),
         ]:

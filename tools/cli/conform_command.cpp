@@ -71,14 +71,12 @@ int say(const std::string& verdict, int exit_code) {
 conform::VerdictOptions verdict_options(const ConformArguments& arguments) {
   conform::VerdictOptions options;
   options.adapter = adapter_options(arguments);
-  if (arguments.rule == "round-robin") {
-    if (!arguments.tables.empty()) throw InvalidInput("--tables: round-robin has no tables");
-    options.release = testing::java_release("modern");  // which has no defect to inherit
-  } else {
-    options.release = testing::java_release(arguments.rule);
-    options.rule = arguments.tables.empty()
-                       ? testing::isolation_rule_of(options.release.behaviour)
-                       : conform::parse_tables(arguments.tables, options.release.behaviour);
+  const testing::PortedRule ported = testing::ported_rule(arguments.rule);
+  options.release = ported.release;
+  options.rule = ported.isolation;
+  if (!arguments.tables.empty()) {
+    if (!options.rule.isolates()) throw InvalidInput("--tables: round-robin has no tables");
+    options.rule = conform::parse_tables(arguments.tables, options.release.behaviour);
   }
   options.has_clock = arguments.has_clock;
   options.runs_fixed_scenarios = arguments.has_part("vectors");
@@ -90,6 +88,21 @@ conform::VerdictOptions verdict_options(const ConformArguments& arguments) {
   options.from = arguments.from;
   options.time = arguments.time;
   return options;
+}
+
+/// What a port can get wrong without breaking a guarantee, and which vectors test that.
+std::string not_judged(const testing::IsolationRule& rule) {
+  const std::string other_steps =
+      "Not judged: route conversion and the send loop; see spec/vectors/README.md.";
+  if (!rule.isolates()) return other_steps;
+  const char* const selection =
+      rule.is_modern
+          ? "Not judged: the order of the queues, and the fallback's choice if no other broker is\n"
+            "reachable; run spec/vectors/modern_exact.json.\n"
+          : "Not judged: the order of the queues, and the fallback's choice (pickOneAtLeast) if "
+            "all\n"
+            "brokers are isolated; run spec/vectors/classic_exact.json.\n";
+  return selection + other_steps;
 }
 
 int run_conform(const ConformArguments& arguments) {
@@ -131,11 +144,12 @@ int run_conform(const ConformArguments& arguments) {
                kExitFailure);
   if (!verdict.failed_exit.empty())
     return say("No own finding, but the adapter failed at its exit.", kExitCouldNotRun);
-  std::string conforms =
-      verdict.findings.empty() ? "Conforms." : "Conforms: all findings are inherited from Java.";
-  if (!known.empty()) conforms = "Conforms, except for the known failures.";
-  return say(conforms + "\nThe send loop was not checked; test it with the files in spec/vectors.",
-             kExitSuccess);
+  std::string conforms = "Conforms to the guarantees";
+  if (!known.empty())
+    conforms += ", except for the known failures";
+  else if (!verdict.findings.empty())
+    conforms += ", except for findings inherited from Java";
+  return say(conforms + ".\n" + not_judged(options.rule), kExitSuccess);
 }
 
 void add_guarantee_options(CLI::App& command, ConformArguments& arguments) {

@@ -14,7 +14,7 @@ using namespace testing;
 namespace {
 
 /// This many selections reveal an available broker, even if the port chooses at random.
-constexpr std::size_t kSelectionsPerProbe = 32;
+constexpr std::size_t kSelectionsPerQueue = 16;
 /// Above this latency, no tables are expected to have a further level.
 constexpr Millis kMaxLatency = 1'000'000;
 constexpr std::size_t kMaxLevels = 32;
@@ -23,12 +23,14 @@ constexpr std::size_t kMaxLevels = 32;
 struct NoTables {};
 
 /// Whether the broker a gets no message after these calls, while b is healthy.
-bool avoids_a(const Runner& runner, std::vector<Call> calls) {
-  calls.insert(calls.begin(), SetRoute{"T", {{"a", 1}, {"b", 1}}});
-  calls.insert(calls.end(), kSelectionsPerProbe, Select{"T"});
+bool avoids_a(const Runner& runner, std::vector<Call> calls, std::int32_t queues_of_b = 1) {
+  const std::vector<Broker> route{{"a", 1}, {"b", queues_of_b}};
+  const std::vector<std::string> queues = queues_of(route);
+  calls.insert(calls.begin(), SetRoute{"T", route});
+  calls.insert(calls.end(), kSelectionsPerQueue * queues.size(), Select{"T"});
   const std::optional<Answers> answers = runner({true, calls});
-  const auto is_known = [](const std::string& answer) {
-    return answer == "a/0" || answer == "b/0";
+  const auto is_known = [&](const std::string& answer) {
+    return std::ranges::count(queues, answer) > 0;
   };
   if (!answers || !std::ranges::all_of(*answers, is_known)) throw NoTables{};
   return std::ranges::count(*answers, "a/0") == 0;
@@ -153,10 +155,13 @@ bool isolates_forever(const Runner& runner) {
 
 bool never_isolates(const Runner& runner) {
   try {
-    // If a gets no message while b has failed, the port isolates the wrong broker.
-    return !avoids_a(runner, {Update{"a", kMaxLatency}}) &&
-           !avoids_a(runner, {Update{"a", 0, true, false}}) &&
-           !avoids_a(runner, {Update{"b", 0, true, false}});
+    // A port that scans too few queues shows its isolation only in a longer list. If a gets no
+    // message while b has failed, the port isolates the wrong broker.
+    for (const std::int32_t queues_of_b : {1, 7})
+      for (const Update& update :
+           {Update{"a", kMaxLatency}, Update{"a", 0, true, false}, Update{"b", 0, true, false}})
+        if (avoids_a(runner, {update}, queues_of_b)) return false;
+    return true;
   } catch (const NoTables&) {
     return false;
   }

@@ -22,8 +22,10 @@ Millis checked_millis(std::chrono::milliseconds time, const std::string& option)
   return time.count();
 }
 
-IsolationRule expected_rule(model::Behaviour java, const Options& options) {
-  IsolationRule rule = isolation_rule_of(java);
+IsolationRule expected_rule(const PortedRule& ported, const Options& options) {
+  IsolationRule rule = ported.isolation;
+  if (!rule.isolates() && (options.latency_table || options.failure_isolation))
+    throw InputError("rule: " + options.rule + " takes no latency_table or failure_isolation");
   if (options.latency_table) {
     rule.levels.clear();
     for (const auto& [latency, time] : *options.latency_table)
@@ -31,7 +33,7 @@ IsolationRule expected_rule(model::Behaviour java, const Options& options) {
   }
   rule.after_failure = options.failure_isolation
                            ? checked_millis(*options.failure_isolation, "failure_isolation")
-                           : rule.after_latency(latency_of_a_failure(java));
+                           : rule.after_latency(latency_of_a_failure(ported.release.behaviour));
   return rule;
 }
 
@@ -42,26 +44,38 @@ struct Checker::Impl {
   model::Behaviour java;
   IsolationRule rule;
   bool fail_on_inherited;
+  std::set<std::string> known_failures;
 
-  void check(const Scenario& scenario, std::size_t runs) const {
+  /// Returns the known failures that occurred.
+  std::set<std::string> check(const Scenario& scenario, std::size_t runs) const {
     const Runner runner = [this](const Script& script) {
       const std::unique_ptr<Selector> selector = factory(script.send_latency_fault_enable);
       if (!selector) throw InputError("factory: returned no selector");
       return run_script(*selector, script, kStartTime);
     };
-    const ViolationFilter counts = [this](const Script& script,
-                                          const GuaranteeViolation& violation) {
-      return fail_on_inherited || !is_inherited(java, rule, script, violation);
+    std::set<std::string> occurred;
+    const ViolationFilter counts = [&](const Script& script, const GuaranteeViolation& violation) {
+      if (!fail_on_inherited && is_inherited(java, rule, script, violation)) return false;
+      const std::string name(text_of(violation.guarantee).name);
+      if (!known_failures.contains(name)) return true;
+      occurred.insert(name);
+      return false;
     };
     for (std::size_t run = 0; run < runs; ++run) check_scenario(runner, rule, scenario, counts);
+    return occurred;
   }
 };
 
 Checker::Checker(SelectorFactory factory, const Options& options) {
   if (!factory) throw InputError("factory: must not be empty");
-  const model::Behaviour java = java_release(options.rule).behaviour;
-  impl_ = std::make_shared<const Impl>(
-      Impl{std::move(factory), java, expected_rule(java, options), options.fail_on_inherited});
+  for (const std::string& name : options.known_failures) {
+    if (std::ranges::count(kGuarantees, name, &GuaranteeText::name) == 0)
+      throw InputError("known_failures: " + name + " is not a guarantee");
+  }
+  const PortedRule ported = ported_rule(options.rule);
+  impl_ = std::make_shared<const Impl>(Impl{std::move(factory), ported.release.behaviour,
+                                            expected_rule(ported, options),
+                                            options.fail_on_inherited, options.known_failures});
 }
 
 void Checker::check(std::span<const std::uint8_t> input) const {
@@ -69,11 +83,14 @@ void Checker::check(std::span<const std::uint8_t> input) const {
   impl_->check(scenario_of({input.data(), size}, impl_->rule, true), 1);
 }
 
-void Checker::replay_corpus() const {
+std::set<std::string> Checker::replay_corpus() const {
+  std::set<std::string> occurred, stale = impl_->known_failures;
   for (const NamedScenario& named : fixed_scenarios(impl_->rule, true))
-    impl_->check(named.scenario, kRunsPerFixedScenario);
+    occurred.merge(impl_->check(named.scenario, kRunsPerFixedScenario));
   for (const CorpusFile& file : corpus_files())
-    impl_->check(scenario_of(file.input(), impl_->rule, true), 1);
+    occurred.merge(impl_->check(scenario_of(file.input(), impl_->rule, true), 1));
+  for (const std::string& name : occurred) stale.erase(name);
+  return stale;
 }
 
 void Checker::replay(const std::string& script) const {

@@ -112,6 +112,14 @@ IsolationRule isolation_rule_of(model::Behaviour behaviour) {
   return rule;
 }
 
+PortedRule ported_rule(const std::string& name) {
+  if (name == "strict")
+    throw InputError("strict: ports of this rule cannot be tested; " + advice_for_unknown(name));
+  if (name == "round-robin") return {java_release("modern"), {}};  // no defect to inherit
+  const JavaRelease release = java_release(name);
+  return {release, isolation_rule_of(release.behaviour)};
+}
+
 Runner java_runner(model::Behaviour behaviour, const IsolationRule& rule) {
   const auto random = std::make_shared<support::SeededRandom>(1, 0);
   return [behaviour, rule, random](const Script& script) {

@@ -22,6 +22,15 @@ JavaRelease java_release(const std::string& name);
 /// wrong number in the core breaks a guarantee.
 IsolationRule isolation_rule_of(model::Behaviour behaviour);
 
+/// What a port claims to implement.
+struct PortedRule {
+  JavaRelease release;  ///< whose defects the port may inherit
+  IsolationRule isolation;
+};
+
+/// `name` is one that java_release() accepts, or `round-robin`. Throws InputError.
+PortedRule ported_rule(const std::string& name);
+
 /// Runs scripts on the model, with the tables of `rule`. Each run starts the counters at other
 /// numbers, far from their overflow. Two runners give the same series of answers.
 Runner java_runner(model::Behaviour behaviour, const IsolationRule& rule);

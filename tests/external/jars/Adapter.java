@@ -1,11 +1,12 @@
 import com.alibaba.fastjson.JSON;
-import com.alibaba.fastjson.JSONArray;
+import com.alibaba.fastjson.JSONObject;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ final class Adapter {
     private DefaultMQProducerImpl impl;
     private Object strategy;
 
-    public static void main(String[] arguments) throws Exception {
+    public static void main(String[] arguments) {
         Adapter adapter = new Adapter();
         try (BufferedReader in = new BufferedReader(new InputStreamReader(System.in, "UTF-8"))) {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
@@ -40,9 +41,11 @@ final class Adapter {
                     System.out.println("sidestep: " + response);
                 }
             }
-        } finally {
-            adapter.threads.values().forEach(ExecutorService::shutdown);
+        } catch (Throwable e) {
+            e.printStackTrace();
+            System.exit(1);
         }
+        System.exit(0); // our threads and those of the client would keep the JVM running
     }
 
     static String nameOf(MessageQueue queue) {
@@ -68,20 +71,31 @@ final class Adapter {
                 break;
             case "item": return faultItem(strategy, words[1], Injected.now);
             case "send": return new ScriptedSend(words).run(producer);
-            case "vectors": return checkSendVectors(Path.of(words[1]));
+            case "vectors": return checkVectors(words[1], List.of(words).subList(2, words.length));
             default: throw new IllegalArgumentException("unknown line: " + words[0]);
         }
         return null;
     }
 
-    private String checkSendVectors(Path file) throws Exception {
-        JSONArray cases = JSON.parseObject(Files.readString(file)).getJSONArray("cases");
-        for (int i = 0; i < cases.size(); i++) {
+    private String checkVectors(String file, List<String> skippedFlags) throws Exception {
+        List<JSONObject> cases = JSON.parseObject(Files.readString(Path.of(file)))
+                                         .getJSONArray("cases")
+                                         .toJavaList(JSONObject.class);
+        int total = cases.size();
+        cases.removeIf(test -> !Collections.disjoint(test.getJSONArray("flags"), skippedFlags));
+        for (JSONObject test : cases) {
             newProducer(false);
-            execute("route T a 1".split(" "));
-            new SendVector(cases.getJSONObject(i)).check(producer);
+            if (test.containsKey("steps")) {
+                ExactVector.check(test);
+            } else if (test.containsKey("expectedCalls")) {
+                execute("route T a 1".split(" "));
+                new SendVector(test).check(producer);
+            } else {
+                InputVector.check(test, producer);
+            }
         }
-        return "the jar passes the " + cases.size() + " cases of " + file;
+        return "the jar passes " + cases.size() + " cases of " + file + ", and skips "
+                + (total - cases.size());
     }
 
     /** The producer only believes that it was started. It opens no socket and runs no timer. */
@@ -95,8 +109,7 @@ final class Adapter {
     }
 
     /** The route goes through JSON, because the package of its classes depends on the release. */
-    private static TopicPublishInfo publishInfo(String[] words)
-            throws ReflectiveOperationException {
+    static TopicPublishInfo publishInfo(String[] words) throws ReflectiveOperationException {
         List<Object> queues = new ArrayList<>();
         List<Object> brokers = new ArrayList<>();
         for (int i = 2; i < words.length; i += 2) {

@@ -23,7 +23,8 @@ final class SendVector {
         Injected.vector = this;
         String[] events = new ScriptedSend(sendLine()).run(producer).split(", ");
         String[] result = events[events.length - 1].split(" ");
-        compare(test.get("expectedResult"),
+        boolean fails = test.getJSONObject("expectedResult").get("kind").equals("failed");
+        compare(test.get(fails ? "javaError" : "expectedResult"),
                 Map.of("kind", result[0], "code", result.length > 1 ? result[1] : "none"));
         expectedCalls.forEachRemaining(missing -> compare(missing, Map.of()));
     }

@@ -1,0 +1,84 @@
+"""Runs the exact vectors: exact_test.py FILE [FLAG_TO_SKIP…]
+
+The sample port skips CounterOverflow and UnusedMethod in spec/vectors/modern_exact.json.
+"""
+import json
+import pathlib
+import random
+import sys
+
+from port import MQFaultStrategy, TopicPublishInfo
+
+RUNS = 20  # some bugs show only for some start values of the counters
+REAL_RANDRANGE = random.randrange
+
+
+class Run:
+    def __init__(self, options):
+        random.randrange = REAL_RANDRANGE
+        self.strategy, self.topics, self.now = MQFaultStrategy(), {}, 1_800_000_000_000
+        if "sendLatencyFaultEnable" in options:
+            self.strategy.enabled = options["sendLatencyFaultEnable"]
+        if "latencyMax" in options:
+            self.strategy.table = list(zip(options["latencyMax"], options["notAvailableDuration"]))
+
+    def execute(self, step):
+        """Yields the result of the call, if it has one."""
+        call, broker, topic = step["call"], step.get("broker"), self.topics.get(step.get("topic"))
+        if call == "route":
+            self.topics[step["topic"]] = TopicPublishInfo(step["writeQueueNums"])
+        elif call == "update":
+            arguments = step["latencyMs"], step["isolation"], step.get("reachable")
+            self.strategy.update_fault_item(broker, *arguments, self.now)
+        elif call == "wait":
+            self.now += step["ms"]
+        elif call == "select":
+            last, reset = step.get("lastBroker"), step.get("resetIndex", False)
+            queue = self.strategy.select_one_message_queue(topic, last, reset, self.now)
+            yield f"{queue.broker}/{queue.id}"
+        elif call == "isAvailable":
+            yield self.strategy.is_available(broker, self.now)
+        elif call == "isReachable":
+            yield self.strategy.reachable[broker]
+        elif call == "pickOneAtLeast":
+            yield self.strategy.pick_one_at_least(self.now)
+        elif call == "remove":
+            self.strategy.remove(broker)
+        elif call == "setEnabled":
+            self.strategy.enabled = step["value"]
+        elif call == "setCounter":
+            topic.counter = step["value"]
+        elif call == "setRandom":
+            random.randrange = lambda bound: step["value"] % bound
+        else:
+            raise ValueError(f"unknown call: {call}")
+
+
+def check(case):
+    run, results = Run(case["options"]), []
+    for step in case["steps"]:
+        for _ in range(step.get("times", 1)):
+            results += run.execute(step)
+        if "expectedSet" in step:
+            assert set(results) == set(step["expectedSet"]), f"{step}: got {results}"
+            results = []
+        elif "expectedSequences" in step:
+            assert results in step["expectedSequences"], f"{step}: got {results}"
+            results = []
+
+
+def passes(case):
+    try:
+        for _ in range(RUNS):
+            check(case)
+    except Exception as error:  # a crash of the port fails only this case
+        print(f"{case['name']}\n    {error!r}")
+        return False
+    return True
+
+
+cases = json.loads(pathlib.Path(sys.argv[1]).read_text())["cases"]
+cases = [case for case in cases if set(case["flags"]).isdisjoint(sys.argv[2:])]
+failed = [case for case in cases if not passes(case)]
+assert not failed, f"{len(failed)} of {len(cases)} cases failed"
+print("passed")

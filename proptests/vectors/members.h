@@ -1,0 +1,22 @@
+// Reads the members of a test vector.
+#pragma once
+
+#include <boost/json.hpp>
+
+namespace sidestep::testing {
+
+namespace json = boost::json;
+
+template <class T>
+T member(const json::value& object, const char* name) {
+  return json::value_to<T>(object.at(name));
+}
+
+/// A member that is null counts as absent.
+template <class T>
+T member_or(const json::value& object, const char* name, T absent) {
+  const json::value* found = object.as_object().if_contains(name);
+  return found != nullptr && !found->is_null() ? json::value_to<T>(*found) : absent;
+}
+
+}  // namespace sidestep::testing
