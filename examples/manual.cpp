@@ -10,6 +10,7 @@
 #include <vector>
 
 using namespace std::chrono_literals;
+using boost::system::error_code;
 using sidestep::producer::Message;
 using sidestep::producer::Producer;
 using sidestep::producer::SendErrorKind;
@@ -21,7 +22,7 @@ void report(const SendResult& result) {
     std::cout << "stored on " << result.queue.broker_name << ", queue " << result.queue.queue_id
               << "\n";
   else
-    std::cout << sidestep::producer::text(result.error->kind) << ": " << result.error->text << "\n";
+    std::cout << result.error->kind << ": " << result.error->text << "\n";
 }
 
 /// Returns the number of messages that failed.
@@ -29,11 +30,10 @@ int send_in_bulk(Settings settings, const std::string& topic) {
   settings.block_when_full = true;  // async_send() waits while the queue is full
   settings.linger = 5ms;            // messages within 5 ms share a request
   std::atomic<int> failed = 0;      // before the producer, so that it outlives all callbacks
+  const auto count = [&failed](error_code error, const SendResult&) { failed += error ? 1 : 0; };
   Producer producer(settings);
   producer.start();
-  for (int i = 0; i < 10000; ++i)
-    producer.async_send({.topic = topic, .body = "hello"},
-                        [&failed](const SendResult& result) { failed += result.ok() ? 0 : 1; });
+  for (int i = 0; i < 10000; ++i) producer.async_send({.topic = topic, .body = "hello"}, count);
   producer.shutdown();
   return failed;
 }
@@ -45,8 +45,9 @@ void send_and_wait(Producer& producer, const std::string& topic) {
 }
 
 void send_without_waiting(Producer& producer, const std::string& topic) {
-  producer.async_send({.topic = topic, .body = "hello"}, [](SendResult result) { report(result); });
-  producer.flush(10s);  // only if you need to know that all have ended
+  producer.async_send({.topic = topic, .body = "hello"},
+                      [](error_code, SendResult result) { report(result); });
+  if (!producer.flush(10s)) std::cout << "still pending\n";
 }
 
 void send_in_order(Producer& producer, const std::string& topic) {
@@ -75,8 +76,8 @@ void send_later(Producer& producer, const std::string& topic) {
 }
 
 void send_without_a_response(Producer& producer, const std::string& topic) {
-  // The result would only say whether the request was written to the socket.
-  producer.send_oneway({.topic = topic, .body = "21 degrees"});
+  // The result only says whether the request was written to the socket.
+  report(producer.send_oneway({.topic = topic, .body = "21 degrees"}));
 }
 
 void secure(Settings& settings) {

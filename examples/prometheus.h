@@ -35,9 +35,9 @@ inline std::string prometheus(const sidestep::producer::Counters& counters) {
   // Each series starts at 0, because increase() would miss the first failure otherwise.
   declare("failed_sends_total", "counter", "Sends that ended with an error.");
   using sidestep::producer::SendErrorKind;
-  for (int number = 0; number <= static_cast<int>(SendErrorKind::forked); ++number) {
+  for (int number = 1; number <= static_cast<int>(SendErrorKind::forked); ++number) {
     const auto kind = static_cast<SendErrorKind>(number);
-    sample(label("kind", text(kind)),
+    sample(label("kind", name_of(kind)),
            counters.failed.contains(kind) ? counters.failed.at(kind) : 0);
   }
 
@@ -52,7 +52,7 @@ inline std::string prometheus(const sidestep::producer::Counters& counters) {
   declare("attempts_total", "counter", "Attempts that have ended.");
   for (const auto& [name, broker] : counters.brokers)
     for (const auto& [status, count] : broker.attempts)
-      sample(label("broker", name) + ',' + label("outcome", text(status)), count);
+      sample(label("broker", name) + ',' + label("outcome", name_of(status)), count);
 
   declare("hedges_total", "counter", "Attempts made while another broker had not responded.");
   for (const auto& [name, broker] : counters.brokers) sample(label("broker", name), broker.hedges);
@@ -67,6 +67,6 @@ inline std::string prometheus(const sidestep::producer::Counters& counters) {
 
   declare("broker_health", "gauge", "1 for the current state of the broker.");
   for (const auto& [name, broker] : counters.brokers)
-    sample(label("broker", name) + ',' + label("state", text(broker.health)), 1);
+    sample(label("broker", name) + ',' + label("state", name_of(broker.health)), 1);
   return out.str();
 }

@@ -22,8 +22,7 @@ int main(int argc, char** argv) {
     const auto result =
         producer.send({.topic = argv[2], .body = "hello " + std::to_string(i), .tags = "greeting"});
     if (result.error) {
-      std::cerr << sidestep::producer::text(result.error->kind) << ": " << result.error->text
-                << "\n";
+      std::cerr << result.error->kind << ": " << result.error->text << "\n";
       return 1;
     }
     std::cout << result.queue.broker_name << "/" << result.queue.queue_id << " after "

@@ -58,7 +58,9 @@ awaitable<SendResult> deliver(Producer& producer, const Message& message) {
       .selector = sidestep::producer::by_key(message.keys.front())};
   asio::steady_timer pause(co_await asio::this_coro::executor);
   for (int left = 10;; --left) {
-    SendResult result = co_await producer.async_send(message, in_order, use_awaitable);
+    boost::system::error_code error;  // instead of an exception, which would not have the result
+    SendResult result =
+        co_await producer.async_send(message, in_order, asio::redirect_error(use_awaitable, error));
     if (!may_try_again(result) || left == 0) co_return result;
     pause.expires_after(std::chrono::seconds(1));  // servers need time to restart
     co_await pause.async_wait(use_awaitable);

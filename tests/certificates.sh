@@ -22,3 +22,4 @@ signed server -days 30
 signed expired -days -1 || signed expired -not_before 20200101000000Z -not_after 20200102000000Z
 signed client -days 30
 openssl pkey -in client.key -aes128 -passout pass:opensesame -out locked.key
+openssl genpkey -quiet -algorithm ED25519 -out ed25519.key

@@ -27,10 +27,11 @@ class BenchClient {
   void send_async(std::size_t count) {
     for (std::size_t i = 0; i < count; ++i) {
       room_.acquire();
-      producer_.async_send(message(), {}, [this](const producer::SendResult& result) {
-        note(result);
-        room_.release();
-      });
+      producer_.async_send(message(), {},
+                           [this](boost::system::error_code, const producer::SendResult& result) {
+                             note(result);
+                             room_.release();
+                           });
     }
     for (std::ptrdiff_t i = 0; i < section_.window; ++i) room_.acquire();
     room_.release(section_.window);
@@ -43,7 +44,7 @@ class BenchClient {
 
   void note(const producer::SendResult& result) {
     if (!result.ok() && failed_++ == 0)
-      std::cerr << producer::text(result.error->kind) << ": " << result.error->text << "\n";
+      std::cerr << result.error->kind << ": " << result.error->text << "\n";
   }
 
   const Section& section_;

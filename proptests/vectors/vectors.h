@@ -7,7 +7,7 @@
 namespace sidestep::testing {
 
 /// The header of each file has these.
-inline constexpr const char* kVersion = "sidestep " SIDESTEP_VERSION;
+inline constexpr const char* kVersion = "sidestep " PROJECT_VERSION;
 inline constexpr const char* kLicense = "Apache-2.0";
 inline constexpr const char* kFormat = "see spec/vectors/README.md in sidestep";
 

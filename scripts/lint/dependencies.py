@@ -36,7 +36,7 @@ MODEL_MAY_READ = re.compile(r"src/sidestep/(?:strategy_types|core/common/(?:type
 # Folder -> (folders of ours, libraries) that it may include, the C++ standard library aside. No
 # entry: anything.
 HEADERS = "fault_strategy publish_info route_data send_types strategy_types strict"
-HEADERS += " thread_key validation"
+HEADERS += " enum_names thread_key validation version"
 RULES = (
     "src/sidestep/core",
     "src/sidestep/detail",

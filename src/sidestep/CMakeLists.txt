@@ -12,6 +12,7 @@ sidestep_public_headers(core
   strict.h
   thread_key.h
   validation.h
+  version.h
   core/classic.h
   core/classic_send.h
   core/java_common.h

@@ -1,4 +1,4 @@
-// The names of the outcomes of attempts and sends, for logs and test failures.
+// The names of the outcomes of route queries, attempts and sends, for logs and test failures.
 #pragma once
 
 #include <array>
@@ -28,6 +28,18 @@ inline const char* name_of(SendOutcome outcome) {
   return kNames.at(static_cast<std::size_t>(outcome));
 }
 
+/// The name of the enumerator.
+inline const char* name_of(RouteQueryFailure failure) {
+  constexpr std::array kNames{"unknown_topic", "no_name_server", "connect_failed", "timed_out",
+                              "bad_response"};
+  static_assert(kNames.size() - 1 == static_cast<std::size_t>(RouteQueryFailure::bad_response));
+  return kNames.at(static_cast<std::size_t>(failure));
+}
+
+/// Prints name_of(failure).
+inline std::ostream& operator<<(std::ostream& out, RouteQueryFailure failure) {
+  return out << name_of(failure);
+}
 /// Prints name_of(what).
 inline std::ostream& operator<<(std::ostream& out, AttemptOutcome what) {
   return out << name_of(what);

@@ -7,6 +7,7 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <variant>
 
@@ -31,6 +32,15 @@ struct RouteError {
   Kind kind = malformed;
   std::string part;  ///< the first part that is wrong, such as `queueDatas[1].brokerName`
 };
+
+/// The name of the enumerator.
+inline const char* name_of(RouteError::Kind kind) {
+  return std::array{"malformed", "too_many_queues"}.at(kind);
+}
+/// Prints name_of(kind).
+inline std::ostream& operator<<(std::ostream& out, RouteError::Kind kind) {
+  return out << name_of(kind);
+}
 
 namespace detail {
 

@@ -14,7 +14,7 @@ int main(int argc, char**) {
     std::string topic, body, key;
     std::istringstream(line) >> topic >> body >> key;
     const SendOptions options{.selector = key.empty() ? Selector() : by_key(key)};
-    const auto print = [body](const SendResult& result) {
+    const auto print = [body](boost::system::error_code, const SendResult& result) {
       std::cout << (result.error ? "error " + body + " " + result.error->text + "\n"
                                  : "ok " + body + "\n")
                 << std::flush;
@@ -22,6 +22,6 @@ int main(int argc, char**) {
     if (argc > 1)
       producer.async_send({.topic = topic, .body = body}, options, print);
     else
-      print(producer.send({.topic = topic, .body = body}, options));
+      print({}, producer.send({.topic = topic, .body = body}, options));
   }
 }

@@ -19,11 +19,11 @@ import service
 QUEUE = r"stored on [ab], queue \d\n"
 # its oneway send prints nothing
 PRINTED = {
-    "manual": QUEUE * 4 + r"stored on a, queue 0\n" + QUEUE * 3 + r"stored\n",
+    "manual": QUEUE * 4 + r"stored on a, queue 0\n" + QUEUE * 4 + r"stored\n",
     "send": r"(?:[ab]/\d after 1 attempt\(s\)\n){10}",
     "await": r"stored on [ab]\n",
 }
-STORED = 23 + 10000 + len(service.LINES)  # the manual also sends in bulk
+STORED = 25 + 10000 + len(service.LINES)  # the manual also sends in bulk
 
 
 def check_blocking_producer(sidestep, program):

@@ -7,6 +7,7 @@ add_executable(core_tests
   fault_strategy_test.cpp
   java_selection_test.cpp
   java_send_test.cpp
+  names_and_version_test.cpp
   publish_info_test.cpp
   strict/fault_table_test.cpp
   strict/hedging_test.cpp
@@ -15,7 +16,8 @@ add_executable(core_tests
   strict/throttling_test.cpp
   strict_test.cpp
   validation_test.cpp)
-target_compile_definitions(core_tests PRIVATE SPEC_PAGES="${PROJECT_SOURCE_DIR}/spec")
+target_compile_definitions(core_tests PRIVATE SPEC_PAGES="${PROJECT_SOURCE_DIR}/spec"
+  PROJECT_VERSION="${PROJECT_VERSION}")
 target_link_libraries(core_tests PRIVATE sidestep::core GTest::gtest_main sidestep_warnings)
 gtest_discover_tests(core_tests)
 

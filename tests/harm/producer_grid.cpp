@@ -166,7 +166,7 @@ Figures run(const Configuration& configuration) {
   if (configuration.linger) settings.linger = std::chrono::milliseconds(50);
   sim.start(settings);
 
-  const auto count = [&figures](const producer::SendResult& result) {
+  const auto count = [&figures](boost::system::error_code, const producer::SendResult& result) {
     if (result.ok()) ++figures.stored;
     figures.total_latency += result.time.total.count();
     figures.max_latency = std::max<Millis>(figures.max_latency, result.time.total.count());

@@ -88,9 +88,9 @@ TEST(Access, EveryRequestIsSigned) {
   sim.start({.credentials = kAccount});
   ASSERT_TRUE(sim.send({.topic = "T", .body = std::string(10000, 'x')}).ok()) << "compressed";
   sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {},
-                                  [](const producer::SendResult&) {});
+                                  [](error_code, const producer::SendResult&) {});
   sim.producer->async_send_batch({{.topic = "T", .body = "x"}, {.topic = "T", .body = "y"}}, {},
-                                 [](const producer::SendResult&) {});
+                                 [](error_code, const producer::SendResult&) {});
   sim.environment.run_for(2000);
   sim.producer->async_shutdown([] {});
   sim.environment.run_for(2000);
@@ -196,6 +196,41 @@ TEST(Access, TheLogShowsNoSecret) {
   sim.environment.run_for(60000);
   EXPECT_NE(logged.find("check signature failed"), std::string::npos) << logged;
   EXPECT_EQ(logged.find("hidden"), std::string::npos) << logged;
+}
+
+// [PR-120]
+TEST(Access, NewCredentialsSignAllLaterRequests) {
+  SimCluster sim(1, 1);
+  sim.start({.credentials = Credentials{"old", "old-secret", "old-token"}});
+  sim.broker(0).react([](const auto&) { return test_cluster::busy(); });
+  sim.stream(1, 10);
+  sim.broker(0).react([](const protocol::Command& request) {
+    EXPECT_EQ(request.ext.at("AccessKey"), kAccount.access_key);
+    EXPECT_FALSE(request.ext.contains("SecurityToken"));
+    return SignatureChecker()(request);
+  });
+  // This send has already woken the producer, which will take the next one along with it.
+  sim.producer->async_send({.topic = "T", .body = "x"}, [](auto...) {});
+  sim.producer->set_credentials(kAccount);
+  EXPECT_THROW(sim.producer->set_credentials({"no secret", ""}), producer::SettingsError);
+  EXPECT_TRUE(sim.send().ok());
+  sim.environment.run_for(5000);
+  EXPECT_EQ(sim.broker(0).count(), 3U);
+}
+
+// [PR-32] [PR-54] [PR-120]
+TEST(Access, ALongTokenIsRedactedEvenAfterItsRenewal) {
+  const std::string token(5000, 't');
+  SimCluster sim(1, 1);
+  sim.create().set_credentials({"account", "secret", token});
+  sim.producer->start();
+  sim.broker(0).react([token](const auto&) {
+    return Reaction{Reaction::Kind::refuse, 50, kMessageIllegal, token + " has expired"};
+  });
+  const auto results = sim.stream(1, 10);
+  sim.producer->set_credentials(kAccount);
+  sim.environment.run_for(1000);
+  EXPECT_EQ(results->at(0).error.value().text, "*** has expired");
 }
 
 }  // namespace

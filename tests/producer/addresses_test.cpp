@@ -46,7 +46,9 @@ TEST(NameServerList, Report_ClientGo436_RejectsAnEmptyList) {
 
 TEST(NameServerList, Report_235_RejectsAUrl) {
   for (const std::string url : {"http://ns.example:9876", "http://ns.example:8080/rocketmq/nsaddr"})
-    EXPECT_NE(list_error(url).find("'" + url + "'"), std::string::npos) << list_error(url);
+    EXPECT_NE(list_error(url).find("'" + url + "': expected host:port, not a URL"),
+              std::string::npos)
+        << list_error(url);
 }
 
 }  // namespace

@@ -29,7 +29,7 @@ struct SlowBrokers {
     sim.start(std::move(settings));
   }
   auto collect() {
-    return [this](SendResult result) { results.push_back(std::move(result)); };
+    return [this](error_code, SendResult result) { results.push_back(std::move(result)); };
   }
   void send(int count, const producer::SendOptions& options = {}) {
     for (int i = 0; i < count; ++i)
@@ -62,7 +62,7 @@ TEST(Backlog, AnOverloadCostsOnlyTheMessagesThatAreTooMany) {
   EXPECT_EQ(fixture.stored(), fixture.successes());
   for (const SendResult& result : fixture.results) {
     if (result.ok()) continue;
-    ASSERT_EQ(result.error->kind, SendErrorKind::timed_out);
+    ASSERT_EQ(result.error->kind, SendErrorKind::expired_unsent);
     ASSERT_FALSE(result.may_be_stored);
     ASSERT_EQ(result.time.total, 200ms);
   }
@@ -78,7 +78,7 @@ TEST(Backlog, ASendWaitsForTwoThirdsOfItsTimeoutAtMost) {
   EXPECT_EQ(fixture.stored(), fixture.successes());
   for (const SendResult& result : fixture.results) {
     if (result.ok()) continue;
-    ASSERT_EQ(result.error->kind, SendErrorKind::timed_out);
+    ASSERT_EQ(result.error->kind, SendErrorKind::expired_unsent);
     ASSERT_FALSE(result.may_be_stored);
     ASSERT_EQ(result.time.total, 60ms);
   }

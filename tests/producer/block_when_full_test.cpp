@@ -15,6 +15,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
+using boost::system::error_code;
 using producer::SendErrorKind;
 using producer::SendResult;
 
@@ -31,13 +32,14 @@ struct FullProducer {
       cluster.publish("T", 1), cluster.broker(0).freeze(true);
     });
     producer.start();
-    producer.async_send({.topic = "T", .body = "first"}, {}, [](const SendResult&) {});
+    producer.async_send({.topic = "T", .body = "first"}, {}, [](error_code, const SendResult&) {});
   }
   ~FullProducer() { producer.shutdown(0ms); }
   SendResult send(producer::Millis timeout = 600000) {
+    const auto token =
+        boost::asio::use_future([](error_code, SendResult result) { return result; });
     return producer
-        .async_send({.topic = "T", .body = "second"}, {.timeout = milliseconds(timeout)},
-                    boost::asio::use_future)
+        .async_send({.topic = "T", .body = "second"}, {.timeout = milliseconds(timeout)}, token)
         .get();
   }
 };
@@ -55,9 +57,9 @@ TEST(BlockWhenFull, EachSendOfSeveralThreadsIsStoredWithinTheLimit) {
     producer.start();
     const auto send_many = [&] {
       for (int i = 0; i < 2000; ++i) {
-        producer.async_send({.topic = "T", .body = "x"}, {}, [&stored](const SendResult& result) {
-          stored += result.ok() ? 1U : 0U;
-        });
+        producer.async_send(
+            {.topic = "T", .body = "x"}, {},
+            [&stored](error_code, const SendResult& result) { stored += result.ok() ? 1U : 0U; });
         too_many += producer.pending() > 50 ? 1U : 0U;
       }
     };
@@ -126,7 +128,8 @@ TEST(BlockWhenFull, DistantBrokersGetAFullWindow) {
   WaitingProducer waiting({.async_timeout = 30s, .window = 512},
                           [](test_cluster::Broker& broker) { broker.slow_down(100); });
   for (int i = 0; i < 2000; ++i) {
-    waiting.producer->async_send({.topic = "T", .body = "x"}, {}, [](const SendResult&) {});
+    waiting.producer->async_send({.topic = "T", .body = "x"}, {},
+                                 [](error_code, const SendResult&) {});
     most = std::max(most, waiting.producer->pending());
   }
   EXPECT_GE(most, 512U);
@@ -140,15 +143,15 @@ TEST(BlockWhenFull, AKeyWhoseMessagesGoAloneLosesNoSend) {
 
 TEST(BlockWhenFull, CallbacksThatSendAgainLeaveRoomForTheCaller) {
   for (const std::size_t limit : {3000U, 1500U}) {
-    std::function<void(const SendResult&)> again;
+    std::function<void(error_code, const SendResult&)> again;
     std::promise<void> begun;
     WaitingProducer waiting({.async_timeout = 15s, .max_pending = limit},
                             [](test_cluster::Broker& broker) { broker.slow_down(100); });
-    again = [&](const SendResult& result) {
+    again = [&](error_code, const SendResult& result) {
       if (result.ok()) waiting.producer->async_send({.topic = "T", .body = "x"}, {}, again);
     };
     waiting.producer->async_flush([&] {
-      for (int i = 0; i < 1500; ++i) again({});
+      for (int i = 0; i < 1500; ++i) again({}, {});
       begun.set_value();
     });
     begun.get_future().wait();
@@ -165,7 +168,7 @@ TEST(BlockWhenFull, AnUnresponsiveBrokerOfANamedQueueDelaysNoOtherSend) {
   });
   for (int i = 0; i < 5000; ++i)
     waiting.producer->async_send({.topic = "T", .body = "x"}, {.queue = silent},
-                                 [](const SendResult&) {});
+                                 [](error_code, const SendResult&) {});
   EXPECT_EQ(waiting.send(2, {.timeout = 6s, .queue = healthy}), 2U);
   waiting.producer->shutdown(0ms);
 }
@@ -192,9 +195,10 @@ TEST(BlockWhenFull, NeverBlocksTheProducersThread) {
   full.producer.async_flush([&] {
     full.servers.with([](test_cluster::Cluster& cluster) { cluster.broker(0).freeze(true); });
     full.producer.async_send({.topic = "T", .body = "takes the place"}, {},
-                             [](const SendResult&) {});
-    full.producer.async_send({.topic = "T", .body = "x"}, {},
-                             [&second](SendResult result) { second.set_value(std::move(result)); });
+                             [](error_code, const SendResult&) {});
+    full.producer.async_send(
+        {.topic = "T", .body = "x"}, {},
+        [&second](error_code, SendResult result) { second.set_value(std::move(result)); });
   });
   full.servers.with([](test_cluster::Cluster& cluster) { cluster.broker(0).freeze(false); });
   EXPECT_EQ(second.get_future().get().error.value().kind, SendErrorKind::queue_full);

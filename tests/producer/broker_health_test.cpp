@@ -55,7 +55,7 @@ TEST(BrokerHealth, TheLogAndTheMetricsShowEachOutageWithinThreeSeconds) {
       {busy, "b"},         {slow, "b"},   {unreachable, "b"},    {failing, "b"},
       {unresponsive, "b"}, {busy, "abc"}, {unresponsive, "abc"}, {unreachable, "abc"}};
   for (const auto& [problem, names] : outages) {
-    SCOPED_TRACE(names + " " + text(problem));
+    SCOPED_TRACE(names + " " + name_of(problem));
     Observed run;
     for (const char name : names) run.set(name, problem);
     run.traffic(3000);
@@ -64,7 +64,7 @@ TEST(BrokerHealth, TheLogAndTheMetricsShowEachOutageWithinThreeSeconds) {
       EXPECT_EQ(run.metrics(name).health, is_affected ? problem : healthy);
       const std::string line = run.last_line(name);
       const std::string expected =
-          std::string("broker ") + name + " at host-" + name + ":10911 is " + text(problem);
+          std::string("broker ") + name + " at host-" + name + ":10911 is " + name_of(problem);
       EXPECT_TRUE(is_affected ? line.starts_with(expected) : line.empty()) << line;
     }
     run.traffic(8000);

@@ -86,8 +86,9 @@ TEST(ConnectionFailures, ReconnectsToABrokerThatAskedItToGoAway) {
   });
   const std::size_t before = fixture.connects.size();
   for (auto& outcome : outcomes)
-    fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {.queue = {"a", 0}},
-                                     [&outcome](SendResult r) { outcome = std::move(r); });
+    fixture.sim.producer->async_send(
+        {.topic = "T", .body = "x"}, {.queue = {"a", 0}},
+        [&outcome](error_code, SendResult r) { outcome = std::move(r); });
   fixture.sim.environment.run_for(10);
   EXPECT_FALSE(outcomes[0]) << "requests that are pending on the old connection may end";
   ASSERT_TRUE(outcomes[1]);
@@ -137,7 +138,7 @@ TEST(ConnectionFailures, Report_6784_ErrorNamesTheOtherProtocol) {
   producer.start();
   std::optional<SendResult> outcome;
   producer.async_send({.topic = "T", .body = "x"}, {},
-                      [&outcome](SendResult r) { outcome = std::move(r); });
+                      [&outcome](error_code, SendResult r) { outcome = std::move(r); });
   environment.run_for(5000);
   ASSERT_TRUE(outcome && outcome->error);
   EXPECT_EQ(outcome->error->kind, SendErrorKind::connection_lost);

@@ -12,7 +12,8 @@ class DirectClient {
                std::vector<producer::Address> name_servers)
       : environment_(&environment),
         timeout_(settings.timeout),
-        queue_(settings, [] {}),
+        queue_(
+            settings, [] {}, std::bind_front(&producer::Environment::post, &environment)),
         instance_(environment, queue_, monitor_, settings, {{10, 0, 0, 1}, 7, 42}) {
     queue_.open();
     set_name_servers(std::move(name_servers));

@@ -26,8 +26,9 @@ Results send_at_intervals(SimCluster& sim, std::size_t count, Millis gap,
                           const std::string& body = "x") {
   Results results(count);
   for (SendResult& result : results) {
-    sim.producer->async_send({.topic = "T", .body = body}, options,
-                             [&result](SendResult ended) { result = std::move(ended); });
+    sim.producer->async_send(
+        {.topic = "T", .body = body}, options,
+        [&result](error_code, SendResult ended) { result = std::move(ended); });
     sim.environment.run_for(gap);
   }
   EXPECT_TRUE(sim.environment.run_until(sim.environment.now() + 60000,
@@ -180,7 +181,7 @@ TEST(Faults, APauseOfTheClientIsNotHeldAgainstABroker) {
     fixture.sim.warm_up();
     for (int i = 0; i < 2; ++i)
       fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {.queue = {"a", 0}},
-                                       [](const SendResult&) {});
+                                       [](error_code, const SendResult&) {});
     fixture.sim.environment.run_for(1);
     fixture.sim.environment.pause(pause);
     fixture.sim.environment.run_for(10);
@@ -199,7 +200,7 @@ TEST(Faults, OnewaySendsAreNoSilence) {
   WatchedCluster fixture;
   for (int i = 0; i < 20; ++i) {
     fixture.sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {},
-                                            [](const SendResult&) {});
+                                            [](error_code, const SendResult&) {});
     fixture.sim.environment.run_for(500);
   }
   EXPECT_FALSE(fixture.fault_table.knows("a") || fixture.fault_table.knows("b"));

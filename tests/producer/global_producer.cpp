@@ -15,5 +15,5 @@ int main(int, char** argv) {
   // the send begins after main()
   producer->async_flush([] { std::this_thread::sleep_for(std::chrono::milliseconds(100)); });
   producer->async_send({.topic = "T", .body = "x"}, {},
-                       [](const sidestep::producer::SendResult&) {});
+                       [](boost::system::error_code, const sidestep::producer::SendResult&) {});
 }

@@ -10,6 +10,7 @@
 namespace sidestep::test {
 namespace {
 
+using boost::system::error_code;
 using producer::SendResult;
 using namespace std::chrono_literals;
 
@@ -100,8 +101,9 @@ TEST(Hooks, AnAsyncSendIsCheckedInsideTheCallAndSelectsOnTheProducersThread) {
     selects = std::this_thread::get_id();
     return std::size_t{0};
   };
-  producer.async_send({.topic = "T", .body = "x"}, {.selector = selector},
-                      [&](const SendResult&) { calls_back = std::this_thread::get_id(); });
+  producer.async_send(
+      {.topic = "T", .body = "x"}, {.selector = selector},
+      [&](error_code, const SendResult&) { calls_back = std::this_thread::get_id(); });
   EXPECT_EQ(checks, std::this_thread::get_id());
   producer.shutdown();
   EXPECT_EQ(selects, calls_back);
@@ -132,7 +134,7 @@ TEST(Hooks, ABlockingSendThatTimesOutReturnsAfterItsSelector) {
   std::atomic<bool> runs = false;
   const producer::Selector too_slow = [&](std::span<const MessageQueue>) {
     runs = true;
-    fixture.producer->flush(kLongTimeout);
+    EXPECT_TRUE(fixture.producer->flush(kLongTimeout));
     std::this_thread::sleep_for(50ms);
     runs = false;
     return std::size_t{0};
@@ -140,7 +142,7 @@ TEST(Hooks, ABlockingSendThatTimesOutReturnsAfterItsSelector) {
   const SendResult result =
       fixture.producer->send({.topic = "T", .body = "x"}, {.timeout = 200ms, .selector = too_slow});
   EXPECT_FALSE(runs);
-  EXPECT_EQ(result.error.value().kind, producer::SendErrorKind::timed_out);
+  EXPECT_EQ(result.error.value().kind, producer::SendErrorKind::expired_unsent);
   EXPECT_FALSE(result.may_be_stored);
 }
 

@@ -135,7 +135,7 @@ TEST(JavaRule, ABurstTakesTurnsLikeTheSendsOfOneThread) {
     for (int i = 0; i < 120; ++i)
       java.sim.producer->async_send(
           {.topic = "T", .body = "x"}, {},
-          [&shares](const SendResult& result) { ++shares[result.queue]; });
+          [&shares](error_code, const SendResult& result) { ++shares[result.queue]; });
     java.sim.environment.run_for(10000);
     EXPECT_EQ(shares.size(), 12U) << rule.index();
     for (const auto& [queue, count] : shares) EXPECT_EQ(count, 10) << rule.index();
@@ -166,7 +166,7 @@ TEST(JavaRule, NoAttemptIsMadeWithoutTime) {
   EXPECT_EQ(brokers_tried(result), "b");
   EXPECT_EQ(result.error.value().kind, SendErrorKind::no_response);
   EXPECT_EQ(java.sim.send({.topic = "T", .body = "x"}, {.timeout = 0s}).error.value().kind,
-            SendErrorKind::timed_out);
+            SendErrorKind::expired_unsent);
   EXPECT_EQ(java.isolated_after(1000), "b");
 }
 

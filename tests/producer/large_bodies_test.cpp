@@ -12,7 +12,7 @@ void send_at_once(SimCluster& sim, int n, std::size_t bytes, const producer::Sen
   for (int i = 0; i < n; ++i) {
     sim.producer->async_send(
         {.topic = "T", .body = std::string(bytes, 'x')}, options,
-        [&stored](const producer::SendResult& r) { stored += r.ok() ? 1 : 0; });
+        [&stored](error_code, const producer::SendResult& r) { stored += r.ok() ? 1 : 0; });
   }
 }
 

@@ -59,7 +59,7 @@ TEST(Lifetime, DestroyedWithPendingSends) {
   int unanswered = 0;
   for (int i = 0; i < 3; ++i) {
     sim.producer->async_send(
-        {.topic = "T", .body = "x"}, {}, [&unanswered](const SendResult& result) {
+        {.topic = "T", .body = "x"}, {}, [&unanswered](error_code, const SendResult& result) {
           unanswered += result.error && result.error->kind == SendErrorKind::no_response ? 1 : 0;
         });
   }
@@ -73,11 +73,12 @@ TEST(Lifetime, DestroyedByItsOwnCallback) {
   SimCluster sim;
   sim.start();
   bool ended = false;
-  sim.producer->async_send({.topic = "T", .body = "x"}, {}, [&](const SendResult& result) {
-    EXPECT_TRUE(result.ok());
-    sim.producer.reset();
-    ended = true;
-  });
+  sim.producer->async_send({.topic = "T", .body = "x"}, {},
+                           [&](error_code, const SendResult& result) {
+                             EXPECT_TRUE(result.ok());
+                             sim.producer.reset();
+                             ended = true;
+                           });
   sim.environment.run_for(1000);
   EXPECT_TRUE(ended);
   EXPECT_EQ(sim.broker(0).unregistrations() + sim.broker(1).unregistrations(), 1U);
@@ -91,7 +92,7 @@ TEST(Lifetime, DestroyedByItsOwnCallbackOnItsOwnThread) {
   auto producer = std::make_unique<producer::Producer>(settings);
   producer->start();
   std::promise<void> ended;
-  producer->async_send({.topic = "T", .body = "x"}, {}, [&](const SendResult& result) {
+  producer->async_send({.topic = "T", .body = "x"}, {}, [&](error_code, const SendResult& result) {
     EXPECT_TRUE(result.ok());
     producer.reset();
     ended.set_value();
@@ -113,14 +114,15 @@ TEST(Lifetime, SendsStartedByCallbacksDuringTheDestructorHaveAnOutcome) {
   settings.name_servers = "127.0.0.1:1";
   int outcomes = 0;
   producer::Producer* sender = nullptr;
-  const std::function<void(const SendResult&)> again = [&](const SendResult&) {
+  const std::function<void(error_code, const SendResult&)> again = [&](error_code,
+                                                                       const SendResult&) {
     if (++outcomes < kSends) sender->async_send({.topic = "T", .body = "again"}, {}, again);
   };
   {
     producer::Producer producer(settings);
     sender = &producer;
     producer.start();
-    again({});
+    again({}, {});
   }
   EXPECT_EQ(outcomes, kSends);
 }
@@ -134,11 +136,12 @@ TEST(Lifetime, TheExecutorOfACallbackRunsUntilTheCall) {
   producer.start();
   boost::asio::io_context user_context;
   bool called = false;
-  producer.async_send({.topic = "T", .body = "x"}, {},
-                      boost::asio::bind_executor(user_context, [&called](const SendResult& result) {
-                        EXPECT_TRUE(result.ok());
-                        called = true;
-                      }));
+  producer.async_send(
+      {.topic = "T", .body = "x"}, {},
+      boost::asio::bind_executor(user_context, [&called](error_code, const SendResult& result) {
+        EXPECT_TRUE(result.ok());
+        called = true;
+      }));
   user_context.run();
   EXPECT_TRUE(called);
 }
@@ -160,7 +163,7 @@ TEST(Lifetime, DestroyedTogetherWithItsContext) {
   ManualContext fixture;
   bool called = false;
   fixture.producer->async_send({.topic = "T", .body = "x"}, {},
-                               [&called](const SendResult&) { called = true; });
+                               [&called](error_code, const SendResult&) { called = true; });
   fixture.context->poll_one();
   fixture.producer.reset();
   fixture.context->poll_one();

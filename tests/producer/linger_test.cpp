@@ -26,7 +26,7 @@ struct Lingering {
     EXPECT_TRUE(sim.send_sync().ok());
   }
   auto keep(const std::string& body) {
-    return [this, body](SendResult result) {
+    return [this, body](error_code, SendResult result) {
       EXPECT_TRUE(results.emplace(body, std::move(result)).second) << "a second result";
     };
   }
@@ -193,7 +193,7 @@ TEST(Linger, EachKeyKeepsItsOrderWhileTheBrokerRefusesAtRandom) {
     const std::size_t key = random() % 100;
     sim.producer->async_send({.topic = "T", .body = "x", .delay = random() % 4 == 0 ? 1ms : 0ms},
                              {.timeout = 600s, .selector = producer::by_key(std::to_string(key))},
-                             [&, key, i](const SendResult& result) {
+                             [&, key, i](error_code, const SendResult& result) {
                                stored += result.ok() ? 1 : 0;
                                offsets[key][i] = result.queue_offset;
                              });
@@ -265,7 +265,7 @@ TEST(Linger, OneShortTimeoutMakesNoCopyOfTheBatch) {
   for (std::size_t i = 0; i < 2; ++i) sim.broker(i).slow_down(100);
   for (const producer::Millis timeout : {3000, 60})
     sim.producer->async_send({.topic = "T", .body = "x"}, {.timeout = milliseconds(timeout)},
-                             [](const SendResult&) {});
+                             [](error_code, const SendResult&) {});
   sim.environment.run_for(3000);
   EXPECT_EQ(sim.broker(0).stored().size() + sim.broker(1).stored().size(), 2U + 1U);
 }

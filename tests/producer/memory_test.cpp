@@ -38,8 +38,9 @@ constexpr std::size_t kListBytes = kQueues * sizeof(MessageQueue);  ///< bytes
 std::size_t cost_of_burst(SimCluster& sim, const producer::SendOptions& options) {
   const std::size_t before = allocated;
   for (int i = 0; i < 200; ++i)
-    sim.producer->async_send({.topic = "T", .body = "x"}, options,
-                             [](const SendResult& result) { EXPECT_TRUE(result.ok()); });
+    sim.producer->async_send(
+        {.topic = "T", .body = "x"}, options,
+        [](error_code, const SendResult& result) { EXPECT_TRUE(result.ok()); });
   sim.environment.run_for(4000);
   return allocated - before;
 }
@@ -115,6 +116,24 @@ TEST(Memory, TheNamesOfBrokersThatNeverExistedAreFreed) {
   EXPECT_LT(used_after_sends(), before + 100000) << "the names alone have 200,000 bytes";
 }
 
+// [PR-54]
+TEST(Memory, TheMembersOfABatchDoNotCopyALongRemark) {
+  using test_cluster::Reaction;
+  SimCluster sim(1);
+  sim.broker(0).react([](const auto&) {
+    return Reaction{.kind = Reaction::Kind::refuse, .remark = std::string(100000, 'x')};
+  });
+  sim.start({.linger = 5ms});
+  const std::size_t before = mallinfo2().uordblks;
+  std::size_t at_first_callback = 0;
+  sim.producer->async_send({.topic = "T", .body = "x"},
+                           [&](auto...) { at_first_callback = mallinfo2().uordblks; });
+  sim.stream(499, 0);
+  sim.environment.run_for(30000);
+  EXPECT_GT(at_first_callback, before);
+  EXPECT_LT(at_first_callback, before + 10000000) << "500 remarks have 50 MB";
+}
+
 /// A producer that has sent one message over real sockets.
 struct RunningProducer {
   std::atomic<int> outcomes = 0;
@@ -126,12 +145,12 @@ struct RunningProducer {
     servers.with([](test_cluster::Cluster& cluster) { cluster.publish("T", 1); });
     producer.start();
     producer.async_send({.topic = "T", .body = "x"}, {},
-                        [failing](const SendResult&) { fails_in = failing; });
+                        [failing](error_code, const SendResult&) { fails_in = failing; });
     while (producer.pending() > 0) std::this_thread::yield();
   }
   ~RunningProducer() { producer.shutdown(0ms); }
   void send() {
-    producer.async_send({.topic = "T", .body = "x"}, {}, [this](const SendResult&) {
+    producer.async_send({.topic = "T", .body = "x"}, {}, [this](error_code, const SendResult&) {
       fails_in = 0;
       ++outcomes;
     });
@@ -159,7 +178,7 @@ TEST(MemoryDeathTest, ALackOfMemoryOnTheProducersThreadEndsTheProcess) {
   const auto send_without_memory = [] {
     RunningProducer running(1);
     running.send();
-    running.producer.flush(20s);
+    std::ignore = running.producer.flush(20s);
   };
   EXPECT_DEATH(send_without_memory(), "bad_alloc");
 }

@@ -104,7 +104,8 @@ TEST(NameServers, AnUnresponsiveServerCostsLittleOfTheTimeoutOfACall) {
     ThreeNameServers fixture(0);
     fixture.servers[0]->freeze(true);
     if (joins_a_route_query)
-      fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const SendResult&) {});
+      fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {},
+                                       [](error_code, const SendResult&) {});
     fixture.sim.environment.run_for(10);
     const SendResult result = fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 200ms});
     ASSERT_TRUE(result.ok());
@@ -118,7 +119,8 @@ TEST(NameServers, AnUnresponsiveServerCostsLittleOfTheTimeoutOfACall) {
 TEST(NameServers, LaterSendsDoNotProlongTheWaitForAnUnresponsiveServer) {
   ThreeNameServers fixture(0);
   fixture.servers[0]->freeze(true);
-  fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const SendResult&) {});
+  fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {},
+                                   [](error_code, const SendResult&) {});
   fixture.sim.environment.run_for(290);
   EXPECT_EQ(fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 2900ms}).time.route_query,
             10ms);
@@ -207,8 +209,9 @@ TEST(NameServers, Report_ClientGo445_TheListMayShrinkDuringARouteQuery) {
   std::optional<SendResult> outcome;
   ThreeNameServers fixture(2);
   fixture.servers[2]->freeze(true);
-  fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {},
-                                   [&outcome](SendResult r) { outcome = std::move(r); });
+  fixture.sim.producer->async_send(
+      {.topic = "T", .body = "x"}, {},
+      [&outcome](error_code, SendResult r) { outcome = std::move(r); });
   fixture.sim.environment.run_for(100);
   ASSERT_FALSE(outcome);
   fixture.sim.producer->set_name_servers("n1:9876");
@@ -325,7 +328,7 @@ TEST(NameServers, AShutdownEndsARouteQueryWithoutAskingFurtherServers) {
   for (const auto& server : fixture.servers) server->freeze(true);
   int outcomes = 0;
   fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {},
-                                   [&](const SendResult&) { ++outcomes; });
+                                   [&](error_code, const SendResult&) { ++outcomes; });
   fixture.sim.environment.run_for(10);
   fixture.sim.producer->async_shutdown(0ms, [] {});
   fixture.sim.environment.run_for(10000);
@@ -339,7 +342,7 @@ TEST(NameServers, Report_7509_AnUnresponsiveServerEndsTheSendWithATimeout) {
   sim.name_server.freeze(true);
   const SendResult result = sim.send({.topic = "T", .body = "x"}, {.timeout = 500ms});
   ASSERT_FALSE(result.ok());
-  EXPECT_EQ(result.error->kind, SendErrorKind::timed_out);
+  EXPECT_EQ(result.error->kind, SendErrorKind::expired_unsent);
   EXPECT_EQ(result.error->text,
             "the send timed out before its first attempt; name servers: names:9876");
   EXPECT_EQ(result.attempts.size(), 0U);
@@ -360,7 +363,7 @@ TEST(NameServers, Report_1247_ProducersOfTwoClustersShareNothing) {
     producer->start();
     for (int i = 0; i < 3; ++i)
       producer->async_send({.topic = "T", .body = "x"}, {},
-                           [](const SendResult& r) { EXPECT_TRUE(r.ok()); });
+                           [](error_code, const SendResult& r) { EXPECT_TRUE(r.ok()); });
   }
   environment.run_for(100);
   EXPECT_EQ(broker_1.count(), 3U);

@@ -124,7 +124,7 @@ TEST_P(EachRule, TheSendHasNoQueue) {
 TEST_P(EachRule, TheNameServerIsUnresponsive) {
   sim.name_server.freeze(true);
   const Millis start = sim.environment.now();
-  EXPECT_EQ(error_for("T"), SendErrorKind::timed_out);
+  EXPECT_EQ(error_for("T"), SendErrorKind::expired_unsent);
   EXPECT_LE(sim.environment.now() - start, 3000);
   EXPECT_EQ(send_during_shutdown().error.value().kind, SendErrorKind::cancelled);
 }

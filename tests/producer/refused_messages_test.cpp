@@ -20,9 +20,9 @@ struct StartedProducer {
   }
   SendError batch_error(std::vector<Message> messages) {
     SendError error;
-    sim.producer->async_send_batch(std::move(messages), {}, [&error](const SendResult& r) {
-      error = r.error.value_or(SendError{});
-    });
+    sim.producer->async_send_batch(
+        std::move(messages), {},
+        [&error](error_code, const SendResult& r) { error = r.error.value_or(SendError{}); });
     sim.environment.run_for(1000);
     return error;
   }

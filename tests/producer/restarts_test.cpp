@@ -24,7 +24,7 @@ struct OneBroker : SimCluster {
     for (int i = 0; i < 500; ++i) {
       producer->async_send(
           {.topic = "T", .body = std::to_string(i)}, options,
-          [stored](const SendResult& result) { *stored += result.ok() ? 1U : 0U; });
+          [stored](error_code, const SendResult& result) { *stored += result.ok() ? 1U : 0U; });
       environment.run_for(10);
     }
     environment.run_for(31000);
@@ -69,7 +69,8 @@ TEST(Restarts, SendsWaitWhileTheRouteHasNoWritableQueue) {
 TEST(Restarts, SendsWithAKeyWaitAndKeepTheirOrder) {
   OneBroker sim({.linger = 5ms, .batch_size = 1});  // each message goes alone
   sim.restart_with_route(sim.route_with_only_a_slave());
-  sim.after(1000, [&] { sim.producer->async_send({.topic = "T", .body = "-1"}, {}, [](auto) {}); });
+  sim.after(1000,
+            [&] { sim.producer->async_send({.topic = "T", .body = "-1"}, {}, [](auto...) {}); });
   EXPECT_EQ(sim.stored_of_500({.selector = producer::by_key("k")}), 500U);
   std::vector<int> order;
   for (const protocol::SendRequest& request : sim.broker(0).stored())
@@ -104,7 +105,7 @@ TEST(Restarts, AnUnwritableTopicHarmsNeitherOtherTopicsNorTheNameServer) {
       for (Millis at = 0; at < 5000; at += 10)
         sim.after(at, [&] {
           sim.producer->async_send({.topic = "U", .body = "ten bytes."}, {.selector = selector},
-                                   [](auto) {});
+                                   [](auto...) {});
         });
       EXPECT_EQ(sim.stored_of_500(), 500U);
       EXPECT_EQ(sim.producer->counters().failed[SendErrorKind::no_route], 500U);
@@ -152,7 +153,8 @@ struct ReadOnlyTopic : OneBroker {
 TEST(Restarts, TheBacklogOfAnUnwritableTopicCountsTowardsItsHalf) {
   ReadOnlyTopic sim;
   for (int burst = 0; burst < 2; ++burst) {
-    for (int i = 0; i < 50; ++i) sim.producer->async_send({.topic = "U", .body = "x"}, [](auto) {});
+    for (int i = 0; i < 50; ++i)
+      sim.producer->async_send({.topic = "U", .body = "x"}, [](auto...) {});
     sim.environment.run_for(500);
   }
   EXPECT_EQ(sim.producer->pending(), 50U);
@@ -197,7 +199,7 @@ TEST(Restarts, AForwarderThatClosesConnectionsUsesUpNoRetries) {
   std::unique_ptr<test_cluster::Listener> forwarder;
   sim.after(500, [&] {
     sim.broker(0).stop();
-    forwarder = sim.environment.listen(sim.broker(0).address(), [](auto) {});
+    forwarder = sim.environment.listen(sim.broker(0).address(), [](auto...) {});
   });
   sim.after(3500, [&] {
     forwarder.reset();

@@ -305,8 +305,9 @@ TEST(RouteUpdates, TheNextAttemptUsesARouteThatChangedDuringTheSend) {
   std::optional<SendResult> outcome;
   ChangingRoutes fixture;
   for (const std::size_t i : {0U, 1U}) fixture.sim.broker(i).freeze(true);
-  fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {.timeout = 60s},
-                                   [&outcome](SendResult r) { outcome = std::move(r); });
+  fixture.sim.producer->async_send(
+      {.topic = "T", .body = "x"}, {.timeout = 60s},
+      [&outcome](error_code, SendResult r) { outcome = std::move(r); });
   fixture.sim.environment.run_for(10000);
   fixture.set_route("T", {2});
   fixture.sim.environment.run_for(40000);

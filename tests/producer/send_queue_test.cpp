@@ -24,7 +24,8 @@ class BatchCompletion : public ::testing::Test {
     queue_.complete(members);
   }
 
-  producer::SendQueue queue_{{}, [] {}};
+  std::function<void()> posted_;
+  producer::SendQueue queue_{{}, [] {}, [this](auto work) { posted_ = work; }};
 };
 
 TEST_F(BatchCompletion, EachPushFreesOneSmallMemberAndAnEmptyQueueKeepsNone) {
@@ -54,7 +55,8 @@ TEST_F(BatchCompletion, ACallbackThatThrowsStopsNeitherTheOthersNorAFlush) {
   const WeakSend a = push(1, [](auto&&) { throw std::runtime_error("from the callback"); });
   const WeakSend b = push(1, [&events](auto&&) { events += "callback, "; });
   queue_.on_all_ended([&events] { events += "flush"; });
-  EXPECT_THROW(complete(a, b), std::runtime_error);
+  complete(a, b);
+  EXPECT_THROW(posted_(), std::runtime_error);
   EXPECT_EQ(events, "callback, flush");
 }
 

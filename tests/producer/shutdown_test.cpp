@@ -19,8 +19,9 @@ struct SlowNetwork {
     sim.start();
   }
   void send(const std::string& topic = "T") {
-    sim.producer->async_send({.topic = topic, .body = "x"}, {},
-                             [this](SendResult result) { results.push_back(std::move(result)); });
+    sim.producer->async_send(
+        {.topic = topic, .body = "x"}, {},
+        [this](error_code, SendResult result) { results.push_back(std::move(result)); });
   }
 };
 
@@ -73,9 +74,9 @@ TEST(Shutdown, SaysWhetherTheMessagesOfCancelledSendsMayBeStored) {
 // [PR-23]
 TEST(Shutdown, WaitsForTheSendsThatCallbacksBeginMeanwhile) {
   int results = 0, results_at_end = 0;
-  std::function<void(const SendResult&)> again;
+  std::function<void(error_code, const SendResult&)> again;
   SlowNetwork fixture;
-  again = [&](const SendResult&) {
+  again = [&](error_code, const SendResult&) {
     if (++results < 100) fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, again);
   };
   fixture.sim.name_server.freeze(true);

@@ -21,6 +21,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
+using boost::system::error_code;
 using producer::SendErrorKind;
 using producer::SendResult;
 
@@ -39,7 +40,7 @@ TEST(Teardown, ALimitEndsTheWaitForAContextThatNobodyRuns) {
     boost::asio::io_context context;
     producer::Producer producer(context.get_executor(), servers.settings());
     producer.start();
-    producer.async_send({.topic = "T", .body = "x"}, [](const SendResult&) {});
+    producer.async_send({.topic = "T", .body = "x"}, [](error_code, const SendResult&) {});
     if (is_stopped) context.stop();
     EXPECT_FALSE(producer.flush(10ms));
     producer.shutdown(10ms);
@@ -106,7 +107,7 @@ TEST(Teardown, AFlushWaitsAtMostAsLongAsItsLimit) {
   producer::Producer producer(servers.settings());
   producer.start();
   EXPECT_TRUE(producer.flush(0ms)) << "there is nothing to wait for";
-  const auto end = [&ended](const SendResult&) { ended = true; };
+  const auto end = [&ended](error_code, const SendResult&) { ended = true; };
   producer.async_send({.topic = "T", .body = "x"}, {}, end);
   EXPECT_TRUE(producer.flush(60s));
   EXPECT_TRUE(ended);
@@ -141,8 +142,9 @@ TEST(Teardown, InAChildProcessSendsFailAndTheDestructorReturns) {
   EXPECT_TRUE(in_child([&producer, &state] {
     const auto owners = state.use_count();
     int refused = producer->send({.topic = "T", .body = "x"}).ok() ? 0 : 1;
-    producer->async_send({.topic = "T", .body = "x"}, {},
-                         [&refused](const SendResult& result) { refused += result.ok() ? 0 : 1; });
+    producer->async_send(
+        {.topic = "T", .body = "x"}, {},
+        [&refused](error_code, const SendResult& result) { refused += result.ok() ? 0 : 1; });
     const bool has_no_counts = producer->counters().sent == 0;
     producer->shutdown();
     producer.reset();
@@ -191,7 +193,9 @@ TEST(Process, OnlyTheSignalOfACrashReachesTheProducersThread) {
 // [PR-23] [PR-41]
 TEST(Teardown, TheLargestLimitMeansToWait) {
   std::atomic<int> stored = 0;
-  const auto count = [&stored](const SendResult& result) { stored += result.ok() ? 1 : 0; };
+  const auto count = [&stored](error_code, const SendResult& result) {
+    stored += result.ok() ? 1 : 0;
+  };
   const producer::Selector slowly = [](std::span<const MessageQueue>) {
     std::this_thread::sleep_for(std::chrono::milliseconds(50));
     return std::size_t{0};

@@ -29,8 +29,9 @@ struct RateLimitedBroker {
     const std::size_t before = results.size();
     results.resize(before + messages);
     for (std::size_t i = before; i < results.size(); ++i)
-      sim.producer->async_send({.topic = "T", .body = "x"}, {},
-                               [this, i](SendResult result) { results[i] = std::move(result); });
+      sim.producer->async_send(
+          {.topic = "T", .body = "x"}, {},
+          [this, i](error_code, SendResult result) { results[i] = std::move(result); });
   }
 };
 

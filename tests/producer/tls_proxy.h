@@ -44,6 +44,8 @@ class TlsProxy {
     };
     SSL_CTX_set_cert_cb(tls_.native_handle(), check, nullptr);
   }
+  /// From now on, supports no version after TLS 1.1.
+  void limit_version() { SSL_CTX_set_max_proto_version(tls_.native_handle(), TLS1_1_VERSION); }
 
  private:
   struct Session {

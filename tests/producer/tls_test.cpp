@@ -169,6 +169,42 @@ TEST(Tls, ShowsItsOwnCertificateIfAServerWantsOne) {
   EXPECT_EQ(send_result(servers.names_proxy.address(), own), "stored");
 }
 
+// [PR-120]
+TEST(Tls, LaterConnectionsUseARenewedCertificate) {
+  const auto identity = [](const std::string& certificate, const std::string& key) {
+    Tls tls = trusting_test_ca();
+    tls.certificate_file = certificates() + "/" + certificate + ".pem";
+    tls.key_file = certificates() + "/" + key + ".key";
+    return tls;
+  };
+  const producer::Message message{.topic = "T", .body = "x"};
+  TlsCluster servers("server", true);
+  producer::Producer producer({.name_servers = producer::text(servers.names_proxy.address()),
+                               .tls = identity("expired", "expired")});
+  producer.start();
+  EXPECT_FALSE(producer.send(message).ok());
+  producer.set_tls(identity("client", "client"));
+  for (const char* wrong_key : {"expired", "ed25519"})
+    EXPECT_THROW(producer.set_tls(identity("client", wrong_key)), producer::SettingsError);
+  EXPECT_TRUE(producer.send(message).ok());
+  producer.set_tls(identity("expired", "expired"));
+  EXPECT_TRUE(producer.send(message).ok()) << "open connections stay open";
+}
+
+// [PR-120]
+TEST(Tls, CannotBeTurnedOnLater) {
+  producer::Producer producer({.name_servers = "127.0.0.1:1"});
+  EXPECT_THROW(producer.set_tls({}), producer::SettingsError);
+}
+
+// [PR-33]
+TEST(Tls, TheErrorSaysThatAServersVersionIsTooOld) {
+  TlsCluster servers;
+  boost::asio::post(servers.context, [&servers] { servers.names_proxy.limit_version(); });
+  EXPECT_CONTAINS(send_result(servers.names_proxy.address(), trusting_test_ca()),
+                  "enable TLS 1.2 or later");
+}
+
 TEST(Tls, AServerThatDoesNotRespondToTheHandshakeTimesOut) {
   boost::asio::io_context context;
   TlsProxy::tcp::acceptor silent(context, {boost::asio::ip::make_address("127.0.0.1"), 0});

@@ -22,7 +22,7 @@ sidestep_embed(sidestep cli/built_in.h cli::built_in_pages spec/*.md)
 sidestep_embed(sidestep cli/built_in.h cli::built_in_strict_pages spec/strict/*.md)
 sidestep_embed(sidestep cli/built_in.h cli::built_in_properties_page docs/properties.md)
 target_compile_options(sidestep PRIVATE $<$<CONFIG:Release>:-O1>)  # the libraries do the work
-target_compile_definitions(sidestep PRIVATE SIDESTEP_VERSION="${PROJECT_VERSION}")
+target_compile_definitions(sidestep PRIVATE PROJECT_VERSION="${PROJECT_VERSION}")
 target_link_libraries(sidestep PRIVATE
   sidestep_conform sidestep_properties sidestep_check sidestep_simulator sidestep_test_cluster
   CLI11::CLI11 sidestep_warnings)

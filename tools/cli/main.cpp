@@ -70,7 +70,7 @@ std::vector<std::string> with_help_as_option(std::vector<std::string> words) {
 int run(int argc, char** argv) {
   CLI::App app{"A reference for the RocketMQ producer's fault strategy, with tests for any client.",
                "sidestep"};
-  app.set_version_flag("--version", "sidestep " SIDESTEP_VERSION);
+  app.set_version_flag("--version", "sidestep " PROJECT_VERSION);
   app.footer("Run `sidestep help COMMAND` for the options of a command.");
   app.require_subcommand(0, 1);
   int exit_code = kExitSuccess;

@@ -76,7 +76,7 @@ class SendResults {
     const Time began = steady_clock::now() - result.time.total;
     file_ << producer::in_ms(began.time_since_epoch()) << ' ' << result.time.total.count() << ' ';
     if (result.error)
-      file_ << "error " << producer::text(result.error->kind) << '\n';
+      file_ << "error " << result.error->kind << '\n';
     else
       file_ << "ok " << printable_line(result.queue.broker_name) << '/' << result.queue.queue_id
             << '\n';
@@ -137,10 +137,12 @@ void send_async(producer::Producer& producer, const SendArguments& arguments,
   const auto begin = steady_clock::now();
   for (std::size_t i = 0; i < arguments.count && wait_until_due(arguments, begin, i); ++i) {
     producer.async_send(arguments.message,
-                        [&results](const producer::SendResult& result) { results.add(result); });
+                        [&results](boost::system::error_code, const producer::SendResult& result) {
+                          results.add(result);
+                        });
     progress.print([&results] { return results.tally.line(); });
   }
-  producer.flush(producer::kMaxDuration);
+  std::ignore = producer.flush(producer::kMaxDuration);
 }
 
 int run_send(SendArguments& arguments) {

@@ -23,7 +23,7 @@ std::string describe_attempt(const producer::AttemptRecord& attempt) {
 }
 
 std::string kind_of(const producer::SendError& error) {
-  return producer::text(error.kind) + (error.code == 0 ? "" : " " + std::to_string(error.code));
+  return name_of(error.kind) + (error.code == 0 ? "" : " " + std::to_string(error.code));
 }
 
 /// Truncates and escapes text received from a server.

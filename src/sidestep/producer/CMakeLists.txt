@@ -15,6 +15,7 @@ sidestep_library(producer
   monitor/broker_monitor.cpp
   monitor/health_tracker.cpp
   producer.cpp
+  result.cpp
   routes/brokers.cpp
   routes/name_servers.cpp
   routes/route_log.cpp
@@ -51,6 +52,6 @@ sidestep_public_headers(producer
 target_compile_options(sidestep_producer PRIVATE $<$<CXX_COMPILER_ID:GNU>:-fno-semantic-interposition>)
 set_target_properties(sidestep_producer PROPERTIES UNITY_BUILD_BATCH_SIZE 0)  # one unit, for the same reason
 
-if(SIDESTEP_SANITIZE OR SIDESTEP_FUZZING_ENGINE)
+if(SIDESTEP_ASSERTIONS OR SIDESTEP_SANITIZE OR SIDESTEP_FUZZING_ENGINE)
   target_compile_options(sidestep_producer PRIVATE -UNDEBUG)  # turns the assertions on
 endif()

@@ -33,14 +33,18 @@ Connections::Limits connection_limits(const Settings& settings) {
           .reconnect_back_off = is_strict ? kReconnectBackOff : 0};
 }
 
-Settings normalized(Settings settings) {
+Settings normalized(Settings settings, Environment& environment) {
   settings.group = protocol::in_namespace(settings.name_space, settings.group);
   if (settings.log)
-    settings.log = [log = std::move(settings.log),
+    settings.log = [&environment, log = std::move(settings.log),
                     level = settings.log_level](const LogRecord& record) {
       if (record.level < level) return;
-      log({record.level, printable_line(record.text), printable_line(record.broker),
-           printable_line(record.address)});
+      try {
+        log({record.level, printable_line(record.text), printable_line(record.broker),
+             printable_line(record.address)});
+      } catch (...) {
+        environment.post(make_rethrower());
+      }
     };
   return settings;
 }
@@ -50,7 +54,7 @@ Settings normalized(Settings settings) {
 ClientInstance::ClientInstance(Environment& environment, SendQueue& queue, BrokerMonitor& monitor,
                                Settings settings, protocol::ClientOrigin origin)
     : environment_(environment),
-      settings_(normalized(std::move(settings))),
+      settings_(normalized(std::move(settings), environment)),
       monitor_(monitor),
       client_id_(client_id(settings_, origin)),
       rule_(make_rule(settings_.rule, environment)),
@@ -68,14 +72,19 @@ ClientInstance::ClientInstance(Environment& environment, SendQueue& queue, Broke
 
 void ClientInstance::start(std::vector<Address> name_servers,
                            std::shared_ptr<const TlsContext> tls) {
+  connections_.encrypt(std::move(tls));
   if (name_servers != name_servers_.list()) name_servers_.replace(std::move(name_servers));
   if (std::exchange(is_started_, true)) return;
-  connections_.encrypt(std::move(tls));
   connections_.set_log(settings_.log);
   routes_.set_log(settings_.log);
   routes_.on_move([this] { dispatcher_.on_broker_moved(); });
   monitor_timer_ = environment_.after(kMonitorInterval, [this] { update_monitor(); });
   periodic_timer_ = environment_.after(kFirstHeartbeatDelay, [this] { run_periodic_tasks(); });
+}
+
+void ClientInstance::set_credentials(const Credentials& credentials) {
+  signer_.replace(credentials);
+  preparer_.clear_cached_heads();
 }
 
 void ClientInstance::shut_down(std::function<void()> done) {

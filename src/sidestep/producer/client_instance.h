@@ -17,9 +17,10 @@ class ClientInstance {
                  Settings settings, protocol::ClientOrigin origin);
 
   /// Starts the timers. Connections are encrypted unless `tls` is null. Later calls only replace
-  /// the list of name servers.
+  /// these two.
   void start(std::vector<Address> name_servers, std::shared_ptr<const TlsContext> tls);
-  bool is_started() const { return is_started_; }
+  /// [PR-120] Signs all later requests with these credentials.
+  void set_credentials(const Credentials& credentials);
   /// Ends every send, unregisters from the brokers, closes all connections, then calls `done`.
   void shut_down(std::function<void()> done);
   bool was_shut_down() const { return was_shut_down_; }

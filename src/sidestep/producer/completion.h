@@ -8,7 +8,10 @@
 #include <boost/version.hpp>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <utility>
+
+#include "result.h"
 
 #if BOOST_VERSION >= 107700
 #include <boost/asio/associated_cancellation_slot.hpp>
@@ -25,6 +28,9 @@ using DefaultToken = boost::asio::deferred_t;
 using DefaultToken = void;  // each call needs a token
 #endif
 
+/// Ends an operation early. `is_total`: only if that leaves no side effects [PR-48].
+using Canceller = std::function<void(bool is_total)>;
+
 /// Calls `make_canceller` if the handler can be cancelled, and its result when that happens.
 /// Returns whether it can.
 template <class Handler, class MakeCanceller>
@@ -32,7 +38,10 @@ bool on_cancellation([[maybe_unused]] Handler& handler,
                      [[maybe_unused]] MakeCanceller make_canceller) {
 #if BOOST_VERSION >= 107700
   if (auto slot = boost::asio::get_associated_cancellation_slot(handler); slot.is_connected()) {
-    slot.assign([cancel = make_canceller()](boost::asio::cancellation_type) { cancel(); });
+    using Type = boost::asio::cancellation_type;
+    slot.assign([cancel = make_canceller()](Type type) {
+      if (type != Type::none) cancel((type & (Type::terminal | Type::partial)) == Type::none);
+    });
     return true;
   }
 #endif
@@ -67,31 +76,78 @@ void invoke(Handler& handler, Result&&... result) {
   std::move(handler)(std::forward<Result>(result)...);
 }
 
-/// Wraps a completion handler in a function that can be copied. The handler runs on its associated
-/// executor, or directly if it has none.
-template <class Signature, class Handler>
-std::function<Signature> once(Handler handler) {
+inline boost::system::error_code code_of(const SendResult& result) {
+  return result.error ? make_error_code(result.error->kind) : boost::system::error_code();
+}
+
+/// [PR-117] The handler of a send gets an error code before its result.
+template <class Handler>
+void invoke(Handler& handler, SendResult&& result) {
+  completion::invoke(handler, code_of(result), std::move(result));
+}
+
+/// What Asio associates with a handler that has no executor of its own.
+using NoExecutor = boost::asio::associated_executor_t<void (*)()>;
+
+/// [PR-118] Returns a function that submits work to a handler's executor, and keeps that executor's
+/// context running while it exists. A mere dispatch() would run the work inside the producer's
+/// strand if they share a context. `get_inner` returns the executor beneath that strand, if any.
+template <class Executor, class GetInner>
+auto make_submitter(const Executor& executor, [[maybe_unused]] GetInner get_inner) {
   namespace asio = boost::asio;
-  using Executor = asio::associated_executor_t<Handler>;
-  constexpr bool is_plain = std::is_same_v<Executor, asio::associated_executor_t<void (*)()>>;
-  if constexpr (is_plain && std::is_copy_constructible_v<Handler>) {
+  namespace execution = asio::execution;
+  if constexpr (std::is_same_v<Executor, NoExecutor>) {
+    return [](auto work) { work(); };
+  } else if constexpr (!execution::is_executor<Executor>::value) {  // io_context::strand
+    return [guard = asio::make_work_guard(executor)](auto work) {
+      asio::post(guard.get_executor(), std::move(work));
+    };
+  } else {
+    // A work guard would let the context end before it has destroyed its own copy of a strand.
+    auto tracked = asio::prefer(executor, execution::outstanding_work.tracked);
+    if constexpr (asio::can_require<Executor, execution::blocking_t::never_t>::value) {
+      return [tracked = std::move(tracked)](auto work) {
+        // The executor of use_future has no context, and a post would start a pool of threads.
+        if (asio::can_query<Executor, execution::context_t>::value || is_refusing())
+          asio::post(tracked, std::move(work));
+        else
+          asio::dispatch(tracked, std::move(work));
+      };
+    } else {
+      // The executor of an any_completion_handler cannot post, so the work first leaves the strand.
+      asio::any_io_executor inner = get_inner();
+      if constexpr (std::is_constructible_v<Executor, NoExecutor>) {
+        if (executor == Executor(NoExecutor())) inner = nullptr;
+      }
+      return [tracked = std::move(tracked), inner](auto work) {
+        auto next = [tracked, held = std::move(work)]() mutable {
+          asio::dispatch(tracked, std::move(held));
+        };
+        inner ? asio::post(inner, std::move(next)) : next();
+      };
+    }
+  }
+}
+
+/// Wraps a completion handler in a function that can be copied. The handler runs and is destroyed
+/// on its associated executor, or directly if it has none.
+template <class Signature, class Handler, class GetInner>
+std::function<Signature> once(Handler handler, [[maybe_unused]] GetInner get_inner) {
+  using Executor = boost::asio::associated_executor_t<Handler>;
+  if constexpr (std::is_same_v<Executor, NoExecutor> && std::is_copy_constructible_v<Handler>) {
     return [handler = std::move(handler)](auto&&... result) mutable {
       completion::invoke(handler, std::move(result)...);
     };
   } else {
-    auto work = asio::make_work_guard(asio::get_associated_executor(handler));
-    return [work, held = std::make_shared<Handler>(std::move(handler))](auto&&... result) {
-      auto call = [held, ... values = std::move(result)]() mutable {
-        completion::invoke(*held, std::move(values)...);
-      };
-      // The executor of an any_completion_handler cannot post.
-      constexpr bool can_post =
-          asio::is_executor<Executor>::value ||
-          asio::can_require<Executor, asio::execution::blocking_t::never_t>::value;
-      if constexpr (!is_plain && can_post) {
-        if (is_refusing()) return asio::post(work.get_executor(), std::move(call));
-      }
-      asio::dispatch(work.get_executor(), std::move(call));
+    auto submit =
+        make_submitter<Executor>(boost::asio::get_associated_executor(handler), get_inner);
+    auto held = std::make_shared<std::optional<Handler>>(std::move(handler));
+    return [submit = std::move(submit), held = std::move(held)](auto&&... result) {
+      submit([held, ... values = std::move(result)]() mutable {
+        Handler own = std::move(**held);
+        held->reset();  // the move has copied any const members
+        completion::invoke(own, std::move(values)...);
+      });
     };
   }
 }

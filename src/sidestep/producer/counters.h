@@ -36,9 +36,17 @@ enum class BrokerHealth : std::uint8_t {
 };
 
 /// The name of the enumerator.
-const char* text(AttemptStatus status);
+const char* name_of(AttemptStatus status);
+/// Prints name_of(status).
+inline std::ostream& operator<<(std::ostream& out, AttemptStatus status) {
+  return out << name_of(status);
+}
 /// The name of the enumerator.
-const char* text(BrokerHealth health);
+const char* name_of(BrokerHealth health);
+/// Prints name_of(health).
+inline std::ostream& operator<<(std::ostream& out, BrokerHealth health) {
+  return out << name_of(health);
+}
 
 /// The metrics of one broker. `health` and `isolated` are updated once a second.
 struct BrokerCounters {

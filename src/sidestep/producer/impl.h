@@ -41,7 +41,8 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
         own_environment_(context ? std::make_unique<AsioEnvironment>(*context) : nullptr),
         environment_(context ? *own_environment_ : *environment),
         settings_(std::move(settings)),
-        queue_(std::make_shared<SendQueue>(settings_, [this] { wake(); })),
+        queue_(std::make_shared<SendQueue>(
+            settings_, [this] { wake(); }, make_poster())),
         origin_(settings_.origin
                     ? *settings_.origin
                     : local_origin(static_cast<std::uint32_t>(environment_.random_number()))) {
@@ -63,10 +64,12 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   }
 
   /// Cancels a send on the producer's thread, if producer and send still exist.
-  static void cancel(const std::weak_ptr<Impl>& self, const std::weak_ptr<PendingSend>& weak) {
-    resume(self, [self, weak] {
+  static void cancel(const std::weak_ptr<Impl>& self, const std::weak_ptr<PendingSend>& weak,
+                     bool is_total) {
+    resume(self, [self, weak, is_total] {
       const auto held = self.lock();
-      if (const SharedSend send = weak.lock(); held && send)
+      const SharedSend send = weak.lock();
+      if (held && send && !(is_total && may_be_stored(*send)))
         held->client_->dispatcher().cancel(*send);
     });
   }
@@ -79,8 +82,9 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
                    .messages = send->take_messages()});
     send->caller.callback = std::move(done);
     send->called_at = environment_.now();
-    send->timeout = in_ms(std::clamp(send->options.timeout.value_or(timeout_of(settings_, blocks)),
-                                     -kMaxDuration, kMaxDuration));
+    send->timeout =
+        in_ms(std::clamp<Duration>(send->options.timeout.value_or(timeout_of(settings_, blocks)),
+                                   -kMaxDuration, kMaxDuration));
     if (blocks) send->caller.thread = ThreadKey::current();
     send->caller.is_producer_thread = environment_.running_in_this_thread();
     send->caller.blocks_when_full = settings_.block_when_full && !send->caller.is_producer_thread;
@@ -97,9 +101,10 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   /// [PR-20] Makes a refused send complete on the producer's thread, like any other. An adapter
   /// such as cancel_after has a timer there, and would lose its handler in a race with the caller.
   SendCallback defer_refusal(SendCallback done) {
-    return [&environment = environment_, done = std::move(done)](SendResult&& result) mutable {
-      if (!completion::is_refusing()) return done(std::move(result));
-      environment.post([held = std::move(done), refusal = std::move(result)]() mutable {
+    return [weak = weak_from_this(), done = std::move(done)](SendResult&& result) mutable {
+      const auto self = completion::is_refusing() ? weak.lock() : nullptr;
+      if (!self) return done(std::move(result));
+      self->environment_.post([held = std::move(done), refusal = std::move(result)]() mutable {
         held(std::move(refusal));
       });
     };
@@ -126,8 +131,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
         self.client_->dispatcher().flush_up_to(last);
       });
     if (!deferred) return queue_->on_all_ended(std::move(done));
-    queue_->on_all_ended(
-        [&environment = environment_, done = std::move(done)] { environment.post(done); });
+    queue_->on_all_ended([poster = make_poster(), done = std::move(done)] { poster(done); });
   }
 
   /// Ends the producer's own thread, if there is one. If a callback on that thread destroys the
@@ -148,23 +152,45 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     leaked_ = {shared_from_this(), last_leaked.exchange(this)};
   }
 
-  /// The latest list wins, also before start().
+  // In these three functions, the latest call wins, also before start().
   void set_name_servers(const std::string& list) {
-    if (is_in_child()) throw std::logic_error(kForkedMessage);
+    refuse_in_child();
     check_name_servers(list);
     const std::lock_guard lock(setup_mutex_);
     name_servers_ = list;
-    post(&Impl::set_up_client);
+    request_setup();
   }
+  void set_credentials(Credentials credentials) {
+    refuse_in_child();
+    check_credentials(credentials);
+    const std::lock_guard lock(setup_mutex_);
+    credentials_ = std::move(credentials);
+    request_setup();
+  }
+  void set_tls(Tls tls) {
+    refuse_in_child();
+    // [PR-33] The open connections would stay unencrypted.
+    if (!settings_.tls)
+      throw SettingsError("tls",
+                          "cannot be turned on later; create the producer with Settings::tls");
+    auto loaded = load_tls(tls);
+    const std::lock_guard lock(setup_mutex_);
+    tls_settings_ = std::move(tls);
+    if (tls_) tls_ = std::move(loaded);
+    request_setup();
+  }
+
   void start() {
-    if (is_in_child()) throw std::logic_error(kForkedMessage);
+    refuse_in_child();
     if (was_shut_down_) throw std::logic_error("this producer was shut down; create a new one");
     const std::lock_guard lock(setup_mutex_);
     Settings settings = settings_;
     settings.name_servers = name_servers_;
+    settings.credentials = credentials_;
+    settings.tls = tls_settings_;
     check(settings);
     if (!tls_) tls_ = load_tls(settings.tls);
-    post(&Impl::set_up_client);
+    request_setup();
     queue_->open();
   }
 
@@ -188,6 +214,10 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   executor_type get_executor() const {
     return own_environment_ ? own_environment_->get_executor() : executor_type();
   }
+  executor_type inner_executor() const {
+    if (!own_environment_ || is_in_child()) return {};
+    return own_environment_->get_executor().get_inner_executor();
+  }
   /// The user's context, if the producer runs on one.
   const boost::asio::io_context* external_context() const {
     if (!own_environment_ || own_thread_) return nullptr;
@@ -198,6 +228,19 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   template <class F>
   void post(F work) {
     environment_.post([self = shared_from_this(), work] { std::invoke(work, *self); });
+  }
+
+  /// Returns a function that posts without this object, which the send queue may outlive: see
+  /// wake().
+  SendQueue::Post make_poster() const {
+    if (!own_environment_) return std::bind_front(&Environment::post, &environment_);
+    return [strand = own_environment_->get_executor()](std::function<void()> work) {
+      boost::asio::post(strand, std::move(work));
+    };
+  }
+
+  void refuse_in_child() const {
+    if (is_in_child()) throw std::logic_error(kForkedMessage);
   }
 
   /// The posted work must not own this object, which owns the context: work that never runs would
@@ -215,18 +258,22 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   /// read responses between two calls.
   std::size_t dispatch_queued(std::size_t most) {
     const std::vector<SharedSend> taken = queue_->take(most);
-    for (const SharedSend& send : taken) {
-      // This call may have overtaken start().
-      if (send->service() == ServiceState::running && !client_->is_started()) set_up_client();
-      client_->dispatcher().dispatch(*send);
-    }
+    if (needs_setup_)
+      set_up_client();  // this call has overtaken the one that request_setup() posted
+    for (const SharedSend& send : taken) client_->dispatcher().dispatch(*send);
     return taken.size();
+  }
+  /// Needs `setup_mutex_`.
+  void request_setup() {
+    needs_setup_ = true;
+    post(&Impl::set_up_client);
   }
   void set_up_client() {
     std::unique_lock lock(setup_mutex_);
-    if (!tls_ || client_->was_shut_down()) return;
+    if (!needs_setup_.exchange(false) || !tls_ || client_->was_shut_down()) return;
     auto addresses = check_name_servers(name_servers_);
     auto tls = *tls_;
+    if (credentials_) client_->set_credentials(*credentials_);
     lock.unlock();
     client_->start(std::move(addresses), std::move(tls));
   }
@@ -264,7 +311,13 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
         limits_.clear();
         shutdown_.reset();
         has_ended_ = true;
-        for (const auto& done : std::exchange(shutdown->callbacks, {})) done();
+        for (const auto& done : std::exchange(shutdown->callbacks, {})) {
+          try {
+            done();
+          } catch (...) {
+            environment_.post(make_rethrower());
+          }
+        }
       });
     });
   }
@@ -277,11 +330,13 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   const Settings settings_;
   std::shared_ptr<SendQueue> queue_;
   BrokerMonitor monitor_;
-  std::mutex setup_mutex_;  ///< for the next two members
+  std::mutex setup_mutex_;  ///< for the next four members
   std::string name_servers_ = settings_.name_servers;
+  std::optional<Credentials> credentials_ = settings_.credentials;
+  std::optional<Tls> tls_settings_ = settings_.tls;
   /// absent before start(); null without TLS
   std::optional<std::shared_ptr<const TlsContext>> tls_;
-  std::atomic<bool> was_shut_down_{false}, has_ended_{false};
+  std::atomic<bool> needs_setup_{false}, was_shut_down_{false}, has_ended_{false};
   protocol::ClientOrigin origin_;
   std::optional<ClientInstance> client_;  ///< always present; a shutdown replaces it
   std::weak_ptr<Shutdown> shutdown_;

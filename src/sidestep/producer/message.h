@@ -58,7 +58,8 @@ struct OptionsRef;
 
 /// The timeout and the destination of one send.
 struct SendOptions {
-  std::optional<Duration> timeout{};    ///< for the whole send; absent: as in Settings
+  /// For the whole send, at most kMaxDuration; absent: as in Settings.
+  std::optional<SaturatedDuration> timeout{};
   std::optional<MessageQueue> queue{};  ///< send only to this queue
   Selector selector{};  ///< chooses the queue for all attempts; set either `queue` or `selector`
 

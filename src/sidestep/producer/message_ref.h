@@ -63,7 +63,7 @@ class QueueRef {
 
 /// The members are those of SendOptions, which convert to this type.
 struct OptionsRef {
-  std::optional<Duration> timeout{};
+  std::optional<SaturatedDuration> timeout{};
   QueueRef queue{};
   const Selector& selector = kEmpty<Selector>;
 

@@ -72,6 +72,7 @@ Producer::~Producer() {
 }
 
 Producer::executor_type Producer::get_executor() const noexcept { return impl_->get_executor(); }
+Producer::executor_type Producer::inner_executor() const { return impl_->inner_executor(); }
 
 void Producer::start() { impl_->start(); }
 
@@ -102,6 +103,10 @@ bool Producer::flush(SaturatedDuration limit) {
 }
 
 void Producer::set_name_servers(const std::string& list) { impl_->set_name_servers(list); }
+void Producer::set_credentials(Credentials credentials) {
+  impl_->set_credentials(std::move(credentials));
+}
+void Producer::set_tls(Tls tls) { impl_->set_tls(std::move(tls)); }
 
 SendResult Producer::send(Message message, SendOptions options) {
   return wait_for(
@@ -124,18 +129,21 @@ SharedSend Producer::make_send(Call&& call) {
   return std::make_shared<PendingSend>(std::move(call));
 }
 
-std::function<void()> Producer::make_canceller(const SharedSend& send) {
-  return [impl = std::weak_ptr(impl_), weak = std::weak_ptr(send)] { Impl::cancel(impl, weak); };
+completion::Canceller Producer::make_canceller(const SharedSend& send) {
+  return [impl = std::weak_ptr(impl_), weak = std::weak_ptr(send)](bool is_total) {
+    Impl::cancel(impl, weak, is_total);
+  };
 }
 
-std::function<void()> Producer::make_canceller(const std::shared_ptr<FlushHandler>& flush) {
-  return [impl = std::weak_ptr(impl_), weak = std::weak_ptr(flush)] {
+completion::Canceller Producer::make_canceller(const std::shared_ptr<FlushHandler>& flush) {
+  return [impl = std::weak_ptr(impl_), weak = std::weak_ptr(flush)](bool) {
     Impl::resume(impl, [weak] { call_unless_called(weak.lock()); });
   };
 }
 
-std::function<void()> Producer::make_shutdown_canceller() {
-  return [impl = std::weak_ptr(impl_)] {
+completion::Canceller Producer::make_shutdown_canceller() {
+  return [impl = std::weak_ptr(impl_)](bool is_total) {
+    if (is_total) return;  // a shutdown cannot be undone
     if (const auto held = impl.lock(); held && !held->has_ended()) held->begin_shutdown({}, [] {});
   };
 }

@@ -16,6 +16,7 @@
 
 #include <boost/asio/async_result.hpp>
 
+#include "../version.h"
 #include "call.h"
 #include "completion.h"
 #include "counters.h"
@@ -52,7 +53,7 @@ class Producer {
   Producer(Environment& environment, Settings settings);
   /// Shuts the producer down if you have not, and waits for pending sends like shutdown(). If the
   /// producer does not have its own thread, the destructor does not wait: then `context` or
-  /// `environment` must exist until the shutdown has ended.
+  /// `environment` must exist until the shutdown has ended and all handlers have run.
   ~Producer();
   Producer(const Producer&) = delete;
   Producer& operator=(const Producer&) = delete;
@@ -72,25 +73,37 @@ class Producer {
   void shutdown(SaturatedDuration limit = kMaxDuration);
   /// Waits until every send that has begun by now has ended, but at most `limit`. Returns
   /// whether they all have.
-  bool flush(SaturatedDuration limit);
+  [[nodiscard]] bool flush(SaturatedDuration limit);
   /// Replaces the list of name servers, before or after start(). Throws SettingsError.
   void set_name_servers(const std::string& list);
+  /// [PR-120] Signs all later requests with these credentials, including the retries of pending
+  /// sends. Throws SettingsError if they are malformed, and then keeps the old ones.
+  void set_credentials(Credentials credentials);
+  /// [PR-120] Reads the files now, and uses them for all later connections; open ones stay open.
+  /// Throws SettingsError if a file is invalid or Settings::tls was not set, and then changes
+  /// nothing.
+  void set_tls(Tls tls);
 
   /// Sends a message and waits for the outcome. On a thread that runs the producer, this would
   /// block forever: there it throws std::logic_error.
-  SendResult send(Message message, SendOptions options = {});
+  [[nodiscard]] SendResult send(Message message, SendOptions options = {});
   /// Sends several messages of one topic in one request.
-  SendResult send_batch(std::vector<Message> messages, SendOptions options = {});
+  [[nodiscard]] SendResult send_batch(std::vector<Message> messages, SendOptions options = {});
   /// Sends a message without asking the broker for a response. Waits until the request was handed
   /// to the socket.
-  SendResult send_oneway(Message message, SendOptions options = {});
+  [[nodiscard]] SendResult send_oneway(Message message, SendOptions options = {});
 
   /// Sends a message without waiting for the outcome.
   ///
-  /// `token` is a Boost.Asio completion token for void(SendResult): a function, use_future,
-  /// use_awaitable. A function is called on the producer's thread, so it must not block. It must
-  /// not throw either: an exception ends the process, or, if you run the context, leaves the
-  /// producer unusable.
+  /// `token` is a Boost.Asio completion token for void(boost::system::error_code, SendResult). The
+  /// code is that of SendError::kind. Futures and coroutines throw it as a
+  /// boost::system::system_error; with `as_tuple` or `redirect_error` you get the result of a
+  /// failed send, too [PR-117].
+  ///
+  /// A handler with an executor, such as a coroutine, runs and is destroyed there [PR-118]. A plain
+  /// function runs on the producer's strand, so it must not block. If it throws, the exception
+  /// leaves run() of your context, which you may call again [PR-119]. On the producer's own thread,
+  /// it ends the process.
   ///
   /// The default token is `deferred`, so `co_await producer.async_send(message)` works. It needs
   /// Boost 1.80, and adapters such as `cancel_after` need 1.86 [PR-116]. Their timers run on
@@ -101,8 +114,9 @@ class Producer {
   /// thread, inside async_send() [PR-20]. With Settings::block_when_full, async_send() first waits
   /// [PR-62]. After any error, SendResult::messages has the message.
   ///
-  /// Asio's cancellation ends the send with `cancelled`: `co_await (producer.async_send(…) ||
-  /// timer.async_wait(…))`. It needs Boost 1.77.
+  /// Asio's cancellation, which needs Boost 1.77, ends the send with `operation_aborted`. The type
+  /// `total` is ignored if the message may be stored [PR-48]. Use `as_tuple` with the operator
+  /// `||`, which would discard the exception of a failed send and wait for the other operand.
   ///
   /// In a co_await, write `{.topic = "T"}` or the name of a variable, not `Message{.topic = "T"}`,
   /// which GCC 12 destroys twice.
@@ -161,12 +175,12 @@ class Producer {
     return async_send_oneway(std::forward<M>(message), {}, std::forward<Token>(token));
   }
   /// shutdown() without blocking. `token` is a completion token for void(). A cancellation acts as
-  /// if `limit` had expired.
+  /// if `limit` had expired, except for the type `total`, which is ignored.
   template <class Token = completion::DefaultToken>
   auto async_shutdown(SaturatedDuration limit = kMaxDuration, Token&& token = {}) {
     const auto start = [this, limit](auto handler) {
       completion::on_cancellation(handler, [&] { return make_shutdown_canceller(); });
-      begin_shutdown(limit, completion::once<void()>(std::move(handler)));
+      begin_shutdown(limit, once<void()>(std::move(handler)));
     };
     return completion::initiate<void(), Token>(this, start, token);
   }
@@ -181,7 +195,7 @@ class Producer {
     const auto start = [this](auto handler) {
       const auto flush = std::make_shared<FlushHandler>();
       completion::on_cancellation(handler, [&] { return make_canceller(flush); });
-      *flush = completion::once<void()>(std::move(handler));
+      *flush = once<void()>(std::move(handler));
       begin_flush(flush);
     };
     return completion::initiate<void(), Token>(this, start, token);
@@ -203,18 +217,25 @@ class Producer {
           make_send(std::forward<decltype(pending_call)>(pending_call));
       const bool is_cancellable =
           completion::on_cancellation(handler, [&] { return make_canceller(send); });
-      submit(std::move(send), is_cancellable,
-             completion::once<void(SendResult&&)>(std::move(handler)));
+      submit(std::move(send), is_cancellable, once<void(SendResult&&)>(std::move(handler)));
     };
-    return completion::initiate<void(SendResult), Token>(this, start, token, std::move(call));
+    return completion::initiate<void(boost::system::error_code, SendResult), Token>(
+        this, start, token, std::move(call));
   }
+  template <class Signature, class Handler>
+  std::function<Signature> once(Handler&& handler) const {
+    return completion::once<Signature>(std::forward<Handler>(handler),
+                                       [this] { return inner_executor(); });
+  }
+  /// The executor beneath get_executor(). Empty if that is empty, and in a child process.
+  executor_type inner_executor() const;
   static std::shared_ptr<PendingSend> make_send(Call&& call);
   /// A deferred operation keeps its call, because it may be started again.
   static std::shared_ptr<PendingSend> make_send(const Call& call) { return make_send(Call(call)); }
   /// Each returns a function that ends the operation early.
-  std::function<void()> make_canceller(const std::shared_ptr<PendingSend>& send);
-  std::function<void()> make_canceller(const std::shared_ptr<FlushHandler>& flush);
-  std::function<void()> make_shutdown_canceller();
+  completion::Canceller make_canceller(const std::shared_ptr<PendingSend>& send);
+  completion::Canceller make_canceller(const std::shared_ptr<FlushHandler>& flush);
+  completion::Canceller make_shutdown_canceller();
   void submit(std::shared_ptr<PendingSend> send, bool is_cancellable, SendCallback done);
   void begin_flush(const std::shared_ptr<FlushHandler>& flush);
   void begin_shutdown(Duration limit, std::function<void()> done);

@@ -1,17 +1,20 @@
 // The result of a send.
 #pragma once
 
+#include <boost/system/error_code.hpp>
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <system_error>
 #include <vector>
 
-#include "../core/common/outcomes.h"
+#include "../enum_names.h"
 #include "message.h"
 
 namespace sidestep::producer {
 
 using core::AttemptOutcome;
+using core::name_of;
 
 /// How safely the message is stored; the numbers are the broker's codes.
 enum class SendStatus : std::int32_t {
@@ -21,9 +24,16 @@ enum class SendStatus : std::int32_t {
   flush_slave_timeout = 12
 };
 
-/// Why a send failed.
+/// The name of the enumerator.
+const char* name_of(SendStatus status);
+/// Prints name_of(status).
+inline std::ostream& operator<<(std::ostream& out, SendStatus status) {
+  return out << name_of(status);
+}
+
+/// Why a send failed. It converts to an error code: `error == SendErrorKind::queue_full`.
 enum class SendErrorKind : std::uint8_t {
-  not_started,
+  not_started = 1,
   shut_down,
   invalid_message,  ///< the message or an option is invalid: the text begins with `part`
   refused_by_hook,  ///< Settings::validate refused the message
@@ -36,15 +46,25 @@ enum class SendErrorKind : std::uint8_t {
   no_response,      ///< no broker responded within the timeout
   connection_lost,  ///< the connection was closed, or the response was invalid
   no_address,       ///< no route has a valid address for the broker's master
-  timed_out,        ///< the send reached its timeout before its first attempt
+  expired_unsent,   ///< the send reached its timeout before its first attempt
   cancelled,        ///< the caller cancelled the send, or a shutdown reached its limit
   forked,           ///< this is a child process of the one that created the producer
 };
 
-/// The name of a kind: `no_route`.
-const char* text(SendErrorKind kind);
+/// The name of the enumerator.
+const char* name_of(SendErrorKind kind);
+/// Prints name_of(kind).
+inline std::ostream& operator<<(std::ostream& out, SendErrorKind kind) {
+  return out << name_of(kind);
+}
 
-/// Says how an attempt ended: AttemptRecord::outcome.
+/// [PR-117] The category of the error codes of sends. Its name is "sidestep.send".
+const boost::system::error_category& send_category();
+/// The code of `kind` in send_category(). The exception is `cancelled`, whose code is
+/// `boost::asio::error::operation_aborted`.
+boost::system::error_code make_error_code(SendErrorKind kind);
+
+/// Describes AttemptRecord::outcome in words: "connection refused".
 const char* text(AttemptOutcome outcome);
 
 /// The error of a failed send. SendResult::may_be_stored says whether a resend risks a duplicate.
@@ -108,3 +128,10 @@ struct SendResult {
 };
 
 }  // namespace sidestep::producer
+
+/// @cond
+template <>
+struct boost::system::is_error_code_enum<sidestep::producer::SendErrorKind> : std::true_type {};
+template <>
+struct std::is_error_code_enum<sidestep::producer::SendErrorKind> : std::true_type {};
+/// @endcond

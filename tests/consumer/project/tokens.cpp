@@ -10,6 +10,7 @@
 #if defined(BOOST_ASIO_HAS_CO_AWAIT)
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
+#include <boost/asio/redirect_error.hpp>
 #include <boost/asio/use_awaitable.hpp>
 #endif
 #if BOOST_VERSION >= 108100
@@ -24,17 +25,28 @@
 
 namespace asio = boost::asio;
 using namespace std::chrono_literals;
+using boost::system::error_code;
 using sidestep::producer::Producer;
+using sidestep::producer::SendErrorKind;
 using sidestep::producer::SendResult;
 
 namespace {
+
+error_code thrown_by(std::future<SendResult> future) {
+  try {
+    future.get();
+  } catch (const boost::system::system_error& error) {
+    return error.code();
+  }
+  return {};
+}
 
 /// Whether the context runs until the send has ended, and the callback runs on `executor`.
 template <class Executor>
 bool calls_on(Producer& producer, asio::io_context& context, Executor executor) {
   const auto on_executor = std::make_shared<bool>(false);
   producer.async_send({.topic = "T", .body = "x"}, {},
-                      asio::bind_executor(executor, [=](const SendResult&) {
+                      asio::bind_executor(executor, [=](error_code, const SendResult&) {
                         *on_executor = executor.running_in_this_thread();
                       }));
   context.restart();
@@ -44,9 +56,11 @@ bool calls_on(Producer& producer, asio::io_context& context, Executor executor) 
 
 #if defined(BOOST_ASIO_HAS_CO_AWAIT)
 asio::awaitable<void> await_send(Producer& producer, asio::io_context& context, bool& on_executor) {
-  const SendResult result =
-      co_await producer.async_send({.topic = "T", .body = "x"}, {}, asio::use_awaitable);
-  on_executor = result.error && context.get_executor().running_in_this_thread();
+  error_code error;
+  const SendResult result = co_await producer.async_send(
+      {.topic = "T", .body = "x"}, {}, asio::redirect_error(asio::use_awaitable, error));
+  on_executor =
+      error == result.error.value().kind && context.get_executor().running_in_this_thread();
 }
 #endif
 
@@ -61,7 +75,7 @@ int main() {
     if (!works) std::cerr << "a send does not end as expected with " << token << "\n";
     all = all && works;
   };
-  expect(!producer.async_send({.topic = "T", .body = "x"}, {}, asio::use_future).get().ok(),
+  expect(thrown_by(producer.async_send({.topic = "T", .body = "x"}, {}, asio::use_future)).failed(),
          "use_future");
   expect(calls_on(producer, context, context.get_executor()), "an io_context");
   expect(calls_on(producer, context, asio::make_strand(context)), "a strand");
@@ -75,18 +89,17 @@ int main() {
 #endif
 #if BOOST_VERSION >= 108100
   std::promise<bool> ok;
-  asio::any_completion_handler<void(SendResult)> erased = [&ok](const SendResult& result) {
-    ok.set_value(result.ok());
-  };
+  asio::any_completion_handler<void(error_code, SendResult)> erased =
+      [&ok](error_code, const SendResult& result) { ok.set_value(result.ok()); };
   producer.async_send({.topic = "T", .body = "x"}, {}, std::move(erased));
   expect(!ok.get_future().get(), "any_completion_handler");
 #endif
 #if BOOST_VERSION >= 108000
   const sidestep::producer::Message message{.topic = "T", .body = "x"};
   const sidestep::producer::SendOptions options;
-  expect(!producer.async_send(message)(asio::use_future).get().ok() &&
-             !producer.async_send(message, options)(asio::use_future).get().ok() &&
-             !producer.async_send_batch({message})(asio::use_future).get().ok(),
+  expect(thrown_by(producer.async_send(message)(asio::use_future)).failed() &&
+             thrown_by(producer.async_send(message, options)(asio::use_future)).failed() &&
+             thrown_by(producer.async_send_batch({message})(asio::use_future)).failed(),
          "the default token");
 #endif
 #if BOOST_VERSION >= 108600
@@ -95,7 +108,7 @@ int main() {
   producer.set_name_servers("127.0.0.1:" + std::to_string(server.local_endpoint().port()));
   auto late =
       producer.async_send(message, {.timeout = 30s}, asio::cancel_after(50ms, asio::use_future));
-  expect(late.get().error->kind == sidestep::producer::SendErrorKind::cancelled, "cancel_after");
+  expect(thrown_by(std::move(late)) == SendErrorKind::cancelled, "cancel_after");
   producer.async_flush(asio::cancel_after(1s, asio::use_future)).get();
 #endif
   producer.shutdown();

@@ -30,6 +30,10 @@ std::string text(const Address& address) {
 }
 
 Address parse_address(std::string_view text) {
+  if (text.find("://") != std::string_view::npos)
+    throw AddressError{
+        std::string(text),
+        "expected host:port, not a URL; write the server's own address, without http://"};
   const std::size_t colon = text.rfind(':');
   if (colon == std::string_view::npos || colon + 1 == text.size() || text.ends_with(']'))
     throw AddressError{std::string(text), "expected host:port, but the port is missing"};

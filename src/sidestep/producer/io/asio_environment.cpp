@@ -44,6 +44,7 @@ const char* text(IoError error) {
     case closed: return "connection closed";
     case no_tls:
       return "the TLS handshake failed; if the server does not use TLS, unset Settings::tls";
+    case tls_too_old: return "the server's TLS version is too old; enable TLS 1.2 or later there";
     case certificate_expired: return "the server's certificate has expired, or is not valid yet";
     case certificate_not_trusted:
       return "no trusted authority has signed the server's certificate; see Tls::ca_file";

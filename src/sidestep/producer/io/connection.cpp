@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/common/codes.h"
+#include "producer/io/server_text.h"
 #include "protocol/frame.h"
 
 namespace sidestep::producer {
@@ -178,7 +179,7 @@ void Connection::on_read(std::optional<IoError> error, std::size_t size) {
   for (;;) {
     auto next = decoder_.next(callbacks_.is_producer ? &response_fields_ : nullptr);
     if (!next) {
-      close_reason_ = protocol::describe(next.error());
+      close_reason_ = truncated(protocol::describe(next.error()));
       return fail(RequestError::undecodable);
     }
     if (!*next) break;
@@ -209,7 +210,11 @@ void Connection::dispatch(protocol::Command&& command) {
   // over now.
   if (!mark_written(command.opaque)) return;
   if (command.code == core::kGoAway) drain();  // the server is shutting down [PR-8]
-  if (callbacks_.signer && command.remark) callbacks_.signer->redact_token(*command.remark);
+  if (command.remark) {
+    // In this order, because a truncated token would not be found.
+    if (callbacks_.signer) callbacks_.signer->redact_token(*command.remark);
+    command.remark = truncated(*command.remark);
+  }
   const auto done = std::move(pending_.extract(command.opaque).mapped().request.done);
   done(std::move(command));
   close_if_drained();

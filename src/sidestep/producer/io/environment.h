@@ -7,6 +7,7 @@
 #pragma once
 
 #include <cstdint>
+#include <exception>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -39,6 +40,7 @@ enum class IoError : std::uint8_t {
   not_resolved,  ///< the host name has no address
   closed,        ///< the other side closed the connection, properly or not
   no_tls,        ///< the TLS handshake failed
+  tls_too_old,   ///< the server supports only versions before TLS 1.2
   certificate_expired,
   certificate_not_trusted,      ///< no trusted authority has signed the server's certificate
   certificate_of_another_host,  ///< the server's certificate has another name
@@ -93,6 +95,12 @@ class Connecting {
  public:
   virtual ~Connecting() = default;
 };
+
+/// [PR-119] Returns work that throws the current exception again. An exception from the user's code
+/// is caught and posted like this, so that it leaves run() without unwinding the producer's work.
+inline std::function<void()> make_rethrower() {
+  return [thrown = std::current_exception()] { std::rethrow_exception(thrown); };
+}
 
 using Connected = std::function<void(std::variant<IoError, std::unique_ptr<Stream>>)>;
 

@@ -17,9 +17,11 @@ enum class LogLevel : std::uint8_t {
 };
 
 /// The name of a level: `warning`.
-inline const char* text(LogLevel level) {
+inline const char* name_of(LogLevel level) {
   return std::array{"debug", "info", "warning"}.at(static_cast<std::size_t>(level));
 }
+/// Prints name_of(level).
+inline std::ostream& operator<<(std::ostream& out, LogLevel level) { return out << name_of(level); }
 
 /// [PR-110] One event. All strings are safe to print [PR-54].
 struct LogRecord {
@@ -30,7 +32,7 @@ struct LogRecord {
 
   /// Prints "warning: broker a at 10.0.0.1:10911 is busy: …".
   friend std::ostream& operator<<(std::ostream& out, const LogRecord& record) {
-    return out << producer::text(record.level) << ": " << record.text;
+    return out << record.level << ": " << record.text;
   }
 };
 

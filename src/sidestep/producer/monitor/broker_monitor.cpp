@@ -2,14 +2,14 @@
 
 namespace sidestep::producer {
 
-const char* text(AttemptStatus status) {
+const char* name_of(AttemptStatus status) {
   constexpr std::array kNames{"stored",         "written",         "busy",      "broker_error",
                               "connect_failed", "connection_lost", "timed_out", "cancelled"};
   static_assert(kNames.size() == kAttemptStatuses);
   return kNames.at(static_cast<std::size_t>(status));
 }
 
-const char* text(BrokerHealth health) {
+const char* name_of(BrokerHealth health) {
   constexpr std::array kNames{"healthy", "slow", "busy", "failing", "unresponsive", "unreachable"};
   return kNames.at(static_cast<std::size_t>(health));
 }

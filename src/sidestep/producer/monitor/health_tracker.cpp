@@ -135,7 +135,7 @@ std::optional<LogRecord> HealthTracker::report(bool isolated, Millis now) {
   if (reported_.contains({health_, true}) || !reported_.emplace(health_, isolated).second)
     return std::nullopt;
   const std::string state =
-      is_healthy ? "isolated" : text(health_) + std::string(isolated ? " and isolated" : "");
+      is_healthy ? "isolated" : name_of(health_) + std::string(isolated ? " and isolated" : "");
   return LogRecord{LogLevel::warning,
                    "is " + state + summary + ": " +
                        (reason_.empty() ? "an earlier attempt was slow or failed" : reason_)};

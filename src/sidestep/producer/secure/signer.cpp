@@ -6,6 +6,16 @@
 
 namespace sidestep::producer {
 
+void Signer::replace(const Credentials& credentials) {
+  constexpr std::size_t kMaxOldTokens = 16;
+  if (credentials_ && credentials_->security_token != credentials.security_token) {
+    if (old_tokens_.size() == kMaxOldTokens) old_tokens_.pop_back();
+    old_tokens_.insert(old_tokens_.begin(), credentials_->security_token);
+  }
+  credentials_ = credentials;
+  hmac_ = nullptr;
+}
+
 void Signer::sign(protocol::Command& request, std::string_view body) const {
   if (!credentials_) return;
   request.ext.insert_or_assign(std::string(protocol::access::kAccessKey), credentials_->access_key);
@@ -23,6 +33,7 @@ std::string Signer::signature(std::string_view bytes) const {
 
 void Signer::redact_token(std::string& remark) const {
   if (credentials_) boost::algorithm::replace_all(remark, credentials_->security_token, "***");
+  for (const std::string& token : old_tokens_) boost::algorithm::replace_all(remark, token, "***");
 }
 
 /// Brokers 4.x and 5.x have different texts, and no response code of their own for these cases.

@@ -1,6 +1,8 @@
 // Signs requests for servers with access control. Private to producer.h.
 #pragma once
 
+#include <vector>
+
 #include "producer/secure/credentials.h"
 #include "producer/secure/openssl.h"
 #include "protocol/command.h"
@@ -12,6 +14,8 @@ class Signer {
  public:
   explicit Signer(std::optional<Credentials> credentials) : credentials_(std::move(credentials)) {}
 
+  /// [PR-120] Signs with these credentials from now on.
+  void replace(const Credentials& credentials);
   /// Adds the fields `AccessKey`, `SecurityToken` and `Signature`. `body` is the request's body;
   /// `request.body` is ignored.
   void sign(protocol::Command& request, std::string_view body) const;
@@ -27,6 +31,8 @@ class Signer {
 
  private:
   std::optional<Credentials> credentials_;
+  /// The latest replaced tokens, which responses to earlier requests may still quote.
+  std::vector<std::string> old_tokens_;
   mutable Hmac hmac_;  ///< empty until its first use, because only start() checks the credentials
 };
 

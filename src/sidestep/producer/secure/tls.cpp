@@ -75,8 +75,8 @@ IoError reject_reason(long verified) {
   }
 }
 
-/// Returns nullopt if the error has nothing to do with certificates.
-std::optional<IoError> certificate_error(error_code error, SSL* session) {
+/// Returns nullopt if the error has nothing to do with certificates or versions.
+std::optional<IoError> handshake_error(error_code error, SSL* session) {
   if (error.category() != asio::error::get_ssl_category()) return std::nullopt;
   switch (ERR_GET_REASON(static_cast<unsigned long>(error.value()))) {
     case SSL_R_CERTIFICATE_VERIFY_FAILED: return reject_reason(SSL_get_verify_result(session));
@@ -85,6 +85,8 @@ std::optional<IoError> certificate_error(error_code error, SSL* session) {
     case SSL_R_SSLV3_ALERT_CERTIFICATE_EXPIRED:
     case SSL_R_TLSV13_ALERT_CERTIFICATE_REQUIRED:
     case SSL_R_TLSV1_ALERT_UNKNOWN_CA: return IoError::certificate_required;
+    case SSL_R_UNSUPPORTED_PROTOCOL:
+    case SSL_R_TLSV1_ALERT_PROTOCOL_VERSION: return IoError::tls_too_old;
     default: return std::nullopt;
   }
 }
@@ -125,7 +127,7 @@ class TlsStream final : public Stream {
   static std::optional<IoError> result(error_code error, TlsSocket& socket) {
     if (!error) return std::nullopt;
     if (error == ssl::error::stream_truncated) return IoError::closed;
-    return certificate_error(error, socket.stream.native_handle()).value_or(*io_error(error));
+    return handshake_error(error, socket.stream.native_handle()).value_or(*io_error(error));
   }
 
   LifetimeToken alive_;
@@ -143,7 +145,7 @@ class Handshake final : public Connecting {
           if (alive.expired()) return;
           if (error)
             return done(
-                certificate_error(error, held->stream.native_handle()).value_or(IoError::no_tls));
+                handshake_error(error, held->stream.native_handle()).value_or(IoError::no_tls));
           done(std::make_unique<TlsStream>(std::move(socket_)));
         });
   }
@@ -195,6 +197,9 @@ std::shared_ptr<const TlsContext> load_tls(const std::optional<Tls>& tls) {
   load_file("tls.key_file", tls->key_file, [&](const std::string& file, error_code& error) {
     context.use_private_key_file(file, ssl::context::pem, error);
   });
+  // Loading compares the two only if they use the same algorithm.
+  if (!tls->key_file.empty() && SSL_CTX_check_private_key(context.native_handle()) != 1)
+    throw SettingsError("tls.key_file", "'" + tls->key_file + "' is not the certificate's key");
   return loaded;
 }
 

@@ -69,7 +69,7 @@ void Accumulator::flush_up_to(std::uint64_t sequence) {
 void Accumulator::on_timer(PendingSend& send) {
   if (deps_.routes.is_unwritable(send.topic()))
     return listener_.fail(send, no_writable_queue_error());
-  listener_.fail(send, {SendErrorKind::timed_out, 0, "",
+  listener_.fail(send, {SendErrorKind::expired_unsent, 0, "",
                         "the send timed out in the queue, because the brokers did not respond "
                         "to earlier sends in time; send more slowly, or raise the timeout"});
 }

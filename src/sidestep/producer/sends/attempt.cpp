@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "producer/io/server_text.h"
+#include "producer/sends/batch.h"
 #include "producer/sends/outcome.h"
 #include "producer/sends/prepare.h"
 #include "protocol/responses.h"
@@ -133,7 +135,7 @@ void Attempt::on_response(const ResponseOrError& reply) {
   auto response = protocol::read_send_response(command, std::move(connection_->response_fields()));
   if (!response) {
     const protocol::Error& error = response.error();
-    if (!error.code) return fail(AttemptOutcome::undecodable, protocol::describe(error));
+    if (!error.code) return fail(AttemptOutcome::undecodable, truncated(protocol::describe(error)));
     remark_ = deps_.signer.explain(error.text).value_or(explain_proxy(error.text));
     return report(AttemptOutcome::broker_error, effective_code(command.code, error.text));
   }
@@ -141,10 +143,12 @@ void Attempt::on_response(const ResponseOrError& reply) {
   SendResult& result = send_.result;
   result.queue = {record().queue.broker_name, response->queue_id};
   result.queue_offset = response->queue_offset;
-  result.offset_message_id = std::move(response->message_id);
-  result.transaction_id = std::move(response->transaction_id);
-  result.region = std::move(response->region);
-  result.recall_handle = std::move(response->recall_handle);
+  const std::size_t messages = std::max(send_.messages().size(), Batch::members_of(send_).size());
+  const std::size_t max_ids = messages * kMaxServerId;
+  assign_unless_longer(result.offset_message_id, std::move(response->message_id), max_ids);
+  assign_unless_longer(result.transaction_id, std::move(response->transaction_id), max_ids);
+  assign_unless_longer(result.region, std::move(response->region), kMaxServerText);
+  assign_unless_longer(result.recall_handle, std::move(response->recall_handle), kMaxServerText);
   report(AttemptOutcome::response, command.code);
 }
 

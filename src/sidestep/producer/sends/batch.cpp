@@ -4,6 +4,7 @@
 #include <cassert>
 #include <utility>
 
+#include "producer/io/server_text.h"
 #include "producer/sends/outcome.h"
 #include "producer/sends/prepare.h"
 #include "protocol/batch.h"
@@ -59,7 +60,8 @@ std::vector<PendingSend*> Batch::distribute_result() {
   std::string_view ids = result.offset_message_id;
   auto next_offset = static_cast<std::uint64_t>(result.queue_offset);  // unsigned: it may overflow
   for (const SharedSend& member : std::exchange(members_, {})) {
-    const std::string_view id = ids.substr(0, ids.find(','));
+    std::string_view id = ids.substr(0, ids.find(','));
+    if (id.size() > kMaxServerId) id = ids = {};  // [PR-54]
     if (id.size() < ids.size()) ids.remove_prefix(id.size() + 1);
     const auto offset = static_cast<std::int64_t>(result.ok() ? next_offset++ : 0);
     if (member->stage() != Stage::batched) continue;

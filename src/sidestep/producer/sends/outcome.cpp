@@ -47,7 +47,7 @@ SendError error_of_route(const RouteError& error) {
 }
 
 SendError timed_out_error(const NameServerStatus& servers) {
-  return {SendErrorKind::timed_out, 0, "",
+  return {SendErrorKind::expired_unsent, 0, "",
           "the send timed out before its first attempt" + describe_name_servers(servers)};
 }
 
@@ -111,26 +111,9 @@ std::int32_t possible_copies(const PendingSend& send) {
          static_cast<std::int32_t>(std::ranges::count_if(send.result.attempts, may_have_stored));
 }
 
-const char* text(SendErrorKind kind) {
-  switch (kind) {
-    using enum SendErrorKind;
-    case not_started: return "not_started";
-    case shut_down: return "shut_down";
-    case invalid_message: return "invalid_message";
-    case refused_by_hook: return "refused_by_hook";
-    case queue_full: return "queue_full";
-    case no_name_server: return "no_name_server";
-    case no_route: return "no_route";
-    case bad_route: return "bad_route";
-    case broker_error: return "broker_error";
-    case connect_failed: return "connect_failed";
-    case no_response: return "no_response";
-    case connection_lost: return "connection_lost";
-    case no_address: return "no_address";
-    case timed_out: return "timed_out";
-    case forked: return "forked";
-    default: return "cancelled";
-  }
+/// The record of an open attempt says `timed_out`, so it counts once it has a connection.
+bool may_be_stored(const PendingSend& send) {
+  return send.stage() == Stage::batched || possible_copies(send) > 0;
 }
 
 const char* text(AttemptOutcome what) {

@@ -48,5 +48,7 @@ void fill_result(PendingSend& send, const core::SendSummary& finished,
 bool may_have_stored(const AttemptRecord& attempt);
 /// How many copies of the message its failed attempts may have stored, also in earlier batches.
 std::int32_t possible_copies(const PendingSend& send);
+/// [PR-48] Whether a broker may have or still get the message if the send is cancelled now.
+bool may_be_stored(const PendingSend& send);
 
 }  // namespace sidestep::producer

@@ -37,6 +37,8 @@ class Preparer {
   /// The part of an attempt's frame before the body. Errors: as protocol::encode_head().
   protocol::Result<std::string> head(const PendingSend& send, const std::string& broker,
                                      std::int32_t queue, std::int32_t opaque);
+  /// Call it when the credentials change, because the heads contain the access key and the token.
+  void clear_cached_heads() { heads_.clear(); }
 
  private:
   /// By queue id, batch and oneway.

@@ -113,7 +113,7 @@ void Router::suspend(PendingSend& send) {
 void Router::on_timer(PendingSend& send) {
   if (send.stage() == Stage::routing) return on_queues(send, nullptr);
   if (send.stage() == Stage::suspended) return listener_.fail(send, no_writable_queue_error());
-  listener_.fail(send, {SendErrorKind::timed_out, 0, "selector",
+  listener_.fail(send, {SendErrorKind::expired_unsent, 0, "selector",
                         "the send timed out before its selector returned"});
 }
 

@@ -58,7 +58,7 @@ void prepare_to_retire(PendingSend& send) {
 
 bool completion::is_refusing() { return next_refusals != nullptr; }
 
-SendQueue::SendQueue(const Settings& settings, std::function<void()> wake)
+SendQueue::SendQueue(const Settings& settings, std::function<void()> wake, Post post)
     : max_count_(settings.max_pending),
       max_bytes_(settings.max_pending_bytes),
       queue_full_message_(
@@ -67,7 +67,8 @@ SendQueue::SendQueue(const Settings& settings, std::function<void()> wake)
           "); " +
           (settings.block_when_full ? "check the brokers, or raise the timeout"
                                     : "send more slowly, or set Settings::block_when_full")),
-      wake_(std::move(wake)) {}
+      wake_(std::move(wake)),
+      post_(std::move(post)) {}
 
 void SendQueue::open() {
   const std::lock_guard lock(mutex_);
@@ -189,8 +190,18 @@ void SendQueue::refuse(PendingSend& send, SendError error) {
     SendList* before = std::exchange(next_refusals, &next);
     ~Refusing() { next_refusals = before; }
   } refusing;
-  deliver(send);
-  for (; !refusing.next.empty(); refusing.next.drop_first()) deliver(refusing.next.front());
+  std::exception_ptr thrown;
+  const auto deliver_and_catch = [&thrown](PendingSend& refused) {
+    try {
+      deliver(refused);
+    } catch (...) {  // [PR-119] the others must still end
+      if (!thrown) thrown = std::current_exception();
+    }
+  };
+  deliver_and_catch(send);
+  for (; !refusing.next.empty(); refusing.next.drop_first())
+    deliver_and_catch(refusing.next.front());
+  if (thrown) std::rethrow_exception(thrown);
 }
 
 std::vector<SharedSend> SendQueue::take(std::size_t max_count) {
@@ -228,12 +239,11 @@ void SendQueue::complete(std::span<PendingSend* const> sends) {
   admit_blocked(std::min(kSlotsPerWake, max_count_ / 64));
   lock.unlock();
 
-  std::exception_ptr thrown;
   for (PendingSend* send : sends) {
     try {
       deliver(*send);
-    } catch (...) {  // the send must still be removed, or a shutdown would wait forever
-      if (!thrown) thrown = std::current_exception();
+    } catch (...) {
+      post_(make_rethrower());
     }
     if (is_batch) prepare_to_retire(*send);
   }
@@ -247,7 +257,6 @@ void SendQueue::complete(std::span<PendingSend* const> sends) {
     ready.splice(ready.end(), flushes_, flushes_.begin());
   lock.unlock();
   for (const auto& [last, done] : ready) done();
-  if (thrown) std::rethrow_exception(thrown);
 }
 
 // ---- Flushes and counters ----

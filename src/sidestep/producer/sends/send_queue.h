@@ -40,8 +40,11 @@ class SendQueue {
  public:
   static constexpr std::size_t kAll = std::numeric_limits<std::size_t>::max();
 
+  using Post = std::function<void(std::function<void()>)>;
+
   /// `wake` must make the producer's thread call take() soon. It runs under the queue's lock.
-  SendQueue(const Settings& settings, std::function<void()> wake);
+  /// `post` runs work on that thread later, which rethrows the exception of a callback [PR-119].
+  SendQueue(const Settings& settings, std::function<void()> wake, Post post);
 
   /// Sends are accepted between open() and close(). close() also wakes blocked callers.
   void open();
@@ -49,14 +52,14 @@ class SendQueue {
 
   /// Adds a send, or refuses it if the queue is full [PR-20]. The caller may wait first [PR-62].
   void push(const SharedSend& send);
-  /// Ends a send that is not in the queue, on the calling thread.
+  /// Ends a send that is not in the queue, on the calling thread, which gets the callback's
+  /// exception.
   void refuse(PendingSend& send, SendError error);
   /// Gives the next new sends to the producer's thread. Wakes that thread again if more are left.
   std::vector<SharedSend> take(std::size_t max_count);
   /// Gives the caller the result of a send that was taken. The send may not exist afterwards.
   void complete(PendingSend& send) { complete(std::array{&send}); }
-  /// The same for the members of a batch, without locking for each. If callbacks throw, all sends
-  /// still end, and the first exception is rethrown.
+  /// The same for the members of a batch, without locking for each.
   void complete(std::span<PendingSend* const> sends);
 
   /// [PR-41] Calls `done` once every send that has begun by now has ended: at once if there is
@@ -84,6 +87,7 @@ class SendQueue {
   const std::size_t max_count_, max_bytes_;
   const std::string queue_full_message_;
   const std::function<void()> wake_;
+  const Post post_;
   mutable std::mutex mutex_;
   std::condition_variable admitted_;
   ServiceState service_ = ServiceState::not_started;

@@ -1,0 +1,169 @@
+// Where completion handlers run and are destroyed, and what their exceptions do.
+#include <gtest/gtest.h>
+
+#include <boost/asio/bind_executor.hpp>
+#include <boost/asio/co_spawn.hpp>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/strand.hpp>
+#include <boost/asio/use_awaitable.hpp>
+#include <boost/asio/use_future.hpp>
+#include "producer/producer.h"
+#include "test_cluster/cluster.h"
+
+#if BOOST_VERSION >= 108100
+#include <boost/asio/any_completion_handler.hpp>
+#endif
+
+namespace sidestep::test {
+namespace {
+
+namespace asio = boost::asio;
+using namespace std::chrono_literals;
+using boost::system::error_code;
+using producer::SendResult;
+
+/// A producer on the test's context, and a broker.
+class Handlers : public ::testing::Test {
+ protected:
+  Handlers() {
+    servers_.with([](test_cluster::Cluster& cluster) { cluster.publish("T", 1); });
+  }
+  void start(producer::Settings settings = {}) {
+    settings.name_servers = servers_.name_servers();
+    producer_.emplace(context_, settings).start();
+  }
+  bool is_in_strand() const {
+    using Strand = asio::strand<asio::io_context::executor_type>;
+    return producer_->get_executor().target<Strand>()->running_in_this_thread();
+  }
+  /// Runs the context until it has no work, and returns how many exceptions have left it.
+  int run() {
+    context_.restart();
+    for (int exceptions = 0;; ++exceptions) {
+      try {
+        context_.run_for(60s);
+        EXPECT_TRUE(context_.stopped()) << "an operation does not end";
+        return exceptions;
+      } catch (const std::runtime_error&) {
+      }
+    }
+  }
+  static constexpr auto kThrow = [](const auto&...) { throw std::runtime_error("from a handler"); };
+
+  const producer::Message message_{.topic = "T", .body = "x"};
+  test_cluster::Cluster servers_{1};
+  asio::io_context context_;
+  std::optional<producer::Producer> producer_;
+};
+
+// [PR-117] [PR-118]
+TEST_F(Handlers, ACoroutineResumesOutsideTheStrandAndThrows) {
+  start();
+  const auto session = [this]() -> asio::awaitable<void> {
+    co_await producer_->async_send(message_, asio::use_awaitable);
+    EXPECT_FALSE(is_in_strand());
+    co_await producer_->async_flush(asio::use_awaitable);
+    EXPECT_FALSE(is_in_strand());
+    co_await producer_->async_shutdown(asio::use_awaitable);
+    EXPECT_FALSE(is_in_strand());
+    co_await producer_->async_send(message_, asio::use_awaitable);
+  };
+  auto ended = asio::co_spawn(asio::make_strand(context_), session, asio::use_future);
+  run();
+  EXPECT_THROW(ended.get(), boost::system::system_error);
+}
+
+// [PR-118]
+TEST_F(Handlers, OnlyThoseWithoutAnExecutorRunInTheStrand) {
+  start();
+  const auto expect = [this](bool in_strand) {
+    return [this, in_strand](error_code, const SendResult&) {
+      EXPECT_EQ(is_in_strand(), in_strand);
+      kThrow();  // run() counts the calls
+    };
+  };
+#if BOOST_VERSION >= 108100
+  using Erased = asio::any_completion_handler<void(error_code, SendResult)>;
+  producer_->async_send(message_, Erased(expect(true)));
+  producer_->async_send(message_, Erased(asio::bind_executor(context_, expect(false))));
+#endif
+  producer_->async_send(message_, expect(true));
+  producer_->async_send(message_, asio::bind_executor(context_, expect(false)));
+  const auto sends = static_cast<int>(producer_->pending());
+  producer_->async_shutdown([] {});
+  EXPECT_EQ(run(), sends);
+}
+
+// [PR-118]
+TEST_F(Handlers, AreDestroyedOnTheirExecutor) {
+  producer::Producer own_thread({.name_servers = servers_.name_servers()});
+  own_thread.start();
+  std::atomic<int> destroyed_there = 0;
+  for (int i = 0; i < 200; ++i) {
+    asio::io_context context;
+    {
+      const auto strand = asio::make_strand(context);
+      // It is const, so each move of the handler leaves a copy behind.
+      const std::shared_ptr<void> session(nullptr, [&, strand](void*) {
+        destroyed_there += strand.running_in_this_thread() ? 1 : 0;
+      });
+      own_thread.async_send(message_, asio::bind_executor(strand, [session](auto...) {}));
+    }
+    context.run();
+  }
+  EXPECT_EQ(destroyed_there, 200);
+}
+
+// [PR-119]
+TEST_F(Handlers, EachSendEndsOnceAlthoughCallbacksThrow) {
+  for (const auto linger : {0ms, 5ms}) {
+    start({.linger = linger});
+    std::vector<int> calls(200);
+    for (std::size_t i = 0; i < calls.size(); ++i) {
+      // An empty body fails before it reaches a connection.
+      producer_->async_send({.topic = "T", .body = i < 10 ? "" : "x"}, [&calls, i](auto...) {
+        ++calls[i];
+        if (i % 2 == 0) kThrow();
+      });
+    }
+    producer_->async_flush(kThrow);
+    producer_->async_shutdown(kThrow);
+    producer_->async_shutdown(kThrow);
+    EXPECT_EQ(run(), 103);
+    EXPECT_EQ(calls, std::vector(200, 1));
+    EXPECT_EQ(producer_->counters().sent, 190U);
+  }
+}
+
+// [PR-119]
+TEST_F(Handlers, ALogThatThrowsLosesNoSend) {
+  start({.log = kThrow, .log_level = producer::LogLevel::debug});
+  producer_->async_send(message_, [](auto...) {});
+  producer_->async_shutdown([] {});
+  EXPECT_GT(run(), 0);
+  EXPECT_EQ(producer_->counters().sent, 1U);
+}
+
+// [PR-119]
+TEST_F(Handlers, TheExceptionOfARefusalLeavesTheCall) {
+  start({.max_pending = 1});
+  producer_->async_send(message_, kThrow);
+  EXPECT_THROW(producer_->async_send(message_, kThrow), std::runtime_error);
+  producer_.reset();
+  EXPECT_EQ(run(), 1);
+}
+
+// [PR-41] [PR-119]
+TEST_F(Handlers, LateSendsAndAFlushOutliveTheProducer) {
+  start();
+  producer_->async_shutdown([] {});
+  run();
+  producer_->async_send(message_, kThrow);
+  producer_->async_send(message_, kThrow);
+  producer_->async_flush(kThrow);
+  producer_.reset();
+  EXPECT_EQ(run(), 3);
+}
+
+}  // namespace
+}  // namespace sidestep::test
