@@ -115,11 +115,11 @@ auto make_submitter(const Executor& executor, [[maybe_unused]] GetInner get_inne
       };
     } else {
       // The executor of an any_completion_handler cannot post, so the work first leaves the strand.
-      asio::any_io_executor inner = get_inner();
-      if constexpr (std::is_constructible_v<Executor, NoExecutor>) {
-        if (executor == Executor(NoExecutor())) inner = nullptr;
-      }
-      return [tracked = std::move(tracked), inner](auto work) {
+      bool is_plain = false;
+      if constexpr (std::is_constructible_v<Executor, NoExecutor>)
+        is_plain = executor == Executor(NoExecutor());
+      return [tracked = std::move(tracked), is_plain, inner = get_inner()](auto work) {
+        if (is_plain) return work();  // the system executor would terminate at an exception
         auto next = [tracked, held = std::move(work)]() mutable {
           asio::dispatch(tracked, std::move(held));
         };
