@@ -93,11 +93,17 @@ Example queue_gets_no_second_turn :
   forbids no_double_share (attempt_at a) (stored 1 0 5 ++ [begins 2 5]).
 Proof. now vm_compute. Qed.
 
-Example named_queue_is_not_left :
-  let request :=
-    SendRequest.set_queue (SendRequest.set_explicit_queue SendRequest.default true)
-      (Queue.make a 0) in
-  forbids named_queue_is_kept (attempt_at b) [Event 1 0 0 (value (send_begin request))].
+(* A send to the queue of broker a begins. *)
+Definition named_send_begins :=
+  let request := SendRequest.set_explicit_queue SendRequest.default true in
+  Event 1 0 0 (value (send_begin (SendRequest.set_queue request (Queue.make a 0)))).
+
+Example named_queue_is_not_left : forbids named_queue_is_kept (attempt_at b) [named_send_begins].
+Proof. now vm_compute. Qed.
+
+Example named_queue_is_not_hedged :
+  forbids named_send_never_hedges (attempt_at a)
+    [named_send_begins; Event 1 0 1000 (value send_timer)].
 Proof. now vm_compute. Qed.
 
 Example failed_broker_waits :

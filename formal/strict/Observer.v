@@ -366,7 +366,7 @@ Record transition := {
   passed_over : reason -> Z -> Z;  (* by queue: see `passed_over_now` in Properties.v *)
   action : SendAction.t;
   queue : Queue.t;                 (* where the action `attempt` goes *)
-  isolated : Z -> bool }.          (* by broker; only property 1 reads this *)
+  isolated : Z -> bool }.          (* by broker; only property 1 and `may_return` read this *)
 
 (* The send that the transition belongs to. *)
 Definition send_at m := the_send (ghost m).
@@ -377,6 +377,16 @@ Definition does m kind := SendAction.kind (action m) =? kind.
 (* The list has a broker that the send has not tried. *)
 Definition has_untried_broker m :=
   some_broker (topic_list m) (fun b => negb (has_tried (send_at m) b)).
+
+(* [ST-14] The exception to property 4: one attempt is open, another has ended, and each untried
+   broker is isolated. The send may then back off and return to a broker. *)
+Definition may_return m :=
+  some_attempt (send_at m) is_open &&
+  some_attempt (send_at m) (fun a => negb (is_open a)) &&
+  negb (some_broker (topic_list m) (fun b => negb (has_tried (send_at m) b || isolated m b))).
+
+(* The next attempt must go to an untried broker. *)
+Definition must_move_on m := has_untried_broker m && negb (may_return m).
 
 (* The ghost state after the action of a transition. *)
 Definition observe_action m :=
@@ -390,6 +400,5 @@ Definition observe_action m :=
   else if does m SendActionKind.route_query then
     timer (on_send (append_log (LooksUpUntil due)) (ghost m))
   else if does m SendActionKind.wait then
-    timer
-      (if has_untried_broker m then ghost m else on_send (append_log WaitsWithAllTried) (ghost m))
+    timer (if must_move_on m then ghost m else on_send (append_log WaitsWithAllTried) (ghost m))
   else ghost m.

@@ -32,7 +32,7 @@ Qed.
 (* What the send needs to know about the chosen broker b and its fault item, compared with the untried brokers.
    `tried` is the number of the send's last attempt at b, or 0. *)
 Definition selection_post m (item : FaultItem.t) b tried :=
-  0 <= tried /\ (tried >? 0) = has_tried (send_at m) b /\ (has_untried_broker m = true -> tried = 0) /\
+  0 <= tried /\ (tried >? 0) = has_tried (send_at m) b /\ (must_move_on m = true -> tried = 0) /\
   (tried = 0 -> others_are_new m = true ->
      FaultItem.last item = R.none /\ FaultItem.attempted_at item = -1 /\ FaultItem.silent_since item = -1) /\
   (tried = 0 -> others_are_fresh m = true ->
@@ -41,6 +41,11 @@ Definition selection_post m (item : FaultItem.t) b tried :=
   (tried = 0 -> others_store m = true -> R.stored <= FaultItem.last item <= R.not_durable /\ expected item (now m) <= slowest_other m) /\
   forall delay, is_prompt m delay -> 0 < count (log (send_at m)) -> FaultItem.last item = R.stored /\
     expected item (now m) <= 2 * delay + tolerance m.
+
+(* An isolated broker is neither new nor known to be about as fast as the fastest. *)
+Definition isolates_with_cause m := forall b, isolated m b = true ->
+  is_new (brokers (ghost m) b) = false /\
+  forall delay, working_delay m (brokers (ghost m) b) = Some delay -> about_as_fast m < delay.
 
 (* No queue has been passed over so often that the cursor cannot reach it in time.
    And a queue that has waited since the first attempt at another queue comes before that queue. *)
@@ -67,7 +72,13 @@ Record sees : Prop := {
   is_view : view_ok brokers_ view;
   sees_items : forall b, item_ok (selections (ghost m)) (get items b) (known b);
   sees_marks : forall b, (BrokerAttempts.tried (get broker_attempts b) >? 0) = has_tried (send_at m) b /\
-    (BrokerAttempts.excluded (get broker_attempts b) = true -> has_tried (send_at m) b = true) }.
+    (BrokerAttempts.excluded (get broker_attempts b) = true ->
+     has_tried (send_at m) b = true \/
+     isolated_in view b = true /\ some_attempt (send_at m) is_open = true);
+  sees_ends : forall b, has_tried (send_at m) b = true ->
+    BrokerAttempts.excluded (get broker_attempts b) = false ->
+    some_attempt (send_at m) (fun a => negb (is_open a)) = true;
+  sees_isolated : isolated m = isolated_in view }.
 Hypothesis Sees : sees.
 Let Ok := is_view Sees.
 
@@ -76,7 +87,9 @@ Ltac know b :=
   destruct (sees_items Sees b) as (Range & (Tried & After & Asked & BusyAt) & Failing & Declines & Last & Both); unfold in_range in Range;
   assert (silence_of (known b) (now m) = silence_in (get items b) (now m)) as Silent by (now rewrite <- Asked).
 
-Lemma untried b : has_tried (send_at m) b = false -> BrokerAttempts.tried (get broker_attempts b) = 0 /\ BrokerAttempts.excluded (get broker_attempts b) = false.
+Lemma untried b : has_tried (send_at m) b = false -> BrokerAttempts.tried (get broker_attempts b) = 0 /\
+  (isolated_in view b = false \/ some_attempt (send_at m) is_open = false ->
+   BrokerAttempts.excluded (get broker_attempts b) = false).
 Proof. pose proof (sees_marks Sees b). pose proof (proj1 (has_marks _ _ Ok b)). cbn in *. lia. Qed.
 Lemma first_has_tried_none b : is_first m = true -> has_tried (send_at m) b = false.
 Proof. cbn. intros. apply any_false. lia. Qed.
@@ -187,16 +200,67 @@ Proof.
   unfold has_gap. rewrite Tried, After. cbn in Free |- *. clear - Free Long Range. lia.
 Qed.
 
+(* The selection isolates a broker only with a cause. *)
+Lemma has_cause : isolates_with_cause m.
+Proof.
+  intros b. rewrite (sees_isolated Sees). intros Bad. know b.
+  pose proof about_as_fast_is_below as Below.
+  pose proof (has_ranges _ _ Ok) as (_ & _ & _ & _ & Tolerance).
+  pose proof (cheap_is_not_isolated _ _ Ok b) as Cheap. rewrite Bad in Cheap.
+  cbn in Tolerance, Cheap. unfold is_new, working_delay. rewrite Silent, Asked.
+  clear - Cheap Below Tolerance Last Range.
+  destruct (last _); cbn in Last; split; try easy; [unfold silent_for in Cheap; cbn; arithmetic|].
+  destruct (_ || _) in |- *; intros delay [= <-]. lia.
+Qed.
+
+(* The fault item of an untried broker of the list is as the send needs it. *)
+Lemma slot_meets_post slot : is_slot slot ->
+  let b := broker_in rotation slot in let tried := BrokerAttempts.tried (get broker_attempts b) in
+  (must_move_on m = true -> tried = 0) ->
+  (forall delay, is_prompt m delay -> 0 < count (log (send_at m)) ->
+   FaultItem.last (get items b) = R.stored /\
+   expected (get items b) (now m) <= 2 * delay + tolerance m) ->
+  selection_post m (get items b) b tried.
+Proof.
+  intros S b tried MovesOn Prompt. subst tried.
+  split; [apply (has_marks _ _ Ok)|]. split; [apply (sees_marks Sees)|]. split; [exact MovesOn|].
+  split; [|split; [|split; [|exact Prompt]]]; clear MovesOn Prompt; intros Untried Others; know b.
+  all: assert (has_tried (send_at m) b = false) as New
+    by now rewrite <- (proj1 (sees_marks Sees b)), Untried.
+  all: apply (proj1 (all_true _ _)) with (2 := S) in Others; fold b in Others.
+  all: rewrite New in Others.
+  - unfold is_new in Others. destruct (last _); try discriminate. cbn in Last, Others.
+    clear - Last Others Tried Asked. lia.
+  - unfold is_fresh, was_busy_at, never in Others. clear - Others Tried BusyAt. lia.
+  - pose proof (none_is_slower m _ S New) as Slowest. fold b in Slowest.
+    unfold store_time, has_stored in *. rewrite Silent in Slowest.
+    clear - Others Slowest Last. destruct (last _); cbn in Last; lia.
+Qed.
+
+(* A broker that works and is about as fast as the fastest is not isolated. *)
+Lemma prompt_is_not_isolated b delay :
+  working_delay m (known b) = Some delay -> delay <= about_as_fast m -> isolated_in view b = false.
+Proof.
+  intros Works Fast. rewrite <- (sees_isolated Sees). apply not_true_is_false.
+  intros [_ Slow]%has_cause. specialize (Slow _ Works). lia.
+Qed.
+
 Variables (cursor : Z) (choice : Choice.t).
 Hypothesis Chosen : is_choice view cursor choice.
 Notation position := (Choice.position choice).
 Notation chosen := (broker_of rotation position).
 
-(* The selection chooses nothing only if the send has tried each broker. *)
-Lemma no_choice : position = 4294967295 -> has_untried_broker m = false.
+(* If the selection chooses nothing, each untried broker is excluded, and so none is prompt. *)
+Lemma no_choice slot : position = 4294967295 -> is_slot slot -> let b := broker_in rotation slot in
+  BrokerAttempts.excluded (get broker_attempts b) = true /\
+  (has_tried (send_at m) b = false -> selection_post m (get items b) b 0).
 Proof.
-  intros Nowhere. pose proof (sizes (has_turn _ _ Ok)). destruct Chosen as [[_ None]|[? _]]; [|lia].
-  apply any_false. intros s S. destruct (has_tried _ _) eqn:Tried; [reflexivity|]. destruct (None s). split; [exact S|now apply untried].
+  intros Nowhere S. cbv zeta. pose proof (sizes (has_turn _ _ Ok)).
+  destruct Chosen as [[_ None]|[? _]]; [|lia].
+  split; [apply not_false_is_true; intros Free; exact (None slot (conj S Free))|].
+  intros [Zero _]%untried. rewrite <- Zero. apply (slot_meets_post slot S); [auto|].
+  intros delay (s & Slot & Untried & Works & Fast). destruct (None s). split; [exact Slot|].
+  apply (untried _ Untried). left. exact (prompt_is_not_isolated _ _ Works Fast).
 Qed.
 
 Hypothesis Found : position <> 4294967295.
@@ -208,38 +272,33 @@ Proof.
   pose proof (of_slot (has_turn _ _ Ok) _ S). tauto.
 Qed.
 
-(* If a broker is untried, so is the chosen one. If this broker is not isolated either, the chosen one is no worse. *)
+(* If a candidate is untried, so is the chosen one. If this broker is not isolated either, the chosen one is no worse. *)
 Lemma beats slot : is_slot slot -> let b := broker_in rotation slot in has_tried (send_at m) b = false ->
-  BrokerAttempts.tried (get broker_attempts chosen) = 0 /\
+  (isolated_in view b = false \/ some_attempt (send_at m) is_open = false ->
+   BrokerAttempts.tried (get broker_attempts chosen) = 0) /\
   (isolated_in view b = false -> isolated_in view chosen = false /\ (0 < count (log (send_at m)) -> works view b -> works view chosen)).
 Proof.
   intros S b Untried. destruct (queue_of slot S) as (q & Q & Owner). destruct Chosen as [[? _]|(_ & _ & All)]; [tauto|].
   specialize (All q Q).
-  cbn in All. rewrite Owner in All. destruct (untried b Untried) as [Tried Excluded]. destruct (All Excluded Tried) as [? Best].
-  split; [assumption|].
-  intros Free. destruct (Best Free) as (? & Works & _). split; [assumption|]. intros Retry. apply Works. cbn in Retry. lia.
+  cbn in All. rewrite Owner in All. destruct (untried b Untried) as [Tried Excluded].
+  split; intros Free; [apply (All (Excluded Free) Tried)|].
+  destruct (All (Excluded (or_introl Free)) Tried) as [_ Best].
+  destruct (Best Free) as (? & Works & _). split; [assumption|]. intros Retry. apply Works. cbn in Retry. lia.
 Qed.
 
 (* The chosen broker and its fault item are as the send needs them. *)
 Lemma choice_meets_post : selection_post m (get items chosen) chosen (BrokerAttempts.tried (get broker_attempts chosen)).
 Proof.
-  split; [apply (has_marks _ _ Ok)|]. split; [apply (sees_marks Sees)|]. split; [|split; [|split; [|split]]].
-  - intros (slot & S & Untried%negb_true_iff)%any_true. now apply (beats slot).
-  - intros Untried New. destruct (of_place (has_turn _ _ Ok) _ (proj1 choice_exists)) as (S & _).
-    apply (proj1 (all_true _ _)) with (2 := S) in New. change (has_tried (send_at m) chosen || is_new (known chosen) = true) in New.
-    rewrite <- (proj1 (sees_marks Sees chosen)), Untried in New. know (broker_of rotation position). unfold is_new in New.
-    destruct (last _); try discriminate. cbn in Last, New. clear - Last New Tried Asked. lia.
-  - intros Untried Fresh. destruct (of_place (has_turn _ _ Ok) _ (proj1 choice_exists)) as (S & _).
-    apply (proj1 (all_true _ _)) with (2 := S) in Fresh.
-    change (has_tried (send_at m) chosen || is_fresh m (known chosen) = true) in Fresh.
-    rewrite <- (proj1 (sees_marks Sees chosen)), Untried in Fresh. know (broker_of rotation position).
-    unfold is_fresh, was_busy_at, never in Fresh. clear - Fresh Tried BusyAt. lia.
-  - intros Untried Store. destruct (of_place (has_turn _ _ Ok) _ (proj1 choice_exists)) as (S & _).
-    assert (has_tried (send_at m) chosen = false) as New by (now rewrite <- (proj1 (sees_marks Sees chosen)), Untried).
-    apply (proj1 (all_true _ _)) with (2 := S) in Store. change (has_tried (send_at m) chosen || has_stored (known chosen) = true) in Store.
-    assert (store_time m (known chosen) <= slowest_other m) as Slowest by exact (none_is_slower m _ S New).
-    know (broker_of rotation position). rewrite New in Store. unfold store_time, has_stored in *. rewrite Silent in Slowest.
-    clear - Store Slowest Last. destruct (last _); cbn in Last; lia.
+  apply slot_meets_post; [apply (of_place (has_turn _ _ Ok) _ (proj1 choice_exists))|..];
+    fold (broker_of rotation position).
+  - intros [(slot & S & Untried%negb_true_iff)%any_true Stays%negb_true_iff]%andb_prop.
+    apply andb_false_iff in Stays as [[Closed|Open]%andb_false_iff|Free%negb_false_iff].
+    + apply (beats slot S Untried). now right.
+    + apply untried, not_true_is_false. intros Tried.
+      destruct Chosen as [[? _]|(_ & [_ Free] & _)]; [tauto|].
+      now rewrite (sees_ends Sees _ Tried Free) in Open.
+    + apply any_true in Free as (s & Slot & [New Free]%negb_true_iff%orb_false_iff).
+      apply (beats s Slot New). left. now rewrite <- (sees_isolated Sees).
   - intros delay (slot & S & Untried & Works & Fast) Retry.
     destruct (working_is_a_baseline slot delay S Works) as (Low & _ & Stored & Expected).
     pose proof about_as_fast_is_below. pose proof (has_items _ _ Ok (broker_in rotation slot)) as (Cost & _). cbn in Cost.
@@ -286,7 +345,8 @@ Lemma cursor_comes_nearer why q :
 Proof.
   intros Q Other Untried Right. destruct (untried _ Untried) as [Tried Excluded].
   destruct Chosen as [[? _]|(_ & _ & All)]; [tauto|].
-  destruct (proj2 (All q Q Excluded Tried) (entitled_is_not_isolated _ _ Right)) as (_ & _ & Nearer & Last).
+  apply entitled_is_not_isolated in Right.
+  destruct (proj2 (All q Q (Excluded (or_introl Right)) Tried) Right) as (_ & _ & Nearer & Last).
   split; [exact (Nearer Other)|exact Last].
 Qed.
 

@@ -14,8 +14,8 @@ Ltac by_induction := apply Histories.is_kept; intros m Kept;
 
 (* The same for a part of `efficiency_properties`. *)
 Ltac by_efficiency := apply Histories.is_kept; intros m Kept;
-  assert (Sends.efficiency_properties m = true) as [[? ?]%andb_prop ?]%andb_prop by apply Kept;
-  assumption.
+  assert (Sends.efficiency_properties m = true) as Parts by apply Kept;
+  repeat (apply andb_prop in Parts as [Parts Last]; try exact Last; clear Last; try exact Parts).
 
 (* Property 1. A first attempt never chooses a broker that the rule counts as isolated.
    A retry does so only if each broker of the list is isolated or already tried. *)
@@ -35,7 +35,8 @@ Proof. by_induction. Qed.
 
 (* Property 4. While a send that names no queue has a route, time, attempts, an untried broker and
    only transient errors, it does not give up. It then chooses only untried brokers, and waits only
-   for a reason that Properties.v lists. *)
+   for a reason that Properties.v lists. As an exception, it may back off and return to a broker
+   while an attempt is open and each untried broker is isolated. *)
 Theorem tries_every_broker : always Properties.tries_every_broker.
 Proof. by_induction. Qed.
 
@@ -58,7 +59,7 @@ Proof. by_induction. Qed.
 
 (* Property 7. At most 1 + retries attempts can store a message, with and without the option
    `retry_until_timeout`. This assumes that an attempt stores nothing if it gets no connection, has
-   no address or no time, or gets the code 2, 14, 215 or 1500. All other attempts count, including
+   no address, or gets the code 2, 14, 215 or 1500. All other attempts count, including
    open ones, those with the code 1, and those with any store status. *)
 Theorem copies_are_bounded : always Properties.copies_are_bounded.
 Proof. exact Copies.limit_is_kept. Qed.
@@ -85,6 +86,10 @@ Proof. by_induction. Qed.
 (* Property 9. If the user names a queue, each attempt goes to this queue. *)
 Theorem named_queue_is_kept : always Properties.named_queue_is_kept.
 Proof. by_induction. Qed.
+
+(* Property 9, ST-24. Such a send starts no attempt, not even a resend, while another is open. *)
+Theorem named_send_never_hedges : always Properties.named_send_never_hedges.
+Proof. by_efficiency. Qed.
 
 (* Property 2. A failed or busy broker gets no first attempt within 500 ms of its latest attempt,
    while another broker may work. *)
