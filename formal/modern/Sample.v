@@ -66,5 +66,6 @@ Proof. unfold is_topic, is_grouped_by_broker. cbn. splits; lia. Qed.
 
 (* Adds a timeout at the time 0 to `Run`, a failing send of the sample. *)
 Ltac times_out Run := apply (fails_again _ _ _ _ _ [] [] (topic 2) 0 0 AttemptOutcome.timed_out 0 true 0) in Run;
+  [|clear..];  (* `easy` would take very long to invert `Run` *)
   [|cbn [app]; unfold update_of; conditions|conditions|conditions|conditions
    |intros i I; cbn in I; each_of_seven i; cbv; auto|easy|easy|reflexivity|easy].

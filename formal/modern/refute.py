@@ -38,7 +38,7 @@ BUGS = [
         "|| !is_reachable(b)",
         "|| is_reachable(b)",
         "same_pick",
-        f"{ONE_ITEM} (array_of 0 [1]) ltac:(easy)",
+        f"{ONE_ITEM} (Build_array _ 2 id) ltac:(easy)",
         "Z.eqb 0",
     ),
     # [FT-7] A fast response ends an isolation, as up to 5.1.3.

@@ -32,7 +32,8 @@ Definition no_attempt := Build_attempt 0 0 0 false false false false 0 false.
 (* An entry in the log of a send. *)
 Inductive entry :=
 | Started (resend : bool) | Ended (what code : Z) | Routed (has_queues : bool)
-| TimerDue (time : Z) | LooksUpUntil (time : Z) | WaitsWithAllTried | Finished.
+| TimerDue (time : Z) | LooksUpUntil (time : Z) | WaitsToReturn (all_tried : bool) (until : Z)
+| Finished.
 
 (* A send. Its log has the newest entry first. Attempts are numbered from 0. *)
 Record send := { request : SendRequest.t; began : Z; attempts : Z -> attempt; log : list entry }.
@@ -400,5 +401,7 @@ Definition observe_action m :=
   else if does m SendActionKind.route_query then
     timer (on_send (append_log (LooksUpUntil due)) (ghost m))
   else if does m SendActionKind.wait then
-    timer (if must_move_on m then ghost m else on_send (append_log WaitsWithAllTried) (ghost m))
+    timer
+      (if must_move_on m then ghost m
+       else on_send (append_log (WaitsToReturn (negb (has_untried_broker m)) due)) (ghost m))
   else ghost m.

@@ -245,22 +245,30 @@ Proof.
   intros [_ Slow]%has_cause. specialize (Slow _ Works). lia.
 Qed.
 
+Notation is_excluded slot :=
+  (BrokerAttempts.excluded (get broker_attempts (broker_in rotation slot)) = true).
+Definition excludes_all_untried := forall slot,
+  is_slot slot -> has_tried (send_at m) (broker_in rotation slot) = false -> is_excluded slot.
+
+(* If each untried broker is excluded, none is prompt, so any of them counts as the best. *)
+Lemma excluded_meets_post slot : excludes_all_untried -> let b := broker_in rotation slot in
+  is_slot slot -> has_tried (send_at m) b = false -> selection_post m (get items b) b 0.
+Proof.
+  intros All b S [Zero _]%untried. rewrite <- Zero. apply (slot_meets_post slot S); [auto|].
+  intros delay (s & Slot & Untried & Works & Fast). specialize (All s Slot Untried).
+  now rewrite (proj2 (untried _ Untried) (or_introl (prompt_is_not_isolated _ _ Works Fast))) in All.
+Qed.
+
 Variables (cursor : Z) (choice : Choice.t).
 Hypothesis Chosen : is_choice view cursor choice.
 Notation position := (Choice.position choice).
 Notation chosen := (broker_of rotation position).
 
-(* If the selection chooses nothing, each untried broker is excluded, and so none is prompt. *)
-Lemma no_choice slot : position = 4294967295 -> is_slot slot -> let b := broker_in rotation slot in
-  BrokerAttempts.excluded (get broker_attempts b) = true /\
-  (has_tried (send_at m) b = false -> selection_post m (get items b) b 0).
+(* The selection chooses nothing only if each broker is excluded. *)
+Lemma no_choice slot : position = 4294967295 -> is_slot slot -> is_excluded slot.
 Proof.
-  intros Nowhere S. cbv zeta. pose proof (sizes (has_turn _ _ Ok)).
-  destruct Chosen as [[_ None]|[? _]]; [|lia].
-  split; [apply not_false_is_true; intros Free; exact (None slot (conj S Free))|].
-  intros [Zero _]%untried. rewrite <- Zero. apply (slot_meets_post slot S); [auto|].
-  intros delay (s & Slot & Untried & Works & Fast). destruct (None s). split; [exact Slot|].
-  apply (untried _ Untried). left. exact (prompt_is_not_isolated _ _ Works Fast).
+  intros Nowhere S. pose proof (sizes (has_turn _ _ Ok)). destruct Chosen as [[_ None]|[? _]]; [|lia].
+  apply not_false_is_true. intros Free. exact (None slot (conj S Free)).
 Qed.
 
 Hypothesis Found : position <> 4294967295.
@@ -284,6 +292,14 @@ Proof.
   split; intros Free; [apply (All (Excluded Free) Tried)|].
   destruct (All (Excluded (or_introl Free)) Tried) as [_ Best].
   destruct (Best Free) as (? & Works & _). split; [assumption|]. intros Retry. apply Works. cbn in Retry. lia.
+Qed.
+
+(* The selection returns to a broker only if each untried one is excluded. *)
+Lemma returns_last : has_tried (send_at m) chosen = true -> excludes_all_untried.
+Proof.
+  intros Tried slot (q & Q & <-)%queue_of [Zero _]%untried. apply not_false_is_true. intros Free.
+  destruct Chosen as [[? _]|(_ & _ & All)]; [tauto|]. destruct (All q Q Free Zero) as [New _].
+  cbn in New. now rewrite <- (proj1 (sees_marks Sees chosen)), New in Tried.
 Qed.
 
 (* The chosen broker and its fault item are as the send needs them. *)

@@ -9,8 +9,7 @@ From Sidestep Require Import Machine Source Producer Properties History.
 From Sidestep Require Rotations Sends Histories Copies WholeSend.
 
 (* Proves a property that the induction of Histories.v covers. *)
-Ltac by_induction := apply Histories.is_kept; intros m Kept;
-  try (apply andb_true_iff; split; apply Kept); apply Kept.
+Ltac by_induction := apply Histories.is_kept; intros m Kept; apply Kept.
 
 (* The same for a part of `efficiency_properties`. *)
 Ltac by_efficiency := apply Histories.is_kept; intros m Kept;
@@ -36,9 +35,12 @@ Proof. by_induction. Qed.
 (* Property 4. While a send that names no queue has a route, time, attempts, an untried broker and
    only transient errors, it does not give up. It then chooses only untried brokers, and waits only
    for a reason that Properties.v lists. As an exception, it may back off and return to a broker
-   while an attempt is open and each untried broker is isolated. *)
+   while an attempt is open and each untried broker is isolated, but not surely worth a hedge. *)
 Theorem tries_every_broker : always Properties.tries_every_broker.
-Proof. by_induction. Qed.
+Proof.
+  apply Histories.is_kept. intros m Kept. do 2 (apply andb_true_iff; split; [|apply Kept]).
+  apply Kept.
+Qed.
 
 (* Property 5. A broker keeps its share while it is about as fast as the fastest, and has no message
    errors. *)

@@ -186,8 +186,9 @@ void Observer::observe_action(const Transition& transition) {
     send.looks_up_until = send.timer_due;
     send.ends_before_route_query = send.ends.size();
   } else if (transition.does<Waiting>()) {
-    send.had_tried_all =
-        send.had_tried_all || !send.has_untried_broker() || transition.may_return();
+    send.had_tried_all = send.had_tried_all || !send.has_untried_broker();
+    if (transition.may_return())
+      send.backs_off_until = std::max(send.backs_off_until, send.timer_due);
   } else if (const auto* end = transition.does<Finished>()) {
     if (end->outcome == SendOutcome::client_error && send.has_open_attempt())
       last_ack_latency_ = std::clamp<Millis>(send.request.timeout, 0, kMaxWait);

@@ -113,7 +113,8 @@ struct SendHistory {
   Millis began = 0;
   Millis timer_due = 0;
   Millis latest_event = 0;
-  Millis looks_up_until = core::kNever;  ///< kNever: no route query is pending
+  Millis looks_up_until = core::kNever;   ///< kNever: no route query is pending
+  Millis backs_off_until = core::kNever;  ///< the end of the waits that began with may_return()
   std::vector<AttemptHistory> attempts{};
   std::vector<AttemptEnd> ends{};           ///< in the order in which they came
   std::size_t ends_before_route_query = 0;  ///< how many of them came before the latest route query
@@ -125,7 +126,7 @@ struct SendHistory {
   bool clock_went_back = false;
   bool had_two_open = false;   ///< two of its attempts were open at the same time
   bool had_queues = false;     ///< at its start, or after a route query
-  bool had_tried_all = false;  ///< it has waited without an untried broker, or with may_return()
+  bool had_tried_all = false;  ///< it has waited when the list had no untried broker
   /// [ST-32] a timer came after a failure, and since the latest attempt started. That attempt may
   /// still have been open: a send also backs off before a hedged request.
   bool may_have_backed_off = false;

@@ -310,21 +310,39 @@ bool waits_behind_backlog(const Transition& m) {
   });
 }
 
+/// How long a send may wait if each untried broker stores; nullopt if one does not.
+std::optional<Millis> wait_limit_given_all(const Transition& m) {
+  Millis slowest = 0;
+  for (const ListedBroker& listed : m.send.topic->brokers) {
+    const BrokerHistory& b = *listed.history;
+    if (m.send.has_tried(b)) continue;
+    if (!b.last.is_confirmation()) return std::nullopt;
+    const Millis penalty = b.last.kind == BrokerResult::not_durable ? 500 : 0;
+    slowest = std::max({slowest, b.last.most + penalty, b.silence(m.now)});
+  }
+  return std::max(3 * effective_timeout(m), 2 * slowest + m.tolerance);
+}
+
+/// The longest of: `wait_limit`, the producer's usual latency, and, if an attempt is behind a
+/// backlog, half of the remaining time.
+Millis longest_wait(const Transition& m, Millis wait_limit) {
+  const Millis backlog_limit = waits_behind_backlog(m) ? m.send.time_left(m.now) / 2 : 0;
+  return std::max({wait_limit, 2 * m.last_ack_latency + m.tolerance, backlog_limit});
+}
+
 /// Whether the send may keep waiting. Past its hedging delay, an open attempt justifies only short
-/// waits, until it has waited for the longest of: `wait_limit`, the producer's usual latency, and,
-/// if it is behind a backlog, half of the remaining time.
+/// waits, until it has waited for longest_wait().
 bool has_reason_to_wait(const Transition& m, Millis wait_limit) {
   const Millis limit = m.limit.value_or(0);
-  const Millis backlog_limit = waits_behind_backlog(m) ? m.send.time_left(m.now) / 2 : 0;
-  const Millis longest =
-      std::max({wait_limit, 2 * m.last_ack_latency + m.tolerance, backlog_limit});
+  const Millis longest = longest_wait(m, wait_limit);
   const bool is_short_step = limit <= std::max<Millis>(10, effective_timeout(m) / 10);
   const auto is_reason = [&](const AttemptHistory& a) {
     const Millis wait = elapsed_since(a.since, m.now);
     return a.is_open &&
            (wait + limit <= hedging_delay_of(m.send, a) || (wait <= longest && is_short_step));
   };
-  return m.send.had_tried_all || m.may_return() || m.now + limit <= m.send.looks_up_until ||
+  return m.send.had_tried_all || m.may_return() ||
+         m.now + limit <= std::max(m.send.looks_up_until, m.send.backs_off_until) ||
          std::ranges::any_of(m.send.attempts, is_reason);
 }
 
@@ -335,6 +353,13 @@ Millis shortest_wait(const Transition& m) {
     if (a.is_open) shortest = std::min(shortest, elapsed_since(a.since, m.now));
   }
   return shortest;
+}
+
+/// Each untried broker stores so much sooner that it is surely worth a hedged request. An attempt
+/// must be open.
+bool hedge_is_overdue(const Transition& m) {
+  const std::optional<Millis> wait_limit = wait_limit_given_all(m);
+  return wait_limit && shortest_wait(m) > longest_wait(m, *wait_limit);
 }
 
 /// The open attempt with the shortest wait has waited for its hedging delay.
@@ -529,7 +554,7 @@ Finding tries_every_broker(const Transition& m) {
   if (fails(m))
     return broken_by(
         "the send fails, although it has attempts and time left for an untried broker");
-  if (m.chooses() && s.has_tried(*m.chosen) && !m.may_return())
+  if (m.chooses() && s.has_tried(*m.chosen) && (!m.may_return() || hedge_is_overdue(m)))
     return broken_by("the retry goes back to broker " + m.chosen->name + " before all are tried");
   if (m.chooses() && !m.is_first() && m.chosen->last.kind != BrokerResult::stored) {
     if (const BrokerHistory* const better = prompt_broker(m, [](Millis) { return true; }))
@@ -676,16 +701,9 @@ Finding failed_broker_is_skipped(const Transition& m) {
 // [ST-23]
 Finding any_stored_message_counts(const Transition& m) {
   if (!m.fits || !m.does<Waiting>() || !can_try_another_broker(m)) return {};
-  Millis slowest = 0;
-  for (const ListedBroker& listed : m.send.topic->brokers) {
-    const BrokerHistory& b = *listed.history;
-    if (m.send.has_tried(b)) continue;
-    if (!b.last.is_confirmation()) return {};
-    const Millis penalty = b.last.kind == BrokerResult::not_durable ? 500 : 0;
-    slowest = std::max({slowest, b.last.most + penalty, b.silence(m.now)});
-  }
-  if (has_reason_to_wait(m, std::max(3 * effective_timeout(m), 2 * slowest + m.tolerance)))
-    return {Finding::holds};
+  const std::optional<Millis> wait_limit = wait_limit_given_all(m);
+  if (!wait_limit) return {};
+  if (has_reason_to_wait(m, *wait_limit)) return {Finding::holds};
   return broken_by("the send goes on waiting, although each untried broker stores much sooner");
 }
 
@@ -738,7 +756,8 @@ Finding request_rate_is_bounded(const Transition& m) {
 Finding retry_pauses(const Transition& m) {
   const SendHistory& s = m.send;
   // A timer may come early, and the send then waits for the rest of a back-off that began before.
-  const bool was_waiting = m.is_timer || s.had_tried_all || s.looks_up_until != core::kNever;
+  const bool was_waiting = m.is_timer || s.had_tried_all || m.now < s.backs_off_until ||
+                           s.looks_up_until != core::kNever;
   const bool backs_off = m.does<Waiting>() && !m.is_first() && !s.has_open_attempt();
   if (backs_off && !was_waiting && 2 * m.limit.value_or(0) > s.time_left(m.now))
     return broken_by("the send backs off for more than half of its time");
