@@ -260,9 +260,13 @@ def bad_losses(sidestep, folder):
         path = os.path.join(folder, f"load-{TAIL_SEED}-{first}.csv")
         numbers = range(first, first + PIECE)
         names = [f"random-{number}" for number in numbers]
-        results = cached(path, sidestep, *names, "--seed", TAIL_SEED, *named("strict", JAVA))
+        results = cached(path, sidestep, *names, "--seed", TAIL_SEED, *named("strict"))
         for number, name in zip(numbers, names):
-            ours, java = results[name, "strict"], results[name, JAVA]
+            ours = results[name, "strict"]
+            if ours.failed <= BAD_LOSS:  # no bad loss, whatever Java does
+                continue
+            java_path = os.path.join(folder, f"load-{TAIL_SEED}-{number}-java.csv")
+            java = cached(java_path, sidestep, name, "--seed", TAIL_SEED, *named(JAVA))[name, JAVA]
             if ours.failed - java.failed > BAD_LOSS:
                 tuned = simulate(
                     sidestep, name, "--seed", TAIL_SEED, *named(*JAVA_CLIENTS), "--clients", TUNED
