@@ -40,7 +40,7 @@ Definition ends_with outcome :=
 (* The last transition of the history would break the property with this other action, if each queue
    had been passed over once before. *)
 Definition forbids property (other : SendAction.t * Queue.t) inputs :=
-  match rev (value (run (Build_history 2 25 (Route 0 two_brokers 0 :: inputs)))) with
+  match rev (value (run (Build_history 3 25 (Route 0 two_brokers 0 :: inputs)))) with
   | m :: _ =>
     negb
       (property
@@ -183,6 +183,14 @@ Example two_of_three_are_dead :
     [sees 4 16 AttemptOutcome.connect_refused 0;
      sees 4 17 AttemptOutcome.connect_refused 0;
      sees 4 22 AttemptOutcome.response 0].
+Proof. now vm_compute. Qed.
+
+(* Broker a hangs, and the hedged request to b fails. Broker c needs 400 ms and is isolated, but is
+   worth a hedge by now. So `may_return` holds, and the send still must not return to b. *)
+Example isolated_broker_may_be_worth_a_hedge :
+  forbids (fun m => may_return m ==> returns_for_a_reason m) (attempt_at b)
+    (Route 0 three_brokers 2 :: stored 1 0 400 ++ stored 2 400 5 ++ stored 3 405 5 ++
+     stored 5 410 400 ++ [begins 4 810; timer 1810; sees 4 3200 AttemptOutcome.closed_reused 0]).
 Proof. now vm_compute. Qed.
 
 (* `safe` can be false: this call overflows. *)
