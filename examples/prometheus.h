@@ -41,6 +41,13 @@ inline std::string prometheus(const sidestep::producer::Counters& counters) {
            counters.failed.contains(kind) ? counters.failed.at(kind) : 0);
   }
 
+  declare("topic_failed_sends_total", "counter", "The same for each topic with recent failures.");
+  for (const auto& [key, count] : counters.failed_by_topic)
+    sample(label("topic", key.first) + ',' + label("kind", name_of(key.second)), count);
+
+  declare("name_servers_unreachable", "gauge", "Whether the latest route query got no response.");
+  sample("", counters.name_servers_unreachable);
+
   declare("send_duration_seconds", "histogram", "Duration of the successful sends.");
   for (std::size_t i = 0; i < counters.latency_buckets.size(); ++i)
     out << metric << "_bucket{le=\"" << static_cast<double>(counters.kBounds[i]) / 1000 << "\"} "

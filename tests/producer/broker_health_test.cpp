@@ -72,15 +72,56 @@ TEST(BrokerHealth, TheLogAndTheMetricsShowEachOutageWithinThreeSeconds) {
   }
 }
 
-TEST(BrokerHealth, HealthyBrokersAndIllegalMessagesLogNothing) {
+// [PR-131]
+TEST(FailedSends, ARejectionIsTheProblemOfItsTopic) {
+  for (const std::int32_t code : {kMessageIllegal, kNoPermission}) {
+    Observed run;
+    run.traffic(31000);
+    for (const auto& broker : run.sim.brokers)
+      broker->react(
+          [code](auto&) { return Reaction{.kind = Reaction::Kind::refuse, .code = code}; });
+    const char name = run.sim.send().attempts.at(0).queue.broker_name.at(0);
+    run.sim.environment.run_for(2000);
+    ASSERT_EQ(run.log.size(), 1U);
+    EXPECT_EQ(run.log[0].text, "1 send to topic T failed with broker_error: response code " +
+                                   std::to_string(code) + ": refused on purpose");
+    EXPECT_EQ(run.metrics(name).attempts.at(AttemptStatus::rejected), 1U);
+    EXPECT_EQ(run.metrics(name).health, BrokerHealth::healthy);
+  }
+}
+
+TEST(FailedSends, AreSummarizedUpToTheShutdown) {
   Observed run;
-  run.traffic(31000);
-  for (const auto& broker : run.sim.brokers)
-    broker->react(
-        [](auto&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kMessageIllegal}; });
-  EXPECT_FALSE(run.sim.send().ok());
-  run.sim.environment.run_for(5000);
-  EXPECT_EQ(run.log.size(), 0U);
+  run.sim.stream(400, 100, {.topic = "Typo", .body = "x"});
+  EXPECT_EQ(
+      run.sim.producer->counters().failed_by_topic.at({"Typo", producer::SendErrorKind::no_route}),
+      400U);
+  run.sim.producer.reset();
+  run.sim.environment.run_for(1000);
+  ASSERT_EQ(run.log.size(), 3U);
+  EXPECT_TRUE(run.log[1].text.starts_with("300 sends to topic Typo failed with no_route"));
+  EXPECT_EQ(std::stoi(run.log[0].text) + std::stoi(run.log[2].text), 100);
+}
+
+TEST(FailedSends, ManyTopicsTakeBoundedLinesAndMemory) {
+  Observed run;
+  for (int i = 0; i < 1000; ++i) run.sim.send({.topic = std::to_string(i), .body = ""});
+  EXPECT_EQ(run.sim.producer->counters().failed_by_topic.size(), 257U);
+  run.sim.environment.run_for(602000);
+  EXPECT_EQ(run.log.size(), 11U);
+  int logged = 0;
+  for (const LogRecord& record : run.log) logged += std::stoi(record.text);
+  EXPECT_EQ(logged, 1000);
+  EXPECT_TRUE(run.sim.producer->counters().failed_by_topic.empty());
+}
+
+TEST(FailedSends, AFullWindowIsNamedAsTheCause) {
+  Observed run;
+  for (const auto& broker : run.sim.brokers) broker->freeze(true);
+  const auto results = run.sim.stream(1025, 0);
+  run.sim.environment.run_for(22000);
+  EXPECT_EQ(results->at(0).error.value().part, "window");
+  EXPECT_NE(run.log.back().text.find("window of 1024 sends in flight was full"), std::string::npos);
 }
 
 TEST(BrokerHealth, ABrokerThatEndsAUsedConnectionStaysHealthy) {
@@ -148,14 +189,25 @@ TEST(BrokerHealth, CountsHedgesAndRequestsInFlight) {
   EXPECT_EQ(run.metrics('b').hedges + run.metrics('c').hedges, 2U);
 }
 
-TEST(BrokerHealth, ABrokerThatLeavesTheRouteIsLoggedAndForgotten) {
+TEST(BrokerHealth, ACrashedBrokerIsAbsentForTenMinutes) {
   Observed run;
+  run.sim.broker(1).stop();
   run.sim.name_server.set_route("T", run.sim.route_on({0}));
-  run.sim.environment.run_for(62000);
-  ASSERT_EQ(run.log.size(), 1U);
-  EXPECT_EQ(run.log[0].text,
+  run.traffic(1000);
+  EXPECT_EQ(run.log.at(0).text,
             "the route of topic T has changed: 1 queue on broker a at host-a:10911");
-  EXPECT_EQ(run.sim.producer->counters().brokers.size(), 1U);
+  EXPECT_EQ(run.last_line('b'),
+            "broker b at host-b:10911 is absent: no route has an address for the master");
+  EXPECT_EQ(run.log.back().level, LogLevel::warning);
+  run.sim.name_server.set_route("T", run.sim.route_on({0, 2}));
+  for (int second = 0; second < 595; ++second) {
+    ASSERT_EQ(run.metrics('b').health, BrokerHealth::absent);
+    run.sim.stream(1, 1000);
+  }
+  EXPECT_EQ(run.last_line('c'), "broker c at host-c:10911 has recovered");
+  run.sim.environment.run_for(10000);
+  EXPECT_FALSE(run.sim.producer->counters().brokers.contains("b"));
+  EXPECT_EQ(run.log.size(), 5U);
 }
 
 TEST(BrokerHealth, RouteChangesOfManyTopicsAreSummarized) {
@@ -177,9 +229,11 @@ TEST(BrokerHealth, FailedRouteQueriesAreSummarized) {
   run.sim.stream(100, 100, {.topic = "U", .body = "x"});
   ASSERT_EQ(run.log.size(), 1U);
   EXPECT_NE(run.log[0].text.find("names:9876: connection refused"), std::string::npos);
+  EXPECT_TRUE(run.sim.producer->counters().name_servers_unreachable);
   run.sim.name_server.start();
   run.sim.publish("U", 1);
-  run.sim.stream(2, 200, {.topic = "U", .body = "x"});
+  run.sim.environment.run_for(2000);
+  EXPECT_FALSE(run.sim.producer->counters().name_servers_unreachable);
   EXPECT_EQ(run.log.back().text, "the route query for topic U succeeds again");
 }
 

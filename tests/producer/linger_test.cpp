@@ -381,14 +381,14 @@ TEST(Linger, ACancelledMessageLeavesTheOthersAlone) {
     EXPECT_EQ(fixture.results.at(body).error.value().kind, SendErrorKind::cancelled) << body;
 }
 
-TEST(Linger, AnInvalidMessageFreesItsPlaceInTheWindow) {
+TEST(Linger, AnInvalidMessageDoesNotLinger) {
   Lingering fixture({.window = 1, .linger = 20ms});
   fixture.send({.topic = "a b", .body = "1"});
   fixture.send({.topic = "a b", .body = "2", .wait_stored = false});  // so it needs its own request
   fixture.sim.environment.run_for(100);
   for (const char* body : {"1", "2"}) {
     EXPECT_EQ(fixture.results.at(body).error.value().part, "topic");
-    EXPECT_EQ(fixture.results.at(body).time.total, 20ms);
+    EXPECT_EQ(fixture.results.at(body).time.total, 0ms);
   }
 }
 

@@ -168,7 +168,7 @@ TEST(ReportedCases, TheQueryForTheTemplateTopicNeedsNoTurn) {
 TEST(ReportedCases, TheTimeoutsOfQueuedRouteQueriesDoNotAddUp) {
   SimCluster sim;
   sim.name_server.freeze(true);
-  sim.start();
+  sim.start({.async_retries = 0});  // otherwise the sends would wait for the name server [PR-72]
   EXPECT_LE(time_for_500_topics(sim), 6000);
 }
 

@@ -84,8 +84,8 @@ TEST(RouteUpdates, AnUnresponsiveConnectCausesAnEarlyRouteQuery) {
   sim.start({.async_timeout = 3s});
   const SendResult result = sim.send();
   ASSERT_EQ(brokers_tried(result), "a b");
-  sim.environment.run_for(1500);
-  EXPECT_EQ(sim.name_server.requests(), 2U);
+  sim.environment.run_for(10000);
+  EXPECT_EQ(sim.name_server.requests(), 4U) << "once a second until the hedge succeeds [PR-130]";
 }
 
 TEST(RouteUpdates, Report_286_UsesANewBrokerOnceTheRouteNamesIt) {

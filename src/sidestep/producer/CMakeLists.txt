@@ -13,6 +13,7 @@ sidestep_library(producer
   io/request.cpp
   message.cpp
   monitor/broker_monitor.cpp
+  monitor/failure_tracker.cpp
   monitor/health_tracker.cpp
   producer.cpp
   result.cpp
@@ -27,7 +28,6 @@ sidestep_library(producer
   sends/batch.cpp
   sends/deadline_queue.cpp
   sends/dispatcher.cpp
-  sends/outages.cpp
   sends/outcome.cpp
   sends/pending_send.cpp
   sends/prepare.cpp

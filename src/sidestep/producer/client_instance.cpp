@@ -55,6 +55,7 @@ ClientInstance::ClientInstance(Environment& environment, SendQueue& queue, Broke
                                Settings settings, protocol::ClientOrigin origin)
     : environment_(environment),
       settings_(normalized(std::move(settings), environment)),
+      queue_(queue),
       monitor_(monitor),
       client_id_(client_id(settings_, origin)),
       rule_(make_rule(settings_.rule, environment)),
@@ -78,6 +79,7 @@ void ClientInstance::start(std::vector<Address> name_servers,
   connections_.set_log(settings_.log);
   routes_.set_log(settings_.log);
   routes_.on_move([this] { dispatcher_.on_broker_moved(); });
+  routes_.on_new_queues([this](const std::string& topic) { dispatcher_.on_new_queues(topic); });
   monitor_timer_ = environment_.after(kMonitorInterval, [this] { update_monitor(); });
   periodic_timer_ = environment_.after(kFirstHeartbeatDelay, [this] { run_periodic_tasks(); });
 }
@@ -97,6 +99,7 @@ void ClientInstance::shut_down(std::function<void()> done) {
   name_servers_.stop();
   dispatcher_.cancel_all();
   if (!was_running) return done();
+  log_failed_sends();
   unregister(std::move(done));
 }
 
@@ -104,6 +107,14 @@ void ClientInstance::update_monitor() {
   monitor_timer_ = environment_.after(kMonitorInterval, [this] { update_monitor(); });
   const Millis now = environment_.now();
   monitor_.update(brokers_, rule_->isolated(brokers_, detail::time_of(now)), settings_.log, now);
+  monitor_.set_name_servers_unreachable(name_servers_.are_unreachable());
+  log_failed_sends();
+}
+
+void ClientInstance::log_failed_sends() {
+  for (const LogRecord& record : queue_.summarize_failures(environment_.now(), was_shut_down_)) {
+    if (settings_.log) settings_.log(record);
+  }
 }
 
 void ClientInstance::run_periodic_tasks() {

@@ -30,6 +30,7 @@ class ClientInstance {
 
  private:
   void update_monitor();
+  void log_failed_sends();
   void run_periodic_tasks();
   /// [PR-52] Closes the connections to servers that neither a route nor the list of name servers
   /// names any more.
@@ -41,6 +42,7 @@ class ClientInstance {
 
   Environment& environment_;
   Settings settings_;
+  SendQueue& queue_;
   BrokerMonitor& monitor_;
   bool is_started_ = false, was_shut_down_ = false;
   std::string client_id_;

@@ -12,9 +12,11 @@ namespace sidestep::producer {
 
 /// [PR-111] The outcome of an attempt, as the metrics group it.
 enum class AttemptStatus : std::uint8_t {
-  stored,           ///< with any store status
+  stored,           ///< with the store status OK
+  not_durable,      ///< stored, but not flushed or replicated in time
   written,          ///< a oneway request was handed to the socket
   busy,             ///< code 2 (system busy) or 215 (flow control)
+  rejected,         ///< the broker does not take this message or topic, as with code 13, 16 or 17
   broker_error,     ///< any other error code
   connect_failed,   ///< also if the broker has no address
   connection_lost,  ///< also if the response was invalid
@@ -33,6 +35,7 @@ enum class BrokerHealth : std::uint8_t {
   failing,       ///< it responds with errors or a store status other than OK, or drops connections
   unresponsive,  ///< requests get no response
   unreachable,   ///< connects fail
+  absent,        ///< no route has its master any more, as after a crash
 };
 
 /// The name of the enumerator.
@@ -62,6 +65,15 @@ struct BrokerCounters {
   bool isolated = false;
 };
 
+/// [PR-111] [PR-131] How long the metrics keep a broker that has left all routes, and a topic whose
+/// sends no longer fail.
+inline constexpr milliseconds kMetricsRetention = std::chrono::minutes(10);
+
+/// A topic without its namespace, and a kind of error.
+using TopicAndKind = std::pair<std::string, SendErrorKind>;
+/// Stands for the further topics once Counters::failed_by_topic has 256 entries.
+inline constexpr const char* kOtherTopics = "(other)";
+
 /// What a producer has done since it was created.
 struct Counters {
   /// The upper bounds of the latency histogram, in ms.
@@ -78,9 +90,14 @@ struct Counters {
   std::array<std::uint64_t, kBounds.size()> latency_buckets{};
   /// The total duration of all successful sends.
   milliseconds total_time{};
-  /// By name, each broker that has had an attempt, until it leaves all routes. With `linger`, sends
-  /// share attempts.
+  /// By name, each broker that has had an attempt, until kMetricsRetention after it has left all
+  /// routes. With `linger`, sends share attempts.
   std::map<std::string, BrokerCounters> brokers{};
+  /// [PR-131] Failed sends, except those that their caller cancelled. An entry is dropped
+  /// kMetricsRetention after its last increase.
+  std::map<TopicAndKind, std::uint64_t> failed_by_topic{};
+  /// [PR-111] Whether no name server responded to the latest route query; updated once a second.
+  bool name_servers_unreachable = false;
 };
 
 }  // namespace sidestep::producer

@@ -204,11 +204,11 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     return !is_in_child() && environment_.running_in_this_thread();
   }
   /// In a child process, another thread may have held the queue's mutex during the fork.
-  std::size_t pending() const { return is_in_child() ? 0 : queue_->counters().pending; }
+  std::size_t pending() const { return is_in_child() ? 0 : queue_->pending(); }
   Counters counters() const {
     if (is_in_child()) return {};
     Counters all = queue_->counters();
-    all.brokers = monitor_.counters();
+    monitor_.add_to(all);
     return all;
   }
   executor_type get_executor() const {

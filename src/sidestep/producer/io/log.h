@@ -41,5 +41,7 @@ using Log = std::function<void(const LogRecord&)>;
 
 /// [PR-110] A problem that persists is logged again after so many ms.
 inline constexpr std::int64_t kLogSummaryInterval = 30000;
+/// In such an interval, route changes and failed sends each get at most so many records.
+inline constexpr std::uint64_t kMaxRecordsPerInterval = 10;
 
 }  // namespace sidestep::producer

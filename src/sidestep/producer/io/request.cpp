@@ -36,10 +36,14 @@ void Request::send(Connections& connections, const Address& to, protocol::Comman
 }
 
 void Request::on_reply(ResponseOrError&& reply, bool is_fresh) {
-  if (const auto* error = std::get_if<RequestError>(&reply))
-    return finish(Failure{.kind = RouteQueryFailure::bad_response,
-                          .text = describe(*error, *connection_),
-                          .was_reused = !is_fresh && *error != RequestError::undecodable});
+  if (const auto* error = std::get_if<RequestError>(&reply)) {
+    // A port forwarder accepts connections while its server is down, and closes them.
+    const bool is_closed = *error != RequestError::undecodable;
+    return finish(Failure{
+        .kind = is_closed ? RouteQueryFailure::connect_failed : RouteQueryFailure::bad_response,
+        .text = describe(*error, *connection_),
+        .was_reused = !is_fresh && is_closed});
+  }
   finish(std::get<protocol::Command>(std::move(reply)));
 }
 

@@ -3,14 +3,16 @@
 namespace sidestep::producer {
 
 const char* name_of(AttemptStatus status) {
-  constexpr std::array kNames{"stored",         "written",         "busy",      "broker_error",
-                              "connect_failed", "connection_lost", "timed_out", "cancelled"};
+  constexpr std::array kNames{"stored",    "not_durable",  "written",        "busy",
+                              "rejected",  "broker_error", "connect_failed", "connection_lost",
+                              "timed_out", "cancelled"};
   static_assert(kNames.size() == kAttemptStatuses);
   return kNames.at(static_cast<std::size_t>(status));
 }
 
 const char* name_of(BrokerHealth health) {
-  constexpr std::array kNames{"healthy", "slow", "busy", "failing", "unresponsive", "unreachable"};
+  constexpr std::array kNames{"healthy",      "slow",        "busy",  "failing",
+                              "unresponsive", "unreachable", "absent"};
   return kNames.at(static_cast<std::size_t>(health));
 }
 
@@ -23,6 +25,7 @@ BrokerMonitor::Entry& BrokerMonitor::entry_of(const std::string& broker) {
 BrokerMonitor::Entry& BrokerMonitor::on_attempt_start(const std::string& broker, bool is_hedge,
                                                       Millis now) {
   Entry& entry = entry_of(broker);
+  entry.used_at_ = now;
   entry.tracker_.on_attempt_start(now);
   entry.in_flight_.store(entry.tracker_.in_flight(), std::memory_order_relaxed);
   if (is_hedge) ++entry.hedges_;
@@ -43,31 +46,38 @@ void BrokerMonitor::update(const Brokers& brokers, const std::set<std::string>& 
   // The user's log may call counters(), so it runs without the lock.
   for (auto& [name, entry] : entries_) {
     entry.isolated_ = isolated.contains(name);
-    const std::optional<LogRecord> change = entry.tracker_.update(entry.isolated_, now);
-    entry.health_ = entry.tracker_.health();
-    if (!change || !log || !brokers.has(name)) continue;
     const std::optional<Address> master = brokers.master(name);
-    log({change->level, describe_broker(name, master) + " " + change->text, name,
-         master ? text(*master) : ""});
+    if (master) entry.master_ = master;
+    if (brokers.has(name) || entry.tracker_.in_flight() > 0) entry.used_at_ = now;
+    const std::optional<LogRecord> change =
+        entry.tracker_.update(entry.isolated_, master ? "" : brokers.address_error(name), now);
+    entry.health_ = entry.tracker_.health();
+    if (!change || !log) continue;
+    log({change->level, describe_broker(name, entry.master_) + " " + change->text, name,
+         entry.master_ ? text(*entry.master_) : ""});
   }
+  // [PR-52] Routes whose brokers keep changing their names must not fill the memory.
+  constexpr std::size_t kMaxAbsentBrokers = 256;
+  std::size_t absent = 0;
   const std::lock_guard lock(mutex_);
-  std::erase_if(entries_, [&brokers](const auto& entry) {
-    return !brokers.has(entry.first) && entry.second.tracker_.in_flight() == 0;
+  std::erase_if(entries_, [&](const auto& entry) {
+    const Millis unused_for = now - entry.second.used_at_;
+    return unused_for > 0 &&
+           (unused_for >= kMetricsRetention.count() || ++absent > kMaxAbsentBrokers);
   });
 }
 
-std::map<std::string, BrokerCounters> BrokerMonitor::counters() const {
+void BrokerMonitor::add_to(Counters& counters) const {
+  counters.name_servers_unreachable = name_servers_unreachable_;
   const std::lock_guard lock(mutex_);
-  std::map<std::string, BrokerCounters> all;
   for (const auto& [name, entry] : entries_) {
-    BrokerCounters& broker = all[name] = {.hedges = entry.hedges_,
-                                          .in_flight = entry.in_flight_,
-                                          .health = entry.health_,
-                                          .isolated = entry.isolated_};
+    BrokerCounters& broker = counters.brokers[name] = {.hedges = entry.hedges_,
+                                                       .in_flight = entry.in_flight_,
+                                                       .health = entry.health_,
+                                                       .isolated = entry.isolated_};
     for (std::size_t status = 0; status < kAttemptStatuses; ++status)
       broker.attempts[static_cast<AttemptStatus>(status)] = entry.attempts_[status];
   }
-  return all;
 }
 
 }  // namespace sidestep::producer

@@ -1,4 +1,4 @@
-// The metrics and the log records of all brokers [PR-111]. Any thread may call counters(); all
+// The metrics and the log records of the servers [PR-111]. Any thread may call add_to(); all
 // other calls belong to the producer's thread.
 #pragma once
 
@@ -20,6 +20,8 @@ class BrokerMonitor {
    private:
     friend class BrokerMonitor;
     HealthTracker tracker_;
+    std::optional<Address> master_;  ///< its latest known address
+    Millis used_at_ = 0;             ///< when it was last in a route, or had an attempt
     // Other threads read the rest.
     std::array<std::atomic<std::uint64_t>, kAttemptStatuses> attempts_{};
     std::atomic<std::uint64_t> hedges_ = 0, in_flight_ = 0;
@@ -29,10 +31,11 @@ class BrokerMonitor {
 
   /// Returns the broker's entry, which exists at least until the attempt ends.
   Entry& on_attempt_start(const std::string& broker, bool is_hedge, Millis now);
-  /// Call it once a second. Logs changes of state, and forgets brokers that have left all routes.
+  /// Call it once a second. Logs changes of state, and forgets brokers that are long gone.
   void update(const Brokers& brokers, const std::set<std::string>& isolated, const Log& log,
               Millis now);
-  std::map<std::string, BrokerCounters> counters() const;
+  void set_name_servers_unreachable(bool unreachable) { name_servers_unreachable_ = unreachable; }
+  void add_to(Counters& counters) const;
 
  private:
   Entry& entry_of(const std::string& broker);
@@ -40,6 +43,7 @@ class BrokerMonitor {
   /// Guards the structure of the map. Its only writer, the producer's thread, reads it unlocked.
   mutable std::mutex mutex_;
   std::map<std::string, Entry> entries_;
+  std::atomic<bool> name_servers_unreachable_ = false;
 };
 
 }  // namespace sidestep::producer

@@ -1,6 +1,6 @@
 #include "producer/monitor/health_tracker.h"
 
-#include "core/common/codes.h"
+#include "core/strict/retry.h"
 
 namespace sidestep::producer {
 
@@ -11,13 +11,13 @@ constexpr Millis kUnresponsiveAfter = 1500;
 /// A broker that fails now and then must not alternate between two states.
 constexpr Millis kRecoveryTime = 5000;
 
-/// The problem that an attempt shows, if any. Healthy brokers also refuse illegal messages, ask
-/// for a new connection, and close idle ones.
+/// The problem that an attempt shows, if any. Healthy brokers also reject a message or a topic,
+/// ask for a new connection, and close idle ones.
 std::optional<BrokerHealth> problem_of(const AttemptRecord& attempt) {
-  if (attempt.code == core::kMessageIllegal || attempt.code == core::kGoAway ||
-      attempt.outcome == AttemptOutcome::closed_reused)
+  if (attempt.code == core::kGoAway || attempt.outcome == AttemptOutcome::closed_reused)
     return std::nullopt;
   switch (status_of(attempt)) {
+    case AttemptStatus::rejected:
     case AttemptStatus::cancelled: return std::nullopt;
     case AttemptStatus::busy: return BrokerHealth::busy;
     case AttemptStatus::connect_failed: return BrokerHealth::unreachable;
@@ -40,9 +40,12 @@ std::string reason_of(const AttemptRecord& attempt, std::string_view remark) {
 AttemptStatus status_of(const AttemptRecord& attempt) {
   switch (attempt.outcome) {
     using enum core::AttemptOutcome;
-    case response: return AttemptStatus::stored;
+    case response:
+      return attempt.code == core::kSuccess ? AttemptStatus::stored : AttemptStatus::not_durable;
     case written: return AttemptStatus::written;
     case broker_error:
+      if (attempt.code == core::kMessageIllegal || core::refuses_message(attempt.code))
+        return AttemptStatus::rejected;
       return attempt.code == core::kSystemBusy || attempt.code == core::kFlowControl
                  ? AttemptStatus::busy
                  : AttemptStatus::broker_error;
@@ -78,8 +81,12 @@ void HealthTracker::on_attempt_end(const AttemptRecord& attempt, std::string_vie
     reason_ = reason_of(attempt, remark);  // Java's rules isolate a broker even for these
 }
 
-std::optional<LogRecord> HealthTracker::update(bool isolated, Millis now) {
-  update_health(isolated, now);
+std::optional<LogRecord> HealthTracker::update(bool isolated, const std::string& absence,
+                                               Millis now) {
+  if (absence.empty())
+    update_health(isolated, now);
+  else
+    set_problem(BrokerHealth::absent, absence, now);
   return report(isolated, now);
 }
 
@@ -92,7 +99,8 @@ void HealthTracker::set_problem(BrokerHealth health, std::string reason, Millis 
 
 void HealthTracker::update_health(bool isolated, Millis now) {
   using enum BrokerHealth;
-  if (has_succeeded_ && now - problem_at_ >= kRecoveryTime) health_ = healthy;
+  if (health_ == absent || (has_succeeded_ && now - problem_at_ >= kRecoveryTime))
+    health_ = healthy;
   const Millis wait = in_flight_ > 0 ? now - waiting_since_ : 0;
   const Millis latency = std::max(latency_, wait);
   // The attempts at an unreachable broker wait for a connection, not for a response.

@@ -19,7 +19,8 @@ class HealthTracker {
   /// `remark`: the broker's or the transport's explanation of a failure; may be empty.
   void on_attempt_end(const AttemptRecord& attempt, std::string_view remark, Millis now);
   /// [PR-112] Call it once a second. Returns what to log, with a text such as "is busy: …".
-  std::optional<LogRecord> update(bool isolated, Millis now);
+  /// `absence`: why no route has the address of its master; empty if one has.
+  std::optional<LogRecord> update(bool isolated, const std::string& absence, Millis now);
 
   BrokerHealth health() const { return health_; }
   std::uint64_t in_flight() const { return in_flight_; }

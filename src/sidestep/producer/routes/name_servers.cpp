@@ -256,6 +256,9 @@ void NameServers::finish_try(Query& query, NameServerResult response) {
     set_current(query.server, 1);
     if (query.invalid_response) response = std::move(*query.invalid_response);
   }
+  const auto* failure = std::get_if<RouteQueryFailure>(&response);
+  are_unreachable_ = failure && is_unreachable(*failure);
+  if (are_unreachable_) last_unreachable_at_ = environment_.now();
   const auto done = std::move(query.done);
   std::erase_if(queries_, [&](const Query& other) { return &other == &query; });
   done(std::move(response));

@@ -15,6 +15,11 @@ struct NameServerStatus {
 
 using NameServerResult = std::variant<protocol::Command, RouteQueryFailure>;
 
+/// Whether the query failed because no name server responded.
+inline bool is_unreachable(RouteQueryFailure failure) {
+  return failure == RouteQueryFailure::connect_failed || failure == RouteQueryFailure::timed_out;
+}
+
 /// What a name server's response says about a topic. Unless the response is good, another server
 /// may know more.
 enum class RouteResponse : std::uint8_t {
@@ -62,6 +67,10 @@ class NameServers {
   /// What was wrong with each server during the last query, if no server gave a good response.
   /// Empty if all servers responded, but do not know the topic.
   const std::string& errors() const { return errors_; }
+  /// Whether no server responded to the latest query.
+  bool are_unreachable() const { return are_unreachable_; }
+  /// When the latest query ended to which no server responded.
+  std::optional<Millis> last_unreachable_at() const { return last_unreachable_at_; }
 
  private:
   struct Query;
@@ -92,6 +101,8 @@ class NameServers {
   Millis short_timeout_until_ = 0;  ///< … until this time
   std::list<Query> queries_;
   std::string errors_;
+  bool are_unreachable_ = false;
+  std::optional<Millis> last_unreachable_at_;
   bool stopped_ = false;
 };
 

@@ -6,8 +6,6 @@ namespace sidestep::producer {
 
 namespace {
 
-constexpr std::uint64_t kMaxLoggedChanges = 10;  ///< per summary interval
-
 /// "4 queues on broker a at 10.0.0.1:10911, …". The route must be valid.
 std::string describe_route(const RouteData& route, const Brokers& brokers) {
   const QueueList list = std::get<PublishInfo>(to_publish_info(route)).list;
@@ -24,23 +22,29 @@ std::string describe_route(const RouteData& route, const Brokers& brokers) {
 
 }  // namespace
 
-void RouteLog::on_query(const std::string& topic, const std::string& result, bool has_failed,
-                        core::Millis now) {
+void RouteLog::on_found(const std::string& topic, core::Millis now) {
   if (!log_) return;
   summarize_changes(now);
-  log_({LogLevel::debug, "looked up topic " + topic + ": " + result});
-  if (!has_failed) {
-    if (warned_topic_ != topic) return;
-    warned_topic_.reset();
-    log_({LogLevel::info, "the route query for topic " + topic + " succeeds again"});
-  } else if (warned_at_ && now - *warned_at_ < kLogSummaryInterval) {
+  log_({LogLevel::debug, "looked up topic " + topic + ": found"});
+  if (warned_topic_ != topic) return;
+  warned_topic_.reset();
+  log_({LogLevel::info, "the route query for topic " + topic + " succeeds again"});
+}
+
+void RouteLog::on_not_found(const std::string& topic, const std::string& error, bool has_failed,
+                            core::Millis now) {
+  if (!log_) return;
+  summarize_changes(now);
+  log_({LogLevel::debug, "looked up topic " + topic + ": " + error});
+  if (!has_failed) return;
+  if (warned_at_ && now - *warned_at_ < kLogSummaryInterval) {
     ++suppressed_;
   } else {
     const std::string summary =
         suppressed_ == 0 ? ""
                          : " (and " + std::to_string(suppressed_) + " more since the last warning)";
     log_({LogLevel::warning,
-          "the route query for topic " + topic + " failed" + summary + ": " + result});
+          "the route query for topic " + topic + " failed" + summary + ": " + error});
     warned_at_ = now;
     warned_topic_ = topic;
     suppressed_ = 0;
@@ -67,14 +71,14 @@ void RouteLog::on_deleted(const std::string& topic) {
 }
 
 void RouteLog::log_change(const LogRecord& record) {
-  if (++changes_ <= kMaxLoggedChanges) log_(record);
+  if (++changes_ <= kMaxRecordsPerInterval) log_(record);
 }
 
 void RouteLog::summarize_changes(core::Millis now) {
   if (now - summarized_at_ < kLogSummaryInterval) return;
-  if (changes_ > kMaxLoggedChanges)
-    log_({LogLevel::info,
-          "route changes that were not logged: " + std::to_string(changes_ - kMaxLoggedChanges)});
+  if (changes_ > kMaxRecordsPerInterval)
+    log_({LogLevel::info, "route changes that were not logged: " +
+                              std::to_string(changes_ - kMaxRecordsPerInterval)});
   summarized_at_ = now;
   changes_ = 0;
 }

@@ -10,10 +10,11 @@ namespace sidestep::producer {
 class RouteLog {
  public:
   void set_log(Log log) { log_ = std::move(log); }
-  /// A route query has ended. `result`: "found", or the error. `has_failed`: it should have brought
-  /// a route, so the error is not just a mistyped topic.
-  void on_query(const std::string& topic, const std::string& result, bool has_failed,
-                core::Millis now);
+  /// A route query has brought a valid route.
+  void on_found(const std::string& topic, core::Millis now);
+  /// It has not. `has_failed`: it should have, so the error is not just a mistyped topic.
+  void on_not_found(const std::string& topic, const std::string& error, bool has_failed,
+                    core::Millis now);
   /// The topic has this route now, and `brokers` has its addresses.
   void on_route(const std::string& topic, const RouteData& route, const Brokers& brokers);
   void on_deleted(const std::string& topic);

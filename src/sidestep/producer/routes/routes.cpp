@@ -14,10 +14,10 @@ namespace sidestep::producer {
 
 namespace {
 
-/// a topic counts as deleted after so many failed route queries in a row …
+/// In this time, brokers register twice with a restarted name server.
+constexpr Millis kRegistrationTime = 60000;
+/// A topic counts as deleted after so many failed route queries in a row that span that time.
 constexpr int kMissesUntilDeleted = 3;
-/// … that span this time, in which brokers register twice with a restarted name server
-constexpr Millis kTimeUntilDeleted = 60000;
 
 /// Whether the route offers a queue on a broker with a master. Ordered and static topics also list
 /// the queues of absent brokers.
@@ -108,94 +108,107 @@ void Routes::query_route(const std::string& topic, RouteCallback done) {
   if (!entry.in_flight) start_for_sends(entry);
 }
 
-void Routes::query_again(const std::string& topic, RouteCallback done) {
+void Routes::fresh_queues(const std::string& topic, QueuesCallback done) {
   TopicState& entry = state_of(topic);
   entry.refresh_requested = true;
-  (entry.in_flight ? entry.waiting_for_next : entry.waiting).push_back(std::move(done));
+  (entry.in_flight ? entry.waiting_for_next : entry.waiting)
+      .emplace_back([this, topic, done = std::move(done)](const RouteResult& found) {
+        resolve(topic, found, done);
+      });
   if (!entry.in_flight) start_for_sends(entry);
 }
 
 /// [RT-2] A cached list needs no query, but must not let a caller overtake those already waiting.
 void Routes::queues(const std::string& topic, QueuesCallback done) {
-  if (has_queues(topic) && !queue_waiters_.contains(topic)) return done(queue_lists_[topic]);
+  if (has_queues(topic) && !queue_waiters_.contains(topic)) return done(published_[topic].queues);
   auto& waiters = queue_waiters_[topic];
   waiters.push_back(std::move(done));
   if (waiters.size() > 1) return;
-  find_queues(topic, [this, topic](const QueuesResult& found) {
+  const auto on_found = [this, topic](const QueuesResult& found) {
     const auto waiting = queue_waiters_.extract(topic);
-    for (const auto& next : waiting.mapped()) next(has_queues(topic) ? queue_lists_[topic] : found);
+    for (const auto& next : waiting.mapped())
+      next(has_queues(topic) ? published_[topic].queues : found);
+  };
+  query_route(topic, [this, topic, on_found](const RouteResult& found) {
+    resolve(topic, found, on_found);
   });
 }
 
-/// [RT-3] The template topic is only a fallback, so the topic's own route is queried first.
-void Routes::find_queues(const std::string& topic, QueuesCallback done) {
-  query_route(topic, [this, topic, done = std::move(done)](const RouteResult& found) {
-    const auto* failure = std::get_if<RouteQueryFailure>(&found);
-    if (!failure) return done(queue_lists_[topic]);
-    if (*failure != RouteQueryFailure::unknown_topic) return done(*failure);
-    use_template(topic, core::kTemplateTopic,
-                 [this, topic, done](const RouteResult& template_route) {
-                   if (const auto* none = std::get_if<RouteQueryFailure>(&template_route))
-                     return done(*none);
-                   done(queue_lists_[topic]);
-                 });
-  });
+/// [RT-3] [PR-17] The template is only a fallback for a topic without a route of its own.
+void Routes::resolve(const std::string& topic, const RouteResult& found,
+                     const QueuesCallback& done) {
+  const auto pass_on = [this, topic, done](const RouteResult& result) {
+    const auto* failure = std::get_if<RouteQueryFailure>(&result);
+    done(failure ? *failure : published_[topic].queues);
+  };
+  if (!is_unknown_topic(found) || has_own_route(topic)) return pass_on(found);
+  use_template(topic, pass_on);
+}
+
+SharedQueues Routes::known_queues(const std::string& topic) const {
+  return has_queues(topic) ? std::get<SharedQueues>(published_.at(topic).queues) : nullptr;
 }
 
 bool Routes::has_queues(const std::string& topic) const {
-  const auto known = queue_lists_.find(topic);
+  const auto known = published_.find(topic);
   const auto* queues =
-      known == queue_lists_.end() ? nullptr : std::get_if<SharedQueues>(&known->second);
+      known == published_.end() ? nullptr : std::get_if<SharedQueues>(&known->second.queues);
   return queues && *queues && !(*queues)->empty();
 }
 
 bool Routes::has_writable_topic() const {
-  return std::ranges::any_of(queue_lists_,
+  return std::ranges::any_of(published_,
                              [this](const auto& list) { return has_queues(list.first); });
 }
 
+bool Routes::has_own_route(const std::string& topic) const {
+  const auto found = topics_.find(topic);
+  return found != topics_.end() && found->second.has_own_route();
+}
+
 bool Routes::is_unwritable(const std::string& topic) const {
-  const auto found = topics_.find(topic);
-  return found != topics_.end() && found->second.polled && !found->second.fallback &&
-         !has_queues(topic);
+  return has_own_route(topic) && !has_queues(topic);
 }
 
-bool Routes::is_awaited(const std::string& topic) const {
-  const auto found = topics_.find(topic);
-  return found != topics_.end() && !found->second.waiting.empty() && !has_queues(topic);
+bool Routes::is_outage(const std::string& topic, const QueuesResult& found) const {
+  if (has_queues(topic)) return false;
+  if (has_own_route(topic)) return true;
+  const auto* failure = std::get_if<RouteQueryFailure>(&found);
+  if (!failure) return false;
+  if (*failure != RouteQueryFailure::unknown_topic) return is_unreachable(*failure);
+  // A restarted name server knows no topic until the brokers have registered.
+  const std::optional<Millis> down_at = name_servers_.last_unreachable_at();
+  return down_at && environment_.now() - *down_at < kRegistrationTime;
 }
 
-std::optional<RouteError> Routes::publish(const std::string& topic, const RouteData& route) {
+bool Routes::is_replaced(const std::string& topic, const MessageQueue& queue) const {
+  const SharedQueues queues = known_queues(topic);
+  return queues && !published_.at(topic).is_ordered &&
+         std::ranges::find(*queues, queue) == queues->end();
+}
+
+bool Routes::publish(const std::string& topic, const RouteData& route) {
   auto built = to_publish_info(route);
   auto* info = std::get_if<PublishInfo>(&built);
   if (!info) {
-    if (!has_queues(topic)) queue_lists_[topic] = std::get<RouteError>(built);
-    return std::get<RouteError>(built);
+    if (!has_queues(topic)) published_[topic].queues = std::get<RouteError>(built);
+    return false;
   }
-  skipped_entries_[topic] = info->skipped;
-  queue_lists_[topic] = std::make_shared<SharedQueues::element_type>(info->list.queues);
+  published_[topic] = {std::make_shared<SharedQueues::element_type>(info->list.queues), info->order,
+                       std::move(info->skipped)};
   rule_.set_queues(topic, std::move(info->list));  // the latest route wins [RT-1]
-  return std::nullopt;
+  return true;
 }
 
-std::optional<RouteError> Routes::error_in_route(const std::string& topic) const {
-  const auto known = queue_lists_.find(topic);
-  const auto* error =
-      known == queue_lists_.end() ? nullptr : std::get_if<RouteError>(&known->second);
-  return error ? std::optional(*error) : std::nullopt;
+void Routes::notify_if_changed(const std::string& topic, const SharedQueues& before) {
+  const SharedQueues queues = known_queues(topic);
+  if (queues && (!before || *before != *queues) && queues_changed_) queues_changed_(topic);
 }
 
-std::optional<RouteError> Routes::use_template_route(const std::string& topic,
-                                                     const RouteData& route) {
-  if (has_queues(topic) && !template_of(topic)) return std::nullopt;
-  poll_with_template(topic, core::kTemplateTopic);
-  return publish(topic, from_template(route, template_queues_));
-}
-
-void Routes::poll_with_template(const std::string& topic, const std::string& fallback) {
+void Routes::poll_with_template(const std::string& topic) {
   TopicState& entry = state_of(topic);
   const bool was_polled = std::exchange(entry.polled, true);
-  entry.fallback = fallback;
+  entry.uses_template = true;
   if (!entry.in_flight && entry.waiting.empty() && (!was_polled || !entry.next))
     schedule(entry, intervals_.poll);
 }
@@ -207,6 +220,15 @@ void Routes::refresh(const std::string& topic) {
   schedule(found->second, delay_until_next(found->second, intervals_.min_between));
 }
 
+Routes::Watch Routes::watch(const std::string& topic) {
+  TopicState& entry = state_of(topic);
+  Watch watch = entry.watch.lock();
+  if (watch) return watch;
+  entry.watch = watch = std::make_shared<bool>();
+  refresh(topic);
+  return watch;
+}
+
 void Routes::poll_now() {
   for (auto& [topic, entry] : topics_) {
     if (has_queues(topic) && !entry.in_flight && entry.waiting.empty())
@@ -215,8 +237,9 @@ void Routes::poll_now() {
 }
 
 std::string Routes::skipped_entries(const std::string& topic) const {
-  const auto found = skipped_entries_.find(topic);
-  return found == skipped_entries_.end() ? "" : boost::algorithm::join(found->second, ", ");
+  const auto found = published_.find(topic);
+  return found == published_.end() ? ""
+                                   : boost::algorithm::join(found->second.skipped_entries, ", ");
 }
 
 void Routes::stop() {
@@ -241,6 +264,8 @@ void Routes::start_for_sends(TopicState& entry) {
 void Routes::schedule_next(TopicState& entry) {
   if (!entry.waiting.empty())
     start_for_sends(entry);
+  else if (!entry.watch.expired())
+    refresh(entry.topic);
   else if (entry.polled)
     schedule(entry, intervals_.poll);
   else if (entry.is_unknown && !stopped_)  // [PR-66] the entry remembers the response
@@ -252,7 +277,7 @@ void Routes::schedule_next(TopicState& entry) {
 
 void Routes::enqueue_query(TopicState& entry) {
   entry.next.reset();
-  if (entry.is_template) return start_query(entry);  // its sends have had their turn
+  if (entry.is_template()) return start_query(entry);  // its sends have had their turn
   limiter_.push(entry.topic, !entry.waiting.empty());
   start_queued_queries();
 }
@@ -298,41 +323,45 @@ void Routes::on_route_response(const std::string& topic, const NameServerResult&
   const std::size_t before =
       std::exchange(entry.fingerprint, command ? std::hash<std::string>()(command->body) : 0);
   entry.route_unchanged = is_refresh && command && entry.fingerprint == before;
+  const SharedQueues old_queues = known_queues(topic);
   const bool is_applied = apply(entry, found);
   const auto* failure = std::get_if<RouteQueryFailure>(&found);
   entry.is_unknown = is_unknown_topic(found);
-  const bool has_own_route = entry.polled && !entry.fallback;
-  const char* const verdict = is_applied ? "found" : "the route is invalid";
-  log_.on_query(topic, failure ? error_of(*failure, name_server_status()).text : verdict,
-                entry.is_unknown ? has_own_route : !is_applied, entry.responded_at);
-  if (entry.fallback && entry.is_unknown)
-    use_template(topic, *entry.fallback, [this, topic](const RouteResult& template_route) {
+  if (is_applied)
+    log_.on_found(topic, entry.responded_at);
+  else
+    log_.on_not_found(
+        topic, failure ? error_of(*failure, name_server_status()).text : "the route is invalid",
+        !entry.is_unknown || entry.has_own_route(), entry.responded_at);
+  if (entry.uses_template && entry.is_unknown)
+    use_template(topic, [this, topic](const RouteResult& template_route) {
       on_template_result(topic, template_route);
     });
-  if (entry.polled && !entry.fallback && !entry.is_template) count_miss(entry, found);
+  if (entry.has_own_route()) count_miss(entry, found);
   if (is_deleted(entry)) drop(entry);
   const auto waiting = std::exchange(entry.waiting, std::exchange(entry.waiting_for_next, {}));
-  const bool is_template = entry.is_template;
+  const bool is_template = entry.is_template();
   schedule_next(entry);
   // or each send would check it again [PR-49]
   if (!failure && !is_applied && has_queues(topic)) found = RouteQueryFailure::bad_response;
+  notify_if_changed(topic, old_queues);
   for (const auto& done : waiting) done(found);
   // the send that needed the template may have ended in the meantime
-  if (is_template) drop_template(topic);
+  if (is_template) drop_template();
 }
 
 /// A failed query changes nothing [RT-9], and neither do invalid route data [PR-16].
 bool Routes::apply(TopicState& entry, const RouteResult& found) {
   const RouteData* route = std::get_if<RouteData>(&found);
   if (!route) return false;
-  if (!entry.is_template) {
+  if (!entry.is_template()) {
     if (has_queues(entry.topic) && has_empty_order(*route)) return false;
-    if (publish(entry.topic, *route).has_value()) return false;
+    if (!publish(entry.topic, *route)) return false;
     entry.polled = true;
   }
   if (brokers_.update(entry.topic, *route) && moved_) moved_();
-  if (!entry.is_template) log_.on_route(entry.topic, *route, brokers_);
-  if (const auto fallback = std::exchange(entry.fallback, std::nullopt)) drop_template(*fallback);
+  if (!entry.is_template()) log_.on_route(entry.topic, *route, brokers_);
+  if (std::exchange(entry.uses_template, false)) drop_template();
   return true;
 }
 
@@ -347,19 +376,18 @@ void Routes::count_miss(TopicState& entry, const RouteResult& found) const {
 
 bool Routes::is_deleted(const TopicState& entry) const {
   return entry.misses >= kMissesUntilDeleted &&
-         environment_.now() - entry.first_miss >= kTimeUntilDeleted;
+         environment_.now() - entry.first_miss >= kRegistrationTime;
 }
 
 void Routes::drop(TopicState& entry) {
   log_.on_deleted(entry.topic);
   rule_.remove_topic(entry.topic);
-  queue_lists_.erase(entry.topic);
-  skipped_entries_.erase(entry.topic);
+  published_.erase(entry.topic);
   brokers_.update(entry.topic, {});
   entry.polled = false;
   entry.misses = 0;
   entry.next.reset();
-  entry.fallback.reset();
+  entry.uses_template = false;
 }
 
 void Routes::schedule(TopicState& entry, Millis delay) {
@@ -368,29 +396,24 @@ void Routes::schedule(TopicState& entry, Millis delay) {
 
 // ---- The template topic, whose route replaces that of an unknown topic ----
 
-void Routes::query_template(const std::string& topic, RouteCallback done) {
-  state_of(topic).is_template = true;
-  query_route(topic, std::move(done));
-}
-
-void Routes::use_template(const std::string& topic, const std::string& fallback,
-                          RouteCallback done) {
-  query_template(fallback, [this, topic, done = std::move(done)](RouteResult& found) {
-    if (const auto* route = std::get_if<RouteData>(&found)) use_template_route(topic, *route);
+void Routes::use_template(const std::string& topic, RouteCallback done) {
+  query_route(core::kTemplateTopic, [this, topic, done = std::move(done)](RouteResult& found) {
+    const auto* route = std::get_if<RouteData>(&found);
+    if (route && !has_own_route(topic)) {
+      const SharedQueues old_queues = known_queues(topic);
+      poll_with_template(topic);
+      publish(topic, from_template(*route, template_queues_));
+      notify_if_changed(topic, old_queues);
+    }
     done(found);
   });
-}
-
-std::optional<std::string> Routes::template_of(const std::string& topic) const {
-  const auto found = topics_.find(topic);
-  return found == topics_.end() ? std::nullopt : found->second.fallback;
 }
 
 /// Handles the route query of a template after a poll did not find the topic itself.
 void Routes::on_template_result(const std::string& topic, const RouteResult& found) {
   const auto known = topics_.find(topic);
   // the topic has its own route by now
-  if (known == topics_.end() || !known->second.fallback) return;
+  if (known == topics_.end() || !known->second.uses_template) return;
   TopicState& entry = known->second;
   count_miss(entry, found);
   if (!is_deleted(entry)) return;
@@ -398,10 +421,10 @@ void Routes::on_template_result(const std::string& topic, const RouteResult& fou
   if (!entry.in_flight) schedule_next(entry);
 }
 
-void Routes::drop_template(const std::string& topic) {
+void Routes::drop_template() {
   const bool is_used =
-      std::ranges::any_of(topics_, [&](const auto& item) { return item.second.fallback == topic; });
-  if (!is_used) brokers_.update(topic, {});
+      std::ranges::any_of(topics_, [](const auto& item) { return item.second.uses_template; });
+  if (!is_used) brokers_.update(core::kTemplateTopic, {});
 }
 
 }  // namespace sidestep::producer

@@ -29,6 +29,8 @@ class Routes {
   /// All callers that wait for a route query get the same result. [PR-49]
   using RouteCallback = std::function<void(RouteResult&)>;
   using QueuesCallback = std::function<void(const QueuesResult&)>;
+  /// See watch(). It may outlive this object.
+  using Watch = std::shared_ptr<void>;
 
   struct Intervals {
     Millis poll = 30000;  ///< ms between two route queries of a known topic [PR-15]
@@ -46,29 +48,34 @@ class Routes {
   void set_log(Log log) { log_.set_log(std::move(log)); }
   /// `moved` is called after a route has changed the address of a master.
   void on_move(std::function<void()> moved) { moved_ = std::move(moved); }
+  /// `changed` gets each topic that has a new, non-empty queue list, before any waiting caller.
+  void on_new_queues(std::function<void(const std::string&)> changed) {
+    queues_changed_ = std::move(changed);
+  }
   /// Looks up a topic's route for a send. Calls `done` once, never from within this function. A
   /// topic has at most one route query in progress, and all callers share its result [PR-14]. The
   /// rule gets a found route before `done` is called. From then on, the topic is polled. A topic
   /// that was unknown a moment ago is not looked up again [PR-66].
   void query_route(const std::string& topic, RouteCallback done);
-  /// Does the same for a send whose route may be out of date. A route query that is already in
-  /// progress may bring the outdated route, so the send waits for the next route query [PR-27].
-  void query_again(const std::string& topic, RouteCallback done);
-  /// Looks up the template topic. Its route is not given to the rule, and the template topic itself
-  /// is not polled.
-  void query_template(const std::string& topic, RouteCallback done);
-  /// Passes a topic's message queues to `done`, for a user who chooses one. Known queues are passed
+  /// Passes a topic's message queues to `done`. Known queues are passed
   /// at once. Otherwise the topic is looked up, and the template replaces an unknown topic [PR-25].
   /// The callers get their results in the order of their calls [PR-43].
   void queues(const std::string& topic, QueuesCallback done);
+  /// The same for a send whose route may be out of date. A route query that is already in progress
+  /// may bring the outdated route, so the send waits for the next one [PR-27].
+  void fresh_queues(const std::string& topic, QueuesCallback done);
+  /// Null unless has_queues().
+  SharedQueues known_queues(const std::string& topic) const;
   bool has_queues(const std::string& topic) const;
   bool has_writable_topic() const;
   /// [PR-72] Whether the topic has a route of its own, but no writable queue there.
   bool is_unwritable(const std::string& topic) const;
-  /// Whether sends wait for the first route of this topic.
-  bool is_awaited(const std::string& topic) const;
-  /// The template whose route the topic uses, if it uses one.
-  std::optional<std::string> template_of(const std::string& topic) const;
+  /// [PR-72] Whether a route query has left the topic without queues for a reason that may pass.
+  bool is_outage(const std::string& topic, const QueuesResult& found) const;
+  /// [PR-25] Whether the topic has only other queues than this one, and is not an ordered topic.
+  bool is_replaced(const std::string& topic, const MessageQueue& queue) const;
+  /// [PR-130] Refreshes the topic's route again and again, while any result of this call exists.
+  Watch watch(const std::string& topic);
   /// Requests an early route query of a topic. No send waits for the result.
   void refresh(const std::string& topic);
   /// Brings the next poll of each topic with queues forward.
@@ -82,11 +89,6 @@ class Routes {
   /// The entries of the topic's order configuration that were left out because they are
   /// invalid, or an empty text [QL-15].
   std::string skipped_entries(const std::string& topic) const;
-  /// Why the topic has no queues, if its latest route was refused.
-  std::optional<RouteError> error_in_route(const std::string& topic) const;
-  /// [ST-17] Gives the template's queues to a topic without queues of its own. Returns why that is
-  /// impossible.
-  std::optional<RouteError> use_template_route(const std::string& topic, const RouteData& route);
   /// Stops polling.
   void stop();
 
@@ -104,16 +106,28 @@ class Routes {
     /// the latest route query was for such a send, and brought the same route again
     bool route_unchanged = false;
     std::size_t fingerprint = 0;               ///< of the latest response
-    bool is_template = false;                  ///< this is a template topic
-    std::optional<std::string> fallback;       ///< the template whose route this topic uses
+    bool uses_template = false;                ///< the topic has the route of the template topic
     std::optional<Millis> last_route_query{};  ///< when the latest route query began
     int misses = 0;         ///< number of route queries in a row that did not find the topic …
     Millis first_miss = 0;  ///< … and the time of the first one
     std::unique_ptr<Timer> next;  ///< for the next route query
+    std::weak_ptr<void> watch;
+
+    bool is_template() const { return topic == core::kTemplateTopic; }
+    bool has_own_route() const { return polled && !uses_template; }
+  };
+  /// What a topic's latest route has given.
+  struct Published {
+    QueuesResult queues;  ///< the rule's queue list, or why the route is invalid
+    bool is_ordered = false;
+    std::vector<std::string> skipped_entries;
   };
 
   TopicState& state_of(const std::string& topic);
-  void find_queues(const std::string& topic, QueuesCallback done);
+  bool has_own_route(const std::string& topic) const;
+  /// Passes the result of a topic's query to `done`, or that of the template if it is unknown.
+  void resolve(const std::string& topic, const RouteResult& found, const QueuesCallback& done);
+  void notify_if_changed(const std::string& topic, const SharedQueues& before);
   /// Starts a route query as soon as the limiter allows.
   void enqueue_query(TopicState& entry);
   void start_queued_queries();
@@ -125,14 +139,14 @@ class Routes {
   /// How long the topic's next route query has to wait, if two route queries are at least
   /// `min_interval` ms apart.
   Millis delay_until_next(const TopicState& entry, Millis min_interval) const;
-  /// [PR-25] Sets the queue list of the rule and the selectors. After an error, the previous list
-  /// stays [RT-7].
-  std::optional<RouteError> publish(const std::string& topic, const RouteData& route);
+  /// [PR-25] Sets the queue list of the rule and the selectors. Returns false if the route is
+  /// invalid; the previous list stays then [RT-7].
+  bool publish(const std::string& topic, const RouteData& route);
   /// Polls a topic that uses the template's route, because a broker will soon create the topic.
   /// Until then, the template is polled, too, because its brokers may change [PR-17].
-  void poll_with_template(const std::string& topic, const std::string& fallback);
-  /// Looks up a template, and uses its route for the topic.
-  void use_template(const std::string& topic, const std::string& fallback, RouteCallback done);
+  void poll_with_template(const std::string& topic);
+  /// [ST-17] Looks up the template, and gives its queues to a topic without queues of its own.
+  void use_template(const std::string& topic, RouteCallback done);
   void on_route_response(const std::string& topic, const NameServerResult& response,
                          bool is_refresh);
   void on_template_result(const std::string& topic, const RouteResult& found);
@@ -144,8 +158,8 @@ class Routes {
   void count_miss(TopicState& entry, const RouteResult& found) const;
   /// Forgets a topic. The next send looks it up again.
   void drop(TopicState& entry);
-  /// Forgets a template's brokers, unless a topic still uses the template.
-  void drop_template(const std::string& topic);
+  /// Forgets the template's brokers, unless a topic still uses the template.
+  void drop_template();
   void schedule(TopicState& entry, Millis delay);
 
   Environment& environment_;
@@ -156,16 +170,14 @@ class Routes {
   Intervals intervals_;
   std::int32_t template_queues_;
   std::map<std::string, TopicState> topics_;
-  /// by topic: the rule's queue list, or why the latest route is invalid
-  std::map<std::string, QueuesResult> queue_lists_;
-  /// by topic: see skipped_entries()
-  std::map<std::string, std::vector<std::string>> skipped_entries_;
+  std::map<std::string, Published> published_;  ///< by topic
   /// By topic: the callers of queues() that wait.
   std::map<std::string, std::vector<QueuesCallback>> queue_waiters_;
   bool stopped_ = false;
   QueryLimiter limiter_;
   RouteLog log_;
   std::function<void()> moved_;
+  std::function<void(const std::string&)> queues_changed_;
   LifetimeToken alive_;
 };
 

@@ -51,7 +51,10 @@ void Accumulator::add(PendingSend& send) {
   enqueue(window, send);
 }
 
-void Accumulator::requeue(PendingSend& send) { enqueue(window_for(send), send); }
+void Accumulator::requeue(std::span<const SharedSend> members) {
+  for (auto member = members.rbegin(); member != members.rend(); ++member)
+    enqueue(window_for(**member), **member);
+}
 
 void Accumulator::ensure_slot(PendingSend& send) {
   if (send.window() == nullptr) window_for(send).acquire_slot(send, deps_.environment);
@@ -66,9 +69,24 @@ void Accumulator::flush_up_to(std::uint64_t sequence) {
   }
 }
 
+std::vector<SharedSend> Accumulator::sends_to(const std::string& topic) {
+  std::vector<SharedSend> sends;
+  for (auto& [key, window] : windows_) {
+    if (std::get<2>(key) == topic) window.append_sends_to(sends);
+  }
+  return sends;
+}
+
 void Accumulator::on_timer(PendingSend& send) {
   if (deps_.routes.is_unwritable(send.topic()))
     return listener_.fail(send, no_writable_queue_error());
+  // In an ordered window, the send may have waited only for its key.
+  if (!send.window()->is_ordered() || send.window()->is_full())
+    return listener_.fail(send, {SendErrorKind::expired_unsent, 0, "window",
+                                 "the send timed out in the queue, because the window of " +
+                                     std::to_string(deps_.settings.window) +
+                                     " sends in flight was full; check the brokers, send more "
+                                     "slowly, or raise Settings::window"});
   listener_.fail(send, {SendErrorKind::expired_unsent, 0, "",
                         "the send timed out in the queue, because the brokers did not respond "
                         "to earlier sends in time; send more slowly, or raise the timeout"});

@@ -17,12 +17,14 @@ class Accumulator {
   /// Passes the send, or a batch that contains it, to StageListener::on_ready(): at once if it
   /// need not wait.
   void add(PendingSend& send);
-  /// Puts a member of a refused batch back at the front of its window.
-  void requeue(PendingSend& send);
+  /// Puts former members of a batch back at the front of their window, in order.
+  void requeue(std::span<const SharedSend> members);
   /// Gives the send a slot in its window, unless it has one.
   void ensure_slot(PendingSend& send);
   /// [PR-63] The sends up to this sequence number no longer wait for a fuller batch.
   void flush_up_to(std::uint64_t sequence);
+  /// The topic's sends that wait or hold a slot.
+  std::vector<SharedSend> sends_to(const std::string& topic);
   void on_timer(PendingSend& send);
   /// Forgets a send that ends, in any stage, and frees its slot.
   void remove(PendingSend& send);

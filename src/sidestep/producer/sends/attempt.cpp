@@ -224,6 +224,10 @@ void Attempt::probe_connections() const {
   }
 }
 
+void Attempt::watch_route() {
+  if (!route_watch_) route_watch_ = deps_.routes.watch(send_.topic());
+}
+
 void Attempt::check_address() {
   const std::optional<Address> master = deps_.brokers.master(broker_);
   has_old_address_ = master && address_ && master != address_;

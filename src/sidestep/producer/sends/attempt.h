@@ -38,6 +38,8 @@ class Attempt {
   PendingSend& send() const { return send_; }
   /// The index of its record in SendResult::attempts.
   std::size_t index() const { return index_; }
+  /// Whether the broker may have received the message.
+  bool is_sent() const { return record().connected.has_value(); }
   /// How often data has arrived on its connection.
   std::uint64_t socket_reads() const { return connection_ ? connection_->reads() : 0; }
 
@@ -45,6 +47,8 @@ class Attempt {
   void restart_timeout(Millis now) { timeout_start_ = now; }
   /// [PR-7] Starts to check whether the connection of an overdue attempt is dead.
   void probe_connections() const;
+  /// [PR-130] Keeps querying the route while this attempt is open: its broker may be replaced.
+  void watch_route();
 
   /// Call it after a route has changed the address of a master.
   void check_address();
@@ -83,6 +87,7 @@ class Attempt {
   std::string remark_;    ///< why it has failed, according to the broker or the transport
   std::shared_ptr<Connection> connection_;  ///< null while connecting
   std::int32_t opaque_ = 0;                 ///< the id of its request on that connection
+  Routes::Watch route_watch_;
   bool is_fresh_connection_ = false;
   bool has_old_address_ = false;
   bool was_resent_ = false;  ///< after GO_AWAY [SL-61]

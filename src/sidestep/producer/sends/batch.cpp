@@ -83,11 +83,15 @@ std::vector<PendingSend*> Batch::distribute_result() {
 
 std::vector<SharedSend> Batch::split() {
   const auto half = static_cast<std::uint32_t>(members_.size() + 1) / 2;
+  for (const SharedSend& member : members_) member->max_batch_members_ = half;
+  return dissolve();
+}
+
+std::vector<SharedSend> Batch::dissolve() {
   std::erase_if(members_,
                 [](const SharedSend& member) { return member->stage() != Stage::batched; });
   for (const SharedSend& member : members_) {
     return_body(*member);
-    member->max_batch_members_ = half;
     member->earlier_copies_ = possible_copies(*this);
     member->result.may_be_stored |= result.may_be_stored;
   }

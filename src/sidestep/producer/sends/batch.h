@@ -28,6 +28,8 @@ class Batch final : public PendingSend {
   /// After a broker has refused the batch: returns the remaining members, which will join batches
   /// of at most half the size. In the end, an illegal message fails alone.
   std::vector<SharedSend> split();
+  /// The same without a limit on the size.
+  std::vector<SharedSend> dissolve();
 
  private:
   void return_body(PendingSend& member) const;

@@ -11,7 +11,7 @@ namespace sidestep::producer {
 
 Dispatcher::Dispatcher(const Dependencies& deps)
     : deps_(deps),
-      sender_(deps_, deadlines_, *this),
+      sender_(deps_, deadlines_, router_, *this),
       deadlines_(deps.environment, [this](PendingSend& send) { on_timer(send); }),
       accumulator_(deps_, deadlines_, *this),
       router_(deps_, deadlines_, *this) {}
@@ -41,9 +41,19 @@ void Dispatcher::on_ready(PendingSend& send) {
   sender_.start(send);
 }
 
-/// [PR-71] The send holds a slot, so that it is not replaced by one more send that the brokers
-/// would refuse.
-void Dispatcher::on_back_off(PendingSend& send) { accumulator_.ensure_slot(send); }
+void Dispatcher::on_route_result(PendingSend& send, const QueuesResult& found) {
+  sender_.on_route(send, found);
+}
+
+void Dispatcher::on_back_off(PendingSend& send) {
+  // [PR-71] The send holds a slot, so that it is not replaced by one more send that the brokers
+  // would refuse.
+  if (!router_.has_lost_queue(send)) return accumulator_.ensure_slot(send);
+  // Its request was in flight when the queue left, so later sends of its key have gone ahead. Only
+  // `linger` promises their order.
+  for (const SharedSend& keyed : withdraw(send.shared_from_this()))
+    follow_key(*keyed, deps_.settings.linger == Duration::zero());
+}
 
 /// Every dispatched send and every batch ends here.
 void Dispatcher::finish(PendingSend& send, Millis at) {
@@ -57,7 +67,6 @@ void Dispatcher::release(PendingSend& send, Millis at) {
   router_.remove(send);
   deadlines_.disarm(send);
   accumulator_.remove(send);
-  send.end_route_wait(deps_.environment);
   send.result.time.total = send.age_at(at);
 }
 
@@ -65,15 +74,57 @@ void Dispatcher::release(PendingSend& send, Millis at) {
 void Dispatcher::finish_batch(Batch& batch, Millis at) {
   batch.transition_to(Stage::ended);
   const bool is_refused = batch.result.error && batch.result.error->code == core::kMessageIllegal;
-  if (is_refused && retries_left(batch, deps_.settings) >= 0) {
-    std::vector<SharedSend> members = batch.split();
-    std::ranges::reverse(members);  // each goes to the front, so this keeps their order
-    for (const SharedSend& member : members) accumulator_.requeue(*member);
-    return;
-  }
+  if (is_refused && retries_left(batch, deps_.settings) >= 0)
+    return accumulator_.requeue(batch.split());
   const std::vector<PendingSend*> members = batch.distribute_result();
   for (PendingSend* member : members) release(*member, at);
   deps_.queue.complete(members);
+}
+
+// ---- Sends by key whose queue has left the publish info [PR-25] ----
+
+/// They all move at once and in call order, before any later send can use the new list.
+void Dispatcher::on_new_queues(const std::string& topic) {
+  std::vector<SharedSend> keyed;
+  for (const SharedSend& send : accumulator_.sends_to(topic)) {
+    if (router_.has_lost_queue(*send) &&
+        std::ranges::none_of(send->open_attempts, &Attempt::is_sent))
+      std::ranges::move(withdraw(send), std::back_inserter(keyed));
+  }
+  std::ranges::sort(keyed, {}, &PendingSend::sequence);
+  for (const SharedSend& send : keyed) follow_key(*send, true);
+  router_.end_outage(topic, deps_.routes.known_queues(topic));
+}
+
+/// Takes a send or a batch from its owners, and returns the sends by key among it.
+std::vector<SharedSend> Dispatcher::withdraw(const SharedSend& send) {
+  const Millis now = deps_.environment.now();
+  if (send->stage() == Stage::sending) {
+    sender_.cancel(*send);
+    if (send->result.ok()) {  // it was retrying only for a better store status [ST-27]
+      finish(*send, now);
+      return {};
+    }
+  }
+  release(*send, now);
+  send->result.error.reset();
+  if (!send->is_auto_batch()) return {send};
+  send->transition_to(Stage::ended);
+  std::vector<SharedSend> members = static_cast<Batch&>(*send).dissolve();
+  const auto named =
+      std::stable_partition(members.begin(), members.end(), std::mem_fn(&PendingSend::has_key));
+  accumulator_.requeue({named, members.end()});
+  members.erase(named, members.end());
+  return members;
+}
+
+/// A copy in the old queue would reach consumers out of order, so such a send ends instead.
+void Dispatcher::follow_key(PendingSend& send, bool keeps_order) {
+  send.transition_to(Stage::routing);
+  if (keeps_order && !send.result.may_be_stored) return router_.reroute(send);
+  fail(send, {SendErrorKind::no_route, 0, "",
+              "the key's message queue on broker " + send.options.queue->broker_name +
+                  " has left the route, and a retry in another queue could break the key's order"});
 }
 
 // ---- Errors, timeouts and cancellation ----
@@ -87,11 +138,11 @@ void Dispatcher::fail(PendingSend& send, SendError error) {
 void Dispatcher::on_timer(PendingSend& send) {
   switch (send.stage()) {
     case Stage::routing:
-    case Stage::suspended:
     case Stage::selecting: return router_.on_timer(send);
     case Stage::waiting: return accumulator_.on_timer(send);
     case Stage::batched: return on_member_timer(send);
-    case Stage::sending: return sender_.on_timer(send);
+    case Stage::sending:
+      return send.is_suspended() ? router_.on_timer(send) : sender_.on_timer(send);
     case Stage::queued:
     case Stage::ended: assert(false && "this stage has no timer");
   }
@@ -130,7 +181,10 @@ void Dispatcher::cancel_all() {
 /// Ends a send as `cancelled`. A send that is still queued ends in dispatch().
 void Dispatcher::interrupt(PendingSend& send) {
   if (send.stage() == Stage::queued || send.stage() == Stage::ended) return;
-  if (send.stage() == Stage::sending) return sender_.cancel(send);
+  if (send.stage() == Stage::sending) {
+    sender_.cancel(send);
+    return finish(send, deps_.environment.now());
+  }
   if (send.stage() == Stage::batched) Batch::detach(send, deps_.environment.now());
   fail(send, cancelled_error(send));
 }

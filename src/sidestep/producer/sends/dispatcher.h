@@ -30,9 +30,12 @@ class Dispatcher final : StageListener {
   void cancel_all();
   void flush_up_to(std::uint64_t sequence) { accumulator_.flush_up_to(sequence); }
   void on_broker_moved() { sender_.on_broker_moved(); }
+  /// The topic has a new list of queues, which is not empty.
+  void on_new_queues(const std::string& topic);
 
  private:
   void on_routed(PendingSend& send) override;
+  void on_route_result(PendingSend& send, const QueuesResult& found) override;
   void on_ready(PendingSend& send) override;
   void on_back_off(PendingSend& send) override;
   void finish(PendingSend& send, Millis at) override;
@@ -40,6 +43,8 @@ class Dispatcher final : StageListener {
 
   void release(PendingSend& send, Millis at);
   void finish_batch(Batch& batch, Millis at);
+  std::vector<SharedSend> withdraw(const SharedSend& send);
+  void follow_key(PendingSend& send, bool keeps_order);
   void on_timer(PendingSend& send);
   void on_member_timer(PendingSend& member);
   void interrupt(PendingSend& send);

@@ -48,7 +48,7 @@ class DeadlineEntry : public boost::intrusive::set_base_hook<> {
   LateTimerGrace grace_;
 };
 
-using OutageEntry = boost::intrusive::list_base_hook<boost::intrusive::tag<class Outages>>;
+using OutageEntry = boost::intrusive::list_base_hook<boost::intrusive::tag<class Router>>;
 
 class WindowEntry : public boost::intrusive::list_base_hook<> {
  public:

@@ -46,11 +46,6 @@ SendError error_of_route(const RouteError& error) {
   return {SendErrorKind::bad_route, 0, error.part, "the name server's route data is invalid"};
 }
 
-SendError timed_out_error(const NameServerStatus& servers) {
-  return {SendErrorKind::expired_unsent, 0, "",
-          "the send timed out before its first attempt" + describe_name_servers(servers)};
-}
-
 /// [ST-35] Describes the last attempt that had the send's error. Later attempts may have had other
 /// errors.
 SendError error_of_attempt(const PendingSend& send, const core::SendSummary& finished,
@@ -77,11 +72,9 @@ SendError error_of_outcome(const PendingSend& send, const core::SendSummary& fin
   switch (finished.outcome) {
     case SendOutcome::client_error:
       if (finished.attempts > 0) return error_of_attempt(send, finished, failures);
-      if (failures.route_error) return error_of_route(*failures.route_error);
-      if (failures.route_query_failure) return error_of(*failures.route_query_failure, servers);
-      return no_writable_queue_error();
+      return failures.route_error.value_or(no_writable_queue_error());
     case SendOutcome::broker_error: return error_of_attempt(send, finished, failures);
-    case SendOutcome::call_timeout: return timed_out_error(servers);
+    case SendOutcome::call_timeout: return expired_error(servers);
     default: return cancelled_error(send);
   }
 }
@@ -154,13 +147,17 @@ SendError error_of(RouteQueryFailure why, const NameServerStatus& servers) {
               (servers.errors.empty() ? "" : " (" + std::string(servers.errors) + ")")};
 }
 
-std::optional<SendError> error_if_no_queues(const QueuesResult* found,
+SendError expired_error(const NameServerStatus& servers) {
+  return {SendErrorKind::expired_unsent, 0, "",
+          "the send timed out before its first attempt" + describe_name_servers(servers)};
+}
+
+std::optional<SendError> error_if_no_queues(const QueuesResult& found,
                                             const NameServerStatus& servers) {
-  if (found == nullptr) return timed_out_error(servers);
-  if (const auto* failure = std::get_if<RouteQueryFailure>(found))
+  if (const auto* failure = std::get_if<RouteQueryFailure>(&found))
     return error_of(*failure, servers);
-  if (const auto* error = std::get_if<RouteError>(found)) return error_of_route(*error);
-  if (const auto& queues = std::get<SharedQueues>(*found); !queues || queues->empty())
+  if (const auto* error = std::get_if<RouteError>(&found)) return error_of_route(*error);
+  if (const auto& queues = std::get<SharedQueues>(found); !queues || queues->empty())
     return no_writable_queue_error();
   return std::nullopt;
 }

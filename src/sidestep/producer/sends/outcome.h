@@ -16,9 +16,10 @@ AttemptOutcome to_outcome(RequestError why, bool fresh);
 SendError cancelled_error(const PendingSend& send);
 /// The user's error if a route query failed.
 SendError error_of(RouteQueryFailure why, const NameServerStatus& servers);
-/// The user's error if there is no message queue to choose from; nullopt if there is one. `found`
-/// is nullptr if the route query took too long.
-std::optional<SendError> error_if_no_queues(const QueuesResult* found,
+/// The user's error if the time ran out before the first attempt.
+SendError expired_error(const NameServerStatus& servers);
+/// The user's error if there is no message queue to choose from; nullopt if there is one.
+std::optional<SendError> error_if_no_queues(const QueuesResult& found,
                                             const NameServerStatus& servers);
 
 /// The user's error for an invalid part of a message or its options. The text begins with the part.
@@ -35,10 +36,7 @@ std::optional<SendError> validate(const PendingSend& send, const Settings& setti
 /// What the text of a send's error is made from.
 struct FailureDetails {
   std::map<std::size_t, std::string> attempt_errors;  ///< by the index of the attempt
-  /// Why the route for the first attempt was invalid.
-  std::optional<RouteError> route_error;
-  /// Why there was no route for the first attempt.
-  std::optional<RouteQueryFailure> route_query_failure;
+  std::optional<SendError> route_error;  ///< why there was no queue for the first attempt
 };
 /// Completes the user's result after the retry loop has ended.
 void fill_result(PendingSend& send, const core::SendSummary& finished,

@@ -59,6 +59,8 @@ class PendingSend : public Call,
   /// With the namespace. The request must be prepared.
   const std::string& topic() const { return request.topic; }
   Millis deadline() const { return called_at + timeout; }
+  /// Whether by_key() selects its queue.
+  bool has_key() const { return options.selector.target<KeySelector>() != nullptr; }
   /// The time since the call, as results give it.
   milliseconds age_at(Millis time) const { return milliseconds(time - called_at); }
 
@@ -69,6 +71,8 @@ class PendingSend : public Call,
   /// The same without the clock, which may not exist while the producer is destroyed.
   void abandon_route_wait() { waits_for_route_ = false; }
   bool waits_for_route() const { return waits_for_route_; }
+  /// [PR-72] Whether it waits in the Router for the end of an outage.
+  bool is_suspended() const { return OutageEntry::is_linked(); }
   /// Returns a callback for a route query. It calls `handler(send, result)`, unless the current
   /// wait has ended.
   template <class Handler>

@@ -1,5 +1,7 @@
 #include "producer/sends/router.h"
 
+#include "core/strict/retry.h"
+#include "producer/sends/batch.h"
 #include "producer/sends/outcome.h"
 #include "producer/sends/send_queue.h"
 
@@ -23,56 +25,73 @@ std::variant<MessageQueue, SendError> call_selector(const Selector& selector,
 
 }  // namespace
 
-Router::Router(const Dependencies& deps, DeadlineQueue& deadlines, StageListener& listener)
-    : deps_(deps),
-      deadlines_(deadlines),
-      listener_(listener),
-      outages_(deps.environment, deps.routes, [this](PendingSend& send) { query_queues(send); }) {}
+// ---- Routes ----
 
 void Router::route(PendingSend& send) {
-  outages_.resume_if_over(send.topic());  // earlier sends go first
   const bool has_queues = deps_.routes.has_queues(send.topic());
   if (!has_queues) deps_.routes.expect_query(send.timeout);
-  // [PR-49] [PR-72] Sends that wait for the same route share one query and one queue list.
-  const bool shares_query =
-      !has_queues && (deps_.routes.is_awaited(send.topic()) || should_suspend(send));
   const std::optional<MessageQueue>& queue = send.options.queue;
   const bool needs_route =
-      send.options.selector || (queue ? !deps_.brokers.master(queue->broker_name) : shares_query);
+      send.options.selector || (queue ? !deps_.brokers.master(queue->broker_name) : !has_queues);
   if (!needs_route) return listener_.on_routed(send);
   // [PR-21] An invalid message causes no route query.
   if (auto error = validate(send, deps_.settings)) return listener_.fail(send, std::move(*error));
   send.transition_to(Stage::routing);
-  query_queues(send);
+  if (has_queues || !suspend_during_outage(send)) await_route(send, send.deadline());
 }
 
-void Router::query_queues(PendingSend& send) {
-  if (should_suspend(send)) return suspend(send);
+void Router::await_route(PendingSend& send, Millis due) {
   send.begin_route_wait(deps_.environment);
-  deadlines_.arm(send, send.deadline());
-  const auto handler = [this](PendingSend& same, const QueuesResult& found) {
-    on_queues(same, &found);
-  };
-  deps_.routes.queues(send.topic(), send.bind_to_route_wait(handler));
+  deadlines_.arm(send, due);
+  auto done = send.bind_to_route_wait(
+      [this](PendingSend& same, const QueuesResult& found) { on_queues(same, found); });
+  // [ST-31] After a failed attempt, the known route may be the cause.
+  if (send.result.attempts.empty())
+    deps_.routes.queues(send.topic(), std::move(done));
+  else
+    deps_.routes.fresh_queues(send.topic(), std::move(done));
 }
 
-void Router::on_queues(PendingSend& send, const QueuesResult* found) {
-  send.end_route_wait(deps_.environment);
-  if (should_suspend(send)) return suspend(send);
-  outages_.resume_if_over(send.topic());  // earlier sends go first
-  const auto* queues = std::get_if<SharedQueues>(found);
+void Router::on_queues(PendingSend& send, const QueuesResult& found) {
+  if (deps_.routes.is_outage(send.topic(), found) && try_suspend(send, found)) return;
+  resume(send, found);
+}
+
+void Router::resume(PendingSend& send, const QueuesResult& found) {
+  remove(send);
+  if (send.stage() == Stage::sending) return listener_.on_route_result(send, found);
+  const auto* queues = std::get_if<SharedQueues>(&found);
   // [ST-17] A queue that the user named need not be in the list.
-  if (!send.options.selector && queues) return listener_.on_routed(send);
+  if (send.options.queue && queues) return listener_.on_routed(send);
   if (auto error = error_if_no_queues(found, deps_.routes.name_server_status()))
     return listener_.fail(send, std::move(*error));
+  if (!send.options.selector) return listener_.on_routed(send);
   run_selector(send, *queues);
 }
+
+void Router::on_timer(PendingSend& send) {
+  if (send.is_suspended()) return stop_waiting(send, outages_.at(send.topic())->cause);
+  if (send.stage() == Stage::routing)
+    return listener_.fail(send, expired_error(deps_.routes.name_server_status()));
+  listener_.fail(send, {SendErrorKind::expired_unsent, 0, "selector",
+                        "the send timed out before its selector returned"});
+}
+
+void Router::remove(PendingSend& send) {
+  send.end_route_wait(deps_.environment);
+  if (!send.is_suspended()) return;
+  auto& sends = outages_.at(send.topic())->sends;
+  sends.erase(sends.iterator_to(send));
+  if (sends.empty()) outages_.erase(send.topic());
+}
+
+// ---- Selectors ----
 
 /// [PR-43] A blocked caller runs its own selector. by_key() is not user code and runs here, so that
 /// the send keeps its position among the async sends.
 void Router::run_selector(PendingSend& send, const SharedQueues& queues) {
   const Selector& selector = send.options.selector;
-  if (!send.caller.run_selector || selector.target<KeySelector>())
+  if (!send.caller.run_selector || send.has_key())
     return on_selected(send, call_selector(selector, *queues));
   send.transition_to(Stage::selecting);
   send.caller.run_selector(
@@ -92,33 +111,77 @@ void Router::on_selected(PendingSend& send, std::variant<MessageQueue, SendError
   listener_.on_routed(send);
 }
 
-bool Router::should_suspend(const PendingSend& send) const {
-  return should_wait_for_writable_queue(deps_, send, deps_.environment.now());
+bool Router::has_lost_queue(const PendingSend& send) const {
+  if (!send.options.queue || !waits_for_brokers(deps_.settings, send.mode)) return false;
+  const bool has_key =
+      send.has_key() || std::ranges::any_of(Batch::members_of(send), &PendingSend::has_key);
+  return has_key && deps_.routes.is_replaced(send.topic(), *send.options.queue);
 }
 
-/// Half of the send queue is reserved for the topics that work, if there are any. A user of
-/// `block_when_full` has asked to be blocked instead of losing sends.
-void Router::suspend(PendingSend& send) {
-  if (!deps_.settings.block_when_full && deps_.queue.is_over_half_full() &&
-      deps_.routes.has_writable_topic()) {
+void Router::reroute(PendingSend& send) {
+  send.result.attempts.clear();  // the new retry loop numbers its attempts from 1
+  run_selector(send, deps_.routes.known_queues(send.topic()));
+}
+
+// ---- Outages [PR-72] ----
+
+bool Router::suspend_during_outage(PendingSend& send) {
+  if (const auto outage = outages_.find(send.topic()); outage != outages_.end())
+    return try_suspend(send, outage->second->cause);
+  return deps_.routes.is_unwritable(send.topic()) && try_suspend(send, SharedQueues());
+}
+
+bool Router::try_suspend(PendingSend& send, const QueuesResult& cause) {
+  const Settings& settings = deps_.settings;
+  if (!waits_for_brokers(settings, send.mode) || !send.open_attempts.empty()) return false;
+  // [ST-17] A queue that the user named need not be in the route.
+  const SendOptions& options =
+      (send.is_auto_batch() ? *Batch::members_of(send).front() : send).options;
+  if (options.queue && !options.selector && deps_.brokers.master(options.queue->broker_name))
+    return false;
+  const Millis due = send.deadline() - attempt_timeout_of(settings, send.mode, send.timeout);
+  if (deps_.environment.now() >= due) return false;
+
+  // Half of the send queue is reserved for the topics that work, if there are any. A user of
+  // `block_when_full` has asked to be blocked instead of losing sends.
+  if (send.stage() == Stage::routing && !settings.block_when_full &&
+      deps_.queue.is_over_half_full() && deps_.routes.has_writable_topic()) {
     deps_.routes.refresh(send.topic());
-    return listener_.fail(send, no_writable_queue_error());
+    stop_waiting(send, cause);
+    return true;
   }
-  outages_.suspend(send);
+  if (!outages_.contains(send.topic())) {
+    if (outages_.empty()) deps_.routes.poll_now();  // idle topics may have lost the same master
+    outages_.emplace(send.topic(), std::make_shared<Outage>()).first->second->cause = cause;
+    poll(send.topic());
+  }
+  outages_.at(send.topic())->sends.push_back(send);
   send.begin_route_wait(deps_.environment);
-  deadlines_.arm(send,
-                 send.deadline() - attempt_timeout_of(deps_.settings, send.mode, send.timeout));
+  deadlines_.arm(send, due);
+  return true;
 }
 
-void Router::on_timer(PendingSend& send) {
-  if (send.stage() == Stage::routing) return on_queues(send, nullptr);
-  if (send.stage() == Stage::suspended) return listener_.fail(send, no_writable_queue_error());
-  listener_.fail(send, {SendErrorKind::expired_unsent, 0, "selector",
-                        "the send timed out before its selector returned"});
+/// A send that has started ends as its retry loop decides, with the error of its last attempt.
+void Router::stop_waiting(PendingSend& send, const QueuesResult& cause) {
+  // The copy outlives the outage, which ends with its last send.
+  if (send.stage() == Stage::sending) return resume(send, QueuesResult(cause));
+  listener_.fail(send, error_if_no_queues(cause, deps_.routes.name_server_status()).value());
 }
 
-void Router::remove(PendingSend& send) {
-  if (send.stage() == Stage::suspended) outages_.remove(send);
+void Router::poll(const std::string& topic) {
+  deps_.routes.queues(topic, [this, topic,
+                              weak = std::weak_ptr(outages_.at(topic))](const QueuesResult& found) {
+    const std::shared_ptr<Outage> outage = weak.lock();
+    if (!outage) return;
+    if (!deps_.routes.is_outage(topic, found)) return end_outage(topic, found);
+    outage->cause = found;
+    outage->back_off = std::clamp(2 * outage->back_off, core::kFirstBackOff, core::kMaxBackOff);
+    outage->next_poll = deps_.environment.after(outage->back_off, [this, topic] { poll(topic); });
+  });
+}
+
+void Router::end_outage(const std::string& topic, const QueuesResult& found) {
+  while (outages_.contains(topic)) resume(outages_.at(topic)->sends.front(), found);
 }
 
 }  // namespace sidestep::producer

@@ -1,36 +1,62 @@
-// Gets the topic's route for the sends that need it before their retry loop, and runs selectors:
-// the stages `routing`, `suspended` and `selecting`.
+// Step 2 of a send: finds the topic's publish info, and runs selectors. Every wait for a route or
+// for a writable queue happens here, also that of a send whose retry loop has started.
 #pragma once
 
+#include <boost/intrusive/list.hpp>
+
 #include "producer/sends/deadline_queue.h"
-#include "producer/sends/outages.h"
 
 namespace sidestep::producer {
 
-/// Invariant: a send with a selector leaves with `options.queue` set, or fails.
+/// Invariants: a send with a selector leaves with `options.queue` set, or fails. A topic has an
+/// Outage exactly while it has suspended sends.
 class Router {
  public:
-  Router(const Dependencies& deps, DeadlineQueue& deadlines, StageListener& listener);
+  Router(const Dependencies& deps, DeadlineQueue& deadlines, StageListener& listener)
+      : deps_(deps), deadlines_(deadlines), listener_(listener) {}
 
   /// Passes a prepared send to StageListener::on_routed(), at once if it needs no route first.
   void route(PendingSend& send);
+  /// Queries the route, and sets the send's timer to `due`. A send in the stage `sending` continues
+  /// with StageListener::on_route_result().
+  void await_route(PendingSend& send, Millis due);
+  /// [PR-72] Suspends the send if its topic has an outage and the send can wait. It then continues
+  /// as after await_route(). Returns false if the caller still has to move the send forward.
+  bool suspend_during_outage(PendingSend& send);
+  /// Resumes the topic's suspended sends in order, with this result of their wait.
+  void end_outage(const std::string& topic, const QueuesResult& found);
+
+  /// [PR-25] Whether by_key() has chosen a queue for the send, or for a member of this batch, that
+  /// has since left the publish info, and the send should follow its key to another one.
+  bool has_lost_queue(const PendingSend& send) const;
+  /// Selects a new queue for such a send, which is back in the stage `routing`.
+  void reroute(PendingSend& send);
+
+  /// For the stages `routing` and `selecting`, and for any suspended send.
   void on_timer(PendingSend& send);
-  /// Forgets a send that ends, in any stage.
+  /// Ends the send's wait, if it has one, without moving it forward.
   void remove(PendingSend& send);
 
  private:
-  bool should_suspend(const PendingSend& send) const;
-  void suspend(PendingSend& send);
-  void query_queues(PendingSend& send);
-  /// `found` is null if the send has timed out.
-  void on_queues(PendingSend& send, const QueuesResult* found);
+  struct Outage {
+    boost::intrusive::list<PendingSend, boost::intrusive::base_hook<OutageEntry>> sends;
+    QueuesResult cause;  ///< the latest result of a route query
+    Millis back_off = 0;
+    std::unique_ptr<Timer> next_poll;
+  };
+
+  void on_queues(PendingSend& send, const QueuesResult& found);
+  void resume(PendingSend& send, const QueuesResult& found);
   void run_selector(PendingSend& send, const SharedQueues& queues);
   void on_selected(PendingSend& send, std::variant<MessageQueue, SendError> choice);
+  bool try_suspend(PendingSend& send, const QueuesResult& cause);
+  void stop_waiting(PendingSend& send, const QueuesResult& cause);
+  void poll(const std::string& topic);
 
   const Dependencies& deps_;
   DeadlineQueue& deadlines_;
   StageListener& listener_;
-  Outages outages_;
+  std::map<std::string, std::shared_ptr<Outage>> outages_;  ///< by topic
 };
 
 }  // namespace sidestep::producer

@@ -123,7 +123,7 @@ void SendQueue::push(const SharedSend& send) {
   send->bytes_ = std::max(send->bytes_, kMinRefusedBytes);
   if (send->caller.is_producer_thread || refused_bytes_ < kMaxRefusedBytes)
     return admit(node, *send);
-  count(send->result);
+  count(*send);
   next_refusals->splice(next_refusals->end(), node);
 }
 
@@ -183,7 +183,7 @@ void SendQueue::refuse(PendingSend& send, SendError error) {
   send.result.error = std::move(error);
   {
     const std::lock_guard lock(mutex_);
-    count(send.result);
+    count(send);
   }
   struct Refusing {
     SendList next;
@@ -214,9 +214,12 @@ std::vector<SharedSend> SendQueue::take(std::size_t max_count) {
 
 // ---- Back to the caller ----
 
-void SendQueue::count(const SendResult& result) {
+void SendQueue::count(const PendingSend& send) {
+  const SendResult& result = send.result;
   if (result.error) {
     ++counters_.failed[result.error->kind];
+    if (!send.is_cancelled)
+      failures_.add(send.messages().empty() ? "" : send.messages().front().topic, *result.error);
     return;
   }
   ++counters_.sent;
@@ -232,7 +235,7 @@ void SendQueue::complete(std::span<PendingSend* const> sends) {
   SendList ended;  // the user's functions in the sends are destroyed without the lock
   std::unique_lock lock(mutex_);
   for (const PendingSend* send : sends) {
-    count(send->result);
+    count(*send);
     (send->is_refused_ ? refused_bytes_ : bytes_) -= send->bytes_;
     if (!send->is_refused_) --counters_.pending;
   }
@@ -279,9 +282,21 @@ std::uint64_t SendQueue::last_sequence() const {
   return last_sequence_;
 }
 
+std::size_t SendQueue::pending() const {
+  const std::lock_guard lock(mutex_);
+  return counters_.pending;
+}
+
 Counters SendQueue::counters() const {
   const std::lock_guard lock(mutex_);
-  return counters_;
+  Counters counters = counters_;
+  counters.failed_by_topic = failures_.counters();
+  return counters;
+}
+
+std::vector<LogRecord> SendQueue::summarize_failures(Millis now, bool is_final) {
+  const std::lock_guard lock(mutex_);
+  return failures_.update(now, is_final);
 }
 
 }  // namespace sidestep::producer

@@ -8,7 +8,7 @@
 #include <limits>
 #include <mutex>
 
-#include "producer/counters.h"
+#include "producer/monitor/failure_tracker.h"
 #include "producer/sends/pending_send.h"
 #include "producer/settings.h"
 
@@ -67,7 +67,10 @@ class SendQueue {
   void on_all_ended(std::function<void()> done);
   bool is_over_half_full() const;
   std::uint64_t last_sequence() const;
+  std::size_t pending() const;
   Counters counters() const;
+  /// See FailureTracker::update().
+  std::vector<LogRecord> summarize_failures(Millis now, bool is_final);
 
  private:
   /// Each flush has the sequence number of the last send that it waits for.
@@ -82,7 +85,7 @@ class SendQueue {
   void block_until_admitted(std::unique_lock<std::mutex>& lock, SendList& from, PendingSend& send);
   void admit_blocked(std::size_t spare = 0);
   SendError refusal_error(bool is_too_large) const;
-  void count(const SendResult& result);
+  void count(const PendingSend& send);
 
   const std::size_t max_count_, max_bytes_;
   const std::string queue_full_message_;
@@ -103,6 +106,7 @@ class SendQueue {
   std::size_t refused_bytes_ = 0;  ///< of the refused sends that wait for their callbacks
   Flushes flushes_;
   Counters counters_;
+  FailureTracker failures_;
 };
 
 }  // namespace sidestep::producer

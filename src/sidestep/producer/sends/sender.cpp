@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "core/strict/retry.h"
-#include "producer/sends/outages.h"
 #include "producer/sends/prepare.h"
 
 namespace sidestep::producer {
@@ -62,9 +61,12 @@ void Sender::perform(PendingSend& send, const Step& step) {
   assert(send.stage() == Stage::sending && send.active_->send.get() == &send);
   if (send.waits_for_route() && event_at_ >= send.active_->route_query_deadline)
     send.end_route_wait(deps_.environment);
-  if (step.end) return end_loop(send, step);
+  if (step.end) return listener_.finish(*end_loop(send, step), event_at_);
   const Millis due = in_ms(step.deadline.time_since_epoch());
-  if (step.query != Query::none) return query_route(send, step.query, due);
+  if (step.query != Query::none) {
+    send.active_->route_query_deadline = due;
+    return router_.await_route(send, due);
+  }
   if (step.refresh_route) deps_.routes.refresh(send.topic());
   if (!step.queue) return wait(send, due);
   Attempt& attempt = send.open_attempts.emplace_back(deps_, *this, send, step, event_at_);
@@ -90,7 +92,7 @@ void Sender::close_attempt(Attempt& attempt, AttemptOutcome what, std::int32_t c
   send.open_attempts.erase(std::ranges::find(send.open_attempts, attempt.index(), &Attempt::index));
 }
 
-void Sender::end_loop(PendingSend& send, const Step& last) {
+SharedSend Sender::end_loop(PendingSend& send, const Step& last) {
   ActiveSend& active = *send.active_;
   active.loop.reset();
   const bool cancels_attempts =
@@ -102,10 +104,10 @@ void Sender::end_loop(PendingSend& send, const Step& last) {
   }
   if (last.refresh_route) deps_.routes.refresh(send.topic());
   fill_result(send, *last.end, active.failures, deps_.routes);
-  const SharedSend keep_alive = std::move(active.send);
+  SharedSend keep_alive = std::move(active.send);
   active = {};
   free_records_.push_back(std::exchange(send.active_, nullptr));
-  listener_.finish(send, event_at_);
+  return keep_alive;
 }
 
 // ---- Timers ----
@@ -113,94 +115,46 @@ void Sender::end_loop(PendingSend& send, const Step& last) {
 /// [PR-71] Sends that were refused together must not retry together, so a back-off gets up to 50 %
 /// of jitter. While an attempt is open, the jitter must be too short to look like a stall [ST-26].
 void Sender::wait(PendingSend& send, Millis due) {
+  const bool has_jitter = !send.waits_for_route() && waits_for_brokers(deps_.settings, send.mode);
+  const bool backs_off = has_jitter && send.open_attempts.empty();
   const bool had_failure = send.result.attempts.size() > send.open_attempts.size();
   Millis max_jitter = 0;
-  if (!send.waits_for_route() && waits_for_brokers(deps_.settings, send.mode)) {
-    if (send.open_attempts.empty()) {
-      listener_.on_back_off(send);
-      max_jitter = std::max<Millis>((due - event_at_) / 2, 1);
-    } else if (had_failure && due + core::kLateTimer < send.deadline()) {
-      max_jitter = core::kLateTimer * 4 / 5;
-    }
-  }
+  if (backs_off)
+    max_jitter = std::max<Millis>((due - event_at_) / 2, 1);
+  else if (has_jitter && had_failure && due + core::kLateTimer < send.deadline())
+    max_jitter = core::kLateTimer * 4 / 5;
   if (max_jitter > 0)
     due += static_cast<std::uint32_t>(deps_.environment.random_number()) % max_jitter;
   deadlines_.arm(send, due);
+  if (backs_off) listener_.on_back_off(send);
 }
 
 void Sender::on_timer(PendingSend& send) {
-  if (pause_during_outage(send)) return;
+  if (router_.suspend_during_outage(send)) return;
   RetryLoop& loop = *send.active_->loop;
   const Time now = event_time();  // one reading, so that the loop finds the same attempts overdue
-  if (std::exchange(send.active_->is_paused, false))
-    return perform(send, loop.on_route(now, std::nullopt));
   for (Attempt& attempt : send.open_attempts) {
     if (attempt.is_stuck_at_old_address(event_at_))
       return attempt.fail(AttemptOutcome::closed_reused, "the broker has a new address");
     if (!attempt.is_overdue(event_at_)) continue;
     attempt.probe_connections();
     if (!deps_.rule.hedges()) return on_attempt_event(attempt, AttemptOutcome::timed_out, 0);
+    attempt.watch_route();
   }
   perform(send, loop.timer(now));
 }
 
-/// [PR-72] Delays the loop's next event while the topic has no writable queue. Returns whether it
-/// does.
-bool Sender::pause_during_outage(PendingSend& send) {
-  const Millis due = deps_.environment.now() + core::kMaxBackOff / 2;
-  if (!send.open_attempts.empty() || !should_wait_for_writable_queue(deps_, send, due))
-    return false;
-  send.active_->is_paused = true;
-  send.end_route_wait(deps_.environment);
-  deps_.routes.refresh(send.topic());
-  deadlines_.arm(send, due);
-  return true;
-}
-
 // ---- Routes ----
 
-void Sender::query_route(PendingSend& send, Query query, Millis due) {
-  send.begin_route_wait(deps_.environment);
-  send.active_->route_query_deadline = due;
-  deadlines_.arm(send, due);
-  const auto on_own = [this](PendingSend& same, RouteResult& found) {
-    on_route(same, found, false);
-  };
-  const auto on_template = [this](PendingSend& same, RouteResult& found) {
-    on_route(same, found, true);
-  };
-  Routes& routes = deps_.routes;
-  if (send.result.attempts.empty()) {
-    if (query == Query::template_topic)
-      return routes.query_template(core::kTemplateTopic, send.bind_to_route_wait(on_template));
-    return routes.query_route(send.topic(), send.bind_to_route_wait(on_own));
-  }
-  // [ST-31] [PR-17] After a failed attempt, a query that is already in progress may be too old.
-  const auto on_fresh = [&routes, on_own, on_template](PendingSend& same, RouteResult& found) {
-    const auto template_topic = routes.template_of(same.topic());
-    if (!template_topic || !is_unknown_topic(found)) return on_own(same, found);
-    routes.query_template(*template_topic, same.bind_to_route_wait(on_template));
-  };
-  routes.query_again(send.topic(), send.bind_to_route_wait(on_fresh));
-}
-
-/// Routes has already given the topic's own route to the rule, but not that of a template topic.
-void Sender::on_route(PendingSend& send, RouteResult& found, bool is_template) {
-  std::optional<RouteError> error;
-  std::optional<RouteQueryFailure> failure;
-  if (const auto* route = std::get_if<RouteData>(&found))
-    error = is_template ? deps_.routes.use_template_route(send.topic(), *route)
-                        : deps_.routes.error_in_route(send.topic());
-  else
-    failure = std::get<RouteQueryFailure>(found);
+/// Routes has already given the queues to the rule.
+void Sender::on_route(PendingSend& send, const QueuesResult& found) {
   // [ST-17] A failed query is the send's error only if it has made no attempt.
-  if (send.result.attempts.empty()) {
-    send.active_->failures.route_error = error;
-    send.active_->failures.route_query_failure = failure;
-  }
-  send.end_route_wait(deps_.environment);
-  if (pause_during_outage(send)) return;
-  if (error) failure = RouteQueryFailure::bad_response;
+  if (send.result.attempts.empty())
+    send.active_->failures.route_error =
+        error_if_no_queues(found, deps_.routes.name_server_status());
+  std::optional<RouteQueryFailure> failure;
+  if (const auto* why = std::get_if<RouteQueryFailure>(&found)) failure = *why;
+  if (std::holds_alternative<RouteError>(found)) failure = RouteQueryFailure::bad_response;
   perform(send, send.active_->loop->on_route(event_time(), failure));
 }
 
@@ -216,7 +170,7 @@ void Sender::on_broker_moved() {
 
 // ---- Cancellation ----
 
-void Sender::cancel(PendingSend& send) { perform(send, send.active_->loop->cancel(event_time())); }
+void Sender::cancel(PendingSend& send) { end_loop(send, send.active_->loop->cancel(event_time())); }
 
 std::vector<SharedSend> Sender::sends() const {
   std::vector<SharedSend> all;

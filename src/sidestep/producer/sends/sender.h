@@ -4,8 +4,8 @@
 
 #include <deque>
 
-#include "producer/sends/deadline_queue.h"
 #include "producer/sends/outcome.h"
+#include "producer/sends/router.h"
 
 namespace sidestep::producer {
 
@@ -16,7 +16,6 @@ struct ActiveSend {
   std::unique_ptr<RetryLoop> loop;
   FailureDetails failures;
   Millis route_query_deadline = 0;
-  bool is_paused = false;  ///< see Sender::pause_during_outage()
 };
 
 /// [PR-63] The retries that a send may still use. Copies that a batch may have stored before it was
@@ -27,14 +26,18 @@ std::int32_t retries_left(const PendingSend& send, const Settings& settings);
 /// outlives that loop.
 class Sender final : public Attempt::Listener {
  public:
-  Sender(const Dependencies& deps, DeadlineQueue& deadlines, StageListener& listener)
-      : deps_(deps), deadlines_(deadlines), listener_(listener) {}
+  Sender(const Dependencies& deps, DeadlineQueue& deadlines, Router& router,
+         StageListener& listener)
+      : deps_(deps), deadlines_(deadlines), router_(router), listener_(listener) {}
   /// Drops all sends without a result.
   ~Sender();
 
   /// Starts the loop of a valid send. When it ends, the send goes to StageListener::finish().
   void start(PendingSend& send);
   void on_timer(PendingSend& send);
+  void on_route(PendingSend& send, const QueuesResult& found);
+  /// Ends the loop and fills in the result, but leaves it to the caller to finish the send. The
+  /// caller must keep the send alive.
   void cancel(PendingSend& send);
   /// [PR-19] A master has a new address. Attempts that are stuck at an old one end soon.
   void on_broker_moved();
@@ -46,14 +49,13 @@ class Sender final : public Attempt::Listener {
   void perform(PendingSend& send, const Step& step);
   void on_attempt_event(Attempt& attempt, AttemptOutcome what, std::int32_t code) override;
   void close_attempt(Attempt& attempt, AttemptOutcome what, std::int32_t code = 0);
-  void end_loop(PendingSend& send, const Step& last);
+  /// Returns the reference that has kept the send alive.
+  SharedSend end_loop(PendingSend& send, const Step& last);
   void wait(PendingSend& send, Millis due);
-  bool pause_during_outage(PendingSend& send);
-  void query_route(PendingSend& send, Query query, Millis due);
-  void on_route(PendingSend& send, RouteResult& found, bool is_template);
 
   const Dependencies& deps_;
   DeadlineQueue& deadlines_;
+  Router& router_;
   StageListener& listener_;
   std::deque<ActiveSend> records_;
   std::vector<ActiveSend*> free_records_;

@@ -42,6 +42,11 @@ KeySet Window::busy_keys() const {
   return keys;
 }
 
+void Window::append_sends_to(std::vector<SharedSend>& sends) {
+  for (PendingSend& send : in_flight_) sends.push_back(send.shared_from_this());
+  for (PendingSend& send : waiting_) sends.push_back(send.shared_from_this());
+}
+
 void Window::enqueue(PendingSend& send, bool has_priority) {
   assert(send.window_ == nullptr);
   send.window_ = this;

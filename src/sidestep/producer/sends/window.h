@@ -44,6 +44,8 @@ class Window {
   Millis ready_at() const;
   /// The keys whose sends must wait. Only an ordered window has any.
   KeySet busy_keys() const;
+  /// Appends the sends that wait or hold a slot.
+  void append_sends_to(std::vector<SharedSend>& sends);
 
   /// Adds a waiting send: at the back, or with priority at the front.
   void enqueue(PendingSend& send, bool has_priority);
