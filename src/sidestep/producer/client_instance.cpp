@@ -16,8 +16,6 @@ constexpr Millis kMonitorInterval = 1000;  ///< between two updates of the broke
 constexpr Millis kIdleCheckInterval = 30000;
 /// how long a shutdown waits for the brokers' responses [PR-24]
 constexpr Millis kUnregisterTimeout = 500;
-/// [PR-114] no longer than the first back-off of a send, whose retry therefore connects again
-constexpr Millis kReconnectBackOff = 100;
 
 std::string client_id(const Settings& settings, const protocol::ClientOrigin& origin) {
   std::string id;
@@ -27,10 +25,8 @@ std::string client_id(const Settings& settings, const protocol::ClientOrigin& or
 }
 
 Connections::Limits connection_limits(const Settings& settings) {
-  // Java's rules would count an attempt that fails during the back-off as a retry.
-  const bool is_strict = std::holds_alternative<StrictRule>(settings.rule);
   return {.connect = in_ms(settings.connect_timeout),
-          .reconnect_back_off = is_strict ? kReconnectBackOff : 0};
+          .reconnect_back_off = traits_of(settings.rule).reconnect_back_off};
 }
 
 Settings normalized(Settings settings, Environment& environment) {

@@ -8,6 +8,20 @@ namespace sidestep::producer {
 
 namespace {
 
+/// In the order of RuleChoice.
+constexpr RuleTraits kRuleTraits[std::variant_size_v<RuleChoice>] = {
+    // strict. The reconnect back-off ends no later than the first back-off of a send.
+    {.hedges = true,
+     .has_attempt_timeout = true,
+     .async_timeout = std::chrono::seconds(30),
+     .waits_for_brokers = true,
+     .reconnect_back_off = core::kFirstBackOff,
+     .reads_busy_remark = true},
+    // classic. Java's rules would count an attempt that fails during that back-off as a retry.
+    {.closes_at_corrupt_frame = true},
+    // modern
+    {.has_attempt_timeout = true, .closes_at_corrupt_frame = true, .resends_after_go_away = true}};
+
 strict::Strategy make_strategy(const StrictRule& rule, const detail::RandomSource& random) {
   return strict::Strategy({.tolerance = rule.tolerance, .random = random});
 }
@@ -78,7 +92,6 @@ class RuleFor<StrictRule> final : public Rule {
     std::erase_if(names, [&brokers](const std::string& name) { return !brokers.has(name); });
     return names;
   }
-  bool hedges() const override { return true; }
 
  private:
   Environment& environment_;
@@ -188,7 +201,6 @@ class RuleFor<JavaRule<Algorithm>> final : public Rule {
     std::erase_if(names, [&](const std::string& name) { return table.is_available(name, now); });
     return names;
   }
-  bool hedges() const override { return false; }
 
  private:
   JavaTopics<Algorithm> topics_;
@@ -197,8 +209,10 @@ class RuleFor<JavaRule<Algorithm>> final : public Rule {
 
 }  // namespace
 
+const RuleTraits& traits_of(const RuleChoice& rule) { return kRuleTraits[rule.index()]; }
+
 void check_rule(const Settings& settings) {
-  if (std::holds_alternative<ClassicRule>(settings.rule) && in_ms(settings.attempt_timeout) != 0)
+  if (!traits_of(settings.rule).has_attempt_timeout && in_ms(settings.attempt_timeout) != 0)
     throw SettingsError("attempt_timeout", "is not supported by classic; use 0");
   try {
     std::visit([](const auto& rule) { make_strategy(rule, [] { return 0; }); }, settings.rule);

@@ -47,7 +47,7 @@ void Accumulator::add(PendingSend& send) {
     return listener_.on_ready(send);
   }
   // A send that is bound to fail gets its error without waiting.
-  if (!has_time() || validate(send, deps_.settings).has_value()) return listener_.on_ready(send);
+  if (!has_time()) return listener_.on_ready(send);
   enqueue(window, send);
 }
 

@@ -121,17 +121,16 @@ void Attempt::on_written() {
 // ---- The outcome ----
 
 void Attempt::on_response(const ResponseOrError& reply) {
-  const RuleChoice& rule = deps_.settings.rule;
+  const RuleTraits& rule = traits_of(deps_.settings.rule);
   if (const auto* lost = std::get_if<RequestError>(&reply)) {
     // [SL-60] Java's transport closes the connection at a corrupt frame, and its loop retries.
     const bool counts_as_closed =
-        *lost == RequestError::undecodable && !std::holds_alternative<StrictRule>(rule);
+        *lost == RequestError::undecodable && rule.closes_at_corrupt_frame;
     return fail(to_outcome(counts_as_closed ? RequestError::closed : *lost, is_fresh_connection_),
                 describe(*lost, *connection_));
   }
   const auto& command = std::get<protocol::Command>(reply);
-  if (command.code == core::kGoAway && std::holds_alternative<ModernRule>(rule))
-    return resend_after_go_away();
+  if (command.code == core::kGoAway && rule.resends_after_go_away) return resend_after_go_away();
   auto response = protocol::read_send_response(command, std::move(connection_->response_fields()));
   if (!response) {
     const protocol::Error& error = response.error();
@@ -170,7 +169,7 @@ std::int32_t Attempt::effective_code(std::int32_t code, std::string_view remark)
   if (send_.is_auto_batch() && remark.find("size exceeded") != remark.npos)
     return core::kMessageIllegal;
   // [PR-74] Java's rules get the code that the Java client gets.
-  const bool is_busy = std::holds_alternative<StrictRule>(deps_.settings.rule) &&
+  const bool is_busy = traits_of(deps_.settings.rule).reads_busy_remark &&
                        remark.find("broker busy") != remark.npos &&
                        age_of_send() - record().started < kMaxBusyLatency;
   return is_busy ? core::kSystemBusy : code;

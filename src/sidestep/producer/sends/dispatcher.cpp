@@ -29,17 +29,16 @@ void Dispatcher::dispatch(PendingSend& send) {
     return fail(send, {SendErrorKind::not_started, 0, "", "call start() first"});
   if (send.service() == ServiceState::shut_down) return fail(send, shut_down_error());
   if (send.is_cancelled) return fail(send, cancelled_error(send));
+  // Step 1 validates the message, so an invalid one causes no route query [PR-21].
   if (auto error = deps_.preparer.prepare(send, deps_.environment.wall_clock()))
     return fail(send, std::move(*error));
-  router_.route(send);
+  router_.route(send);  // step 2 finds the publish info
 }
 
 void Dispatcher::on_routed(PendingSend& send) { accumulator_.add(send); }
 
-void Dispatcher::on_ready(PendingSend& send) {
-  if (auto error = validate(send, deps_.settings)) return fail(send, std::move(*error));
-  sender_.start(send);
-}
+/// Steps 3 and 4: the rule's retry loop selects a queue, sends, and updates the fault table.
+void Dispatcher::on_ready(PendingSend& send) { sender_.start(send); }
 
 void Dispatcher::on_route_result(PendingSend& send, const QueuesResult& found) {
   sender_.on_route(send, found);

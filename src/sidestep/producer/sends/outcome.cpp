@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "core/java_send.h"
-#include "validation.h"
 
 namespace sidestep::producer {
 
@@ -206,13 +205,6 @@ std::string explain_proxy(const std::string& remark) {
     remedy = "send with by_key(), and without Settings::linger if the keys differ";
   return std::string("the proxy takes only messages of the topic's type; ") + remedy + " (" +
          remark + ")";
-}
-
-std::optional<SendError> validate(const PendingSend& send, const Settings& settings) {
-  const std::optional<MessageError> error =
-      validate_message(send.topic(), send.request.uncompressed_size, settings.max_message_size);
-  if (!error) return std::nullopt;
-  return invalid(std::string(error->part), error->problem);
 }
 
 void fill_result(PendingSend& send, const core::SendSummary& finished,

@@ -30,9 +30,6 @@ SendError no_writable_queue_error();
 /// message.
 std::string explain_proxy(const std::string& remark);
 
-/// Checks the topic and the size of a prepared send.
-std::optional<SendError> validate(const PendingSend& send, const Settings& settings);
-
 /// What the text of a send's error is made from.
 struct FailureDetails {
   std::map<std::size_t, std::string> attempt_errors;  ///< by the index of the attempt

@@ -268,6 +268,9 @@ std::optional<SendError> Preparer::prepare(PendingSend& send, Millis now) {
   send.request.topic = protocol::in_namespace(settings_.name_space,
                                               send.messages().front().topic);  // as in Java [PR-35]
   send.request.fields.born = now;
+  if (const auto error = validate_message(send.topic(), send.request.uncompressed_size,
+                                          settings_.max_message_size))
+    return invalid(std::string(error->part), error->problem);
   return std::nullopt;
 }
 
@@ -325,7 +328,7 @@ bool brokers_accept_in_batch(const PendingSend& send) {
   if (send.mode != core::Mode::async || send.as_batch || send.request.fields.sys_flag != 0)
     return false;
   if (is_delayed(send.message) || !unbatchable_property(send.message).empty()) return false;
-  return !send.request.body.empty() && !send.topic().starts_with("%RETRY%") &&
+  return !send.topic().starts_with("%RETRY%") &&
          send.request.fields.properties.size() <= kMaxPropertyBytes / 2;
 }
 

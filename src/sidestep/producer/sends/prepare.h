@@ -30,8 +30,8 @@ class Preparer {
   Preparer(const Settings& settings, const Signer& signer, protocol::ClientOrigin origin)
       : settings_(settings), signer_(signer), origin_(std::move(origin)) {}
 
-  /// Prepares the send's message, or its messages as one batch [PR-22]. The body of a single
-  /// uncompressed message is moved into the request. `now`: Unix time in ms. Errors:
+  /// Validates and prepares the send's message, or its messages as one batch [PR-22]. The body of a
+  /// single uncompressed message is moved into the request. `now`: Unix time in ms. Errors:
   /// `invalid_message`, naming the part (`properties.KEYS`, `messages[1].topic`).
   std::optional<SendError> prepare(PendingSend& send, Millis now);
   /// The part of an attempt's frame before the body. Errors: as protocol::encode_head().

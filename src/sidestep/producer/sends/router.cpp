@@ -34,8 +34,6 @@ void Router::route(PendingSend& send) {
   const bool needs_route =
       send.options.selector || (queue ? !deps_.brokers.master(queue->broker_name) : !has_queues);
   if (!needs_route) return listener_.on_routed(send);
-  // [PR-21] An invalid message causes no route query.
-  if (auto error = validate(send, deps_.settings)) return listener_.fail(send, std::move(*error));
   send.transition_to(Stage::routing);
   if (has_queues || !suspend_during_outage(send)) await_route(send, send.deadline());
 }

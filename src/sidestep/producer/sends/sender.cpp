@@ -80,7 +80,7 @@ void Sender::on_attempt_event(Attempt& attempt, AttemptOutcome what, std::int32_
   const Step step = send.active_->loop->report(number, what, code, event_time());
   if (what != AttemptOutcome::written || send.mode == core::Mode::oneway)
     close_attempt(attempt, what, code);
-  else if (deps_.rule.hedges())
+  else if (traits_of(deps_.settings.rule).hedges)
     attempt.restart_timeout(event_at_);
   perform(send, step);
 }
@@ -138,7 +138,8 @@ void Sender::on_timer(PendingSend& send) {
       return attempt.fail(AttemptOutcome::closed_reused, "the broker has a new address");
     if (!attempt.is_overdue(event_at_)) continue;
     attempt.probe_connections();
-    if (!deps_.rule.hedges()) return on_attempt_event(attempt, AttemptOutcome::timed_out, 0);
+    if (!traits_of(deps_.settings.rule).hedges)
+      return on_attempt_event(attempt, AttemptOutcome::timed_out, 0);
     attempt.watch_route();
   }
   perform(send, loop.timer(now));
