@@ -83,7 +83,7 @@ endfunction()
 # The caller of build.sh may have set it for the whole build.
 if(SIDESTEP_SANITIZE AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
   sidestep_fuzz_options("-fsanitize=fuzzer-no-link;-ffunction-sections"
-    protocol support producer properties testing public_classes strict_model_harness classic_harness guarantees_harness properties_harness model_harness
+    protocol server_protocol support producer properties testing public_classes strict_model_harness classic_harness guarantees_harness properties_harness model_harness
       protocol_harness session_harness sockets_harness)
 endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang AND (SIDESTEP_SANITIZE OR CMAKE_CXX_FLAGS MATCHES "fuzzer-no-link"))

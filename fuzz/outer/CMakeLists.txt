@@ -1,5 +1,5 @@
 # The harnesses of the protocol and the producer.
-sidestep_fuzz(protocol 3 sidestep::protocol protocol_fuzz.cpp protocol_parts.cpp ${PROJECT_SOURCE_DIR}/tests/protocol/largest_allocation.cpp)
+sidestep_fuzz(protocol 3 sidestep_server_protocol protocol_fuzz.cpp protocol_parts.cpp ${PROJECT_SOURCE_DIR}/tests/protocol/largest_allocation.cpp)
 if(NOT TARGET sidestep_sim)  # the simulated network belongs to the tests, which are not part of every build
   add_library(sidestep_sim STATIC ${PROJECT_SOURCE_DIR}/tests/producer/sim_environment.cpp ${PROJECT_SOURCE_DIR}/tests/producer/sim_stream.cpp)
   target_include_directories(sidestep_sim PUBLIC ${PROJECT_SOURCE_DIR})

@@ -11,6 +11,8 @@
 #include "protocol/responses.h"
 #include "protocol/signature.h"
 #include "publish_info.h"
+#include "test_cluster/request_reader.h"
+#include "test_cluster/response_writer.h"
 #include "validation.h"
 
 namespace sidestep::fuzz {
@@ -35,7 +37,7 @@ void check_typed(const protocol::Command& command,
 
 /// A producer encodes its messages without a command. The bytes must be the same.
 void check_send_head(const protocol::Command& command) {
-  const auto request = protocol::read_send_request(command);
+  const auto request = test_cluster::read_send_request(command);
   if (!request) return;
   protocol::Command same = protocol::to_command(*request);
   same.version = command.version;
@@ -88,8 +90,9 @@ void check_validation(std::string_view topic, std::int64_t body_size) {
 }
 
 void check_route(const protocol::Command& command, const RouteData& route) {
-  for (const auto keys : {protocol::IntegerKeys::quoted, protocol::IntegerKeys::bare}) {
-    const auto again = protocol::read_route_response(protocol::response_to(command, route, keys));
+  for (const auto keys : {test_cluster::IntegerKeys::quoted, test_cluster::IntegerKeys::bare}) {
+    const auto again =
+        protocol::read_route_response(test_cluster::response_to(command, route, keys));
     require(again ? *again == route : again.error().kind == protocol::ErrorKind::missing,
             "a route changes when it is written and read");
   }
@@ -103,24 +106,22 @@ void check_as_response(const protocol::Command& command) {
   require(!error || !protocol::read_route_response(command), "an error is read as a route");
   const auto response = protocol::read_send_response(command);
   if (!response) return check_error(response.error());
-  const auto again = protocol::read_send_response(protocol::response_to(command, *response));
+  const auto again = protocol::read_send_response(test_cluster::response_to(command, *response));
   require(again.has_value() && *again == *response,
           "a response changes when it is written and read");
 }
 
 void check_properties(std::string_view text) {
-  const auto properties = protocol::read_properties(text);
+  const auto properties = test_cluster::read_properties(text);
   if (!properties) return check_error(properties.error());
-  for (const auto end : {protocol::PropertiesEnd::separator, protocol::PropertiesEnd::bare}) {
-    const auto again = protocol::write_properties(*properties, end);
-    require(again.has_value() && *protocol::read_properties(*again) == *properties,
-            "properties change when they are written and read");
-  }
+  const auto again = protocol::write_properties(*properties);
+  require(again.has_value() && *test_cluster::read_properties(*again) == *properties,
+          "properties change when they are written and read");
 }
 
 void check_compression(const std::string& body, std::int32_t flags) {
   for (const std::int32_t some : {protocol::kZlibBody, flags}) {
-    const auto inflated = protocol::decompress(body, some, kInflateLimit);
+    const auto inflated = test_cluster::decompress(body, some, kInflateLimit);
     if (!inflated) check_error(inflated.error());
     require(!inflated || inflated->size() <= kInflateLimit,
             "a decompressed body exceeds its limit");
@@ -129,7 +130,7 @@ void check_compression(const std::string& body, std::int32_t flags) {
   const auto packed = protocol::compress(body, level);
   require(packed.has_value() == (level >= 1 && level <= 9),
           "a level of compression is taken for another");
-  require(!packed || *protocol::decompress(*packed, protocol::kZlibBody, body.size()) == body,
+  require(!packed || *test_cluster::decompress(*packed, protocol::kZlibBody, body.size()) == body,
           "a body changes when it is compressed");
 }
 
@@ -163,10 +164,8 @@ std::string stream_of(std::string_view bytes, std::uint8_t form, std::uint8_t bo
 }
 
 void check_parts(const protocol::Command& command) {
-  check_typed(command, protocol::read_send_request);
-  check_typed(command, protocol::read_route_request);
-  check_typed(command, protocol::read_heartbeat);
-  check_typed(command, protocol::read_unregister_request);
+  check_typed(command, test_cluster::read_send_request);
+  check_typed(command, test_cluster::read_route_request);
   check_send_head(command);
   check_as_response(command);
   check_properties(command.body);
@@ -174,9 +173,9 @@ void check_parts(const protocol::Command& command) {
   check_origin(command);
   check_validation(command.body, command.opaque);
   if (const auto route = protocol::read_route(command.body)) check_route(command, *route);
-  if (const auto messages = protocol::read_batch(command.body)) {
+  if (const auto messages = test_cluster::read_batch(command.body)) {
     const auto again = protocol::write_batch(*messages);
-    require(again.has_value() && *protocol::read_batch(*again) == *messages,
+    require(again.has_value() && *test_cluster::read_batch(*again) == *messages,
             "a batch changes when it is written and read");
   }
 }

@@ -72,7 +72,7 @@ ALLOWED = {
         (*SUPPORT, UTIL, "tools/common"),
         ("boost/", "fcntl.h", "pugixml.hpp", "sys/", "unistd.h"),
     ),
-    "tools/test_cluster": ((*LIBRARY, "tools/test_cluster"), ("boost/",)),
+    "tools/test_cluster": ((*LIBRARY, "tools/test_cluster"), ("boost/", "zlib.h")),
     "tools/conform": ((*SUPPORT, UTIL, TESTING, "tools/common", "tools/conform"), ()),
     "tools/check": (
         (*LIBRARY, UTIL, "tools/common", "tools/test_cluster", "tools/check"),

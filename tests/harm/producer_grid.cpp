@@ -16,6 +16,7 @@
 
 #include "clusters.h"
 #include "protocol/batch.h"
+#include "test_cluster/request_reader.h"
 #include "tests/producer/sim_cluster.h"
 
 namespace sidestep::harm {
@@ -99,7 +100,7 @@ std::vector<std::size_t> messages_in(const protocol::Command& request) {
   if (protocol::RequestCode{request.code} != protocol::RequestCode::send_batch_message)
     return {std::stoul(request.body)};
   std::vector<std::size_t> numbers;
-  const auto parts = protocol::read_batch(request.body);
+  const auto parts = test_cluster::read_batch(request.body);
   for (const auto& part : *parts) numbers.push_back(std::stoul(part.body));
   return numbers;
 }

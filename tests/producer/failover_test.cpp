@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "protocol/batch.h"
+#include "test_cluster/request_reader.h"
 #include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test::failover {
@@ -145,7 +146,7 @@ TEST(LostQueue, SendsFollowTheirKeyInOrder) {
         stored.push_back(std::stoi(request.body));
         continue;
       }
-      const auto batch = protocol::read_batch(request.body);
+      const auto batch = test_cluster::read_batch(request.body);
       for (const auto& message : *batch) stored.push_back(std::stoi(message.body));
     }
     EXPECT_EQ(stored, sent);

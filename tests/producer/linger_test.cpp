@@ -8,6 +8,7 @@
 #include <random>
 
 #include "protocol/batch.h"
+#include "test_cluster/request_reader.h"
 #include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
@@ -44,7 +45,7 @@ struct Lingering {
       std::string bodies = request.sys_flag != 0 ? "compressed" : request.body;
       if (request.batch) {
         bodies.clear();
-        const std::vector<protocol::BatchMessage> parts = *protocol::read_batch(request.body);
+        const std::vector<protocol::BatchMessage> parts = *test_cluster::read_batch(request.body);
         for (const protocol::BatchMessage& part : parts)
           bodies += (bodies.empty() ? "[" : " ") + part.body;
         bodies += "]";
@@ -70,16 +71,16 @@ TEST(Linger, EachMessageOfABatchKeepsItsContentAndGetsItsOwnResult) {
   fixture.sim.environment.run_for(1);
   ASSERT_EQ(fixture.requests(), "[1 2]");
   const std::vector<protocol::BatchMessage> parts =
-      *protocol::read_batch(fixture.sim.broker(0).stored().back().body);
+      *test_cluster::read_batch(fixture.sim.broker(0).stored().back().body);
   const SendResult &first = fixture.results.at("1"), &second = fixture.results.at("2");
   EXPECT_EQ(parts[0].flag, 7);
-  EXPECT_EQ(*protocol::read_properties(parts[0].properties),
+  EXPECT_EQ(*test_cluster::read_properties(parts[0].properties),
             (protocol::Properties{{"TAGS", "red"},
                                   {"KEYS", "k"},
                                   {"colour", "blue"},
                                   {"UNIQ_KEY", first.message_id},
                                   {"WAIT", "true"}}));
-  EXPECT_EQ(protocol::read_properties(parts[1].properties)->at("UNIQ_KEY"), second.message_id);
+  EXPECT_EQ(test_cluster::read_properties(parts[1].properties)->at("UNIQ_KEY"), second.message_id);
   EXPECT_NE(first.message_id, second.message_id);
   EXPECT_EQ(std::tuple(first.offset_message_id, first.queue_offset, first.time.total.count(),
                        first.attempts.at(0).started.count()),
@@ -212,7 +213,7 @@ TEST(Linger, ARequestNamesAKeyOnlyIfAllItsMessagesHaveIt) {
   Lingering fixture;
   const auto key_of_request = [&fixture] {
     fixture.sim.environment.run_for(20);
-    return (*protocol::read_properties(
+    return (*test_cluster::read_properties(
         fixture.sim.broker(0).stored().back().properties))["__SHARDINGKEY"];
   };
   for (const char* body : {"1", "2"}) fixture.send(body, {.selector = producer::by_key("k")});
@@ -291,7 +292,7 @@ TEST(Linger, ABatchThatIsTooLargeIsSplitUntilOnlyOversizedMessagesFail) {
     Lingering fixture({.async_timeout = 30s, .async_retries = 30, .linger = 5ms});
     fixture.sim.broker(0).react([&refusal](const protocol::Command& request) {
       if (request.body.size() <= 2000) return test_cluster::Reaction{};
-      const bool is_batch = protocol::read_send_request(request)->batch;
+      const bool is_batch = test_cluster::read_send_request(request)->batch;
       return test_cluster::Reaction{.kind = test_cluster::Reaction::Kind::refuse,
                                     .code = is_batch ? refusal.first : kMessageIllegal,
                                     .remark = refusal.second};

@@ -2,6 +2,7 @@
 #include "protocol/names.h"
 
 #include <gtest/gtest.h>
+#include <boost/json/parse.hpp>
 
 #include "tests/producer/sim_cluster.h"
 
@@ -71,7 +72,12 @@ TEST(SharedCluster, AProducerStaysInItsNamespace) {
   std::string groups;
   sim.broker(0).react([&groups](const protocol::Command& request) {
     if (request.code == to_int(protocol::RequestCode::heart_beat))
-      groups = protocol::read_heartbeat(request)->producer_groups.at(0);
+      groups = boost::json::parse(request.body)
+                   .at("producerDataSet")
+                   .at(0)
+                   .at("groupName")
+                   .as_string()
+                   .c_str();
     return test_cluster::Reaction{};
   });
   ASSERT_TRUE(sim.send().ok());

@@ -2,6 +2,7 @@
 // and keys have members of their own.
 #include <gtest/gtest.h>
 
+#include "test_cluster/request_reader.h"
 #include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
@@ -30,7 +31,7 @@ struct StartedProducer {
   protocol::Properties stored() {
     for (const auto& broker : sim.brokers) {
       if (!broker->stored().empty())
-        return *protocol::read_properties(broker->stored().back().properties);
+        return *test_cluster::read_properties(broker->stored().back().properties);
     }
     return {};
   }

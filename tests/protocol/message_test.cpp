@@ -9,10 +9,12 @@
 #include "protocol/properties.h"
 #include "protocol/requests.h"
 #include "recorded.h"
+#include "test_cluster/request_reader.h"
 
 namespace sidestep::protocol {
 namespace {
 
+using namespace test_cluster;
 using namespace std::string_literals;
 
 template <class T>
@@ -25,25 +27,23 @@ std::string body_of(const char* servers, const char* id) {
   return test::decoded(test::recorded(servers, id, true).bytes).body;
 }
 
-TEST(Properties, ReadsAndWritesBothEndings) {
+TEST(Properties, ReadsBothEndings) {
   const Properties two{{"KEYS", "k1 k2"}, {"TAGS", "t"}};
   EXPECT_EQ(*write_properties(two), "KEYS\x01k1 k2\x02TAGS\x01t\x02");
-  EXPECT_EQ(*write_properties(two, PropertiesEnd::bare), "KEYS\x01k1 k2\x02TAGS\x01t");
-  for (const PropertiesEnd end : {PropertiesEnd::separator, PropertiesEnd::bare}) {
-    EXPECT_EQ(*read_properties(*write_properties(two, end)), two);
-    EXPECT_EQ(*write_properties({}, end), "");
-  }
+  EXPECT_EQ(*read_properties("KEYS\x01k1 k2\x02TAGS\x01t"), two);
+  EXPECT_EQ(*read_properties(*write_properties(two)), two);
+  EXPECT_EQ(*write_properties({}), "");
   EXPECT_EQ(*read_properties(""), Properties{});
 }
 
 TEST(Properties, WritesJavasPropertiesWithTheSameLength) {
-  for (const auto& [servers, end] :
-       {std::pair{"4.9.7", PropertiesEnd::bare}, std::pair{"5.4.0", PropertiesEnd::separator}}) {
+  for (const auto& [servers, omitted_separators] :
+       {std::pair{"4.9.7", 1U}, std::pair{"5.4.0", 0U}}) {
     const std::string text =
         read_send_request(
             test::decoded(test::recorded(servers, "java/json/send-delay-props-utf8", true).bytes))
             ->properties;
-    EXPECT_EQ(write_properties(*read_properties(text), end)->size(), text.size())
+    EXPECT_EQ(write_properties(*read_properties(text))->size(), text.size() + omitted_separators)
         << servers << ": the same properties, in another order";
   }
 }

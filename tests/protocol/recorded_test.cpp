@@ -10,10 +10,12 @@
 #include "protocol/decoder.h"
 #include "protocol/requests.h"
 #include "protocol/responses.h"
+#include "test_cluster/request_reader.h"
 
 namespace sidestep::protocol {
 namespace {
 
+using namespace test_cluster;
 using test::Recorded;
 using test::recorded;
 
@@ -115,14 +117,31 @@ std::vector<Recorded> java_requests() {
   return requests;
 }
 
+/// Without the members that 5.x has added for consumers.
+boost::json::value heartbeat_body(const Command& command) {
+  boost::json::value body = boost::json::parse(command.body);
+  for (const char* member : {"heartbeatFingerprint", "withoutSub"}) body.as_object().erase(member);
+  return body;
+}
+
+Heartbeat heartbeat_of(const Command& command) {
+  const boost::json::value body = heartbeat_body(command);
+  Heartbeat request{body.at("clientID").as_string().c_str(), {}};
+  for (const auto& producer : body.at("producerDataSet").as_array())
+    request.producer_groups.emplace_back(producer.at("groupName").as_string().c_str());
+  return request;
+}
+
 /// Reads a recorded request as a typed value, and writes that value as a new command.
 Command rebuilt(const Command& command) {
   switch (static_cast<RequestCode>(command.code)) {
     case RequestCode::send_message_v2:
     case RequestCode::send_batch_message: return to_command(*read_send_request(command));
     case RequestCode::get_routeinfo_by_topic: return to_command(*read_route_request(command));
-    case RequestCode::heart_beat: return to_command(*read_heartbeat(command));
-    case RequestCode::unregister_client: return to_command(*read_unregister_request(command));
+    case RequestCode::heart_beat: return to_command(heartbeat_of(command));
+    case RequestCode::unregister_client:
+      return to_command(
+          UnregisterRequest{command.ext.at("clientID"), command.ext.at("producerGroup")});
     default: return command;  // the end of a transaction has no typed value
   }
 }
@@ -135,7 +154,7 @@ TEST(Recorded, Report_ClientGo1160_WritesJavasRequestsWithTheSameFields) {
     EXPECT_EQ(own.code, command.code) << testing::PrintToString(frame);
     EXPECT_EQ(own.ext, command.ext) << testing::PrintToString(frame);
     if (command.code == to_int(RequestCode::heart_beat))
-      EXPECT_EQ(boost::json::parse(own.body), boost::json::parse(command.body))
+      EXPECT_EQ(boost::json::parse(own.body), heartbeat_body(command))
           << testing::PrintToString(frame);
     else
       EXPECT_EQ(own.body, command.body) << testing::PrintToString(frame);

@@ -8,10 +8,12 @@
 #include "protocol/frame.h"
 #include "protocol/properties.h"
 #include "recorded.h"
+#include "test_cluster/request_reader.h"
 
 namespace sidestep::protocol {
 namespace {
 
+using namespace test_cluster;
 using test::recorded;
 
 template <class T>
@@ -169,35 +171,7 @@ TEST(Requests, ARouteRequestMayAskForStandardJson) {
             "missing extFields.topic");
 }
 
-TEST(Requests, ReadsAndWritesHeartbeats) {
-  EXPECT_EQ(*read_heartbeat(command_of("4.9.7", "java/json/heartbeat-producer")),
-            (Heartbeat{.client_id = "192.0.2.2@cap",
-                       .producer_groups = {"PG_TEST", "CLIENT_INNER_PRODUCER"}}));
-  EXPECT_EQ(*read_heartbeat(command_of("5.4.0", "java/json/heartbeat-producer")),
-            (Heartbeat{.client_id = "192.0.2.2@cap",
-                       .producer_groups = {"CLIENT_INNER_PRODUCER", "PG_TEST"},
-                       .fingerprint = 0,
-                       .without_sub = false}));
-  const Heartbeat request{
-      .client_id = "a\"b", .producer_groups = {"g"}, .fingerprint = -7, .without_sub = true};
-  EXPECT_EQ(*read_heartbeat(to_command(request)), request);
-  EXPECT_EQ(request_error(read_heartbeat(command_of("4.9.7", "broker/heartbeat-bad"))).substr(0, 8),
-            "not_json");
-  EXPECT_EQ(request_error(read_heartbeat(command_of("4.9.7", "broker/heartbeat-nobody"))),
-            "not_json document, byte 0");
-  EXPECT_EQ(request_error(read_heartbeat({.body = R"({"producerDataSet":[]})"})),
-            "missing clientID");
-  EXPECT_EQ(request_error(read_heartbeat(
-                {.body = R"({"clientID":"c","producerDataSet":[{"groupName":"g"},{}]})"})),
-            "missing producerDataSet[1].groupName");
-  EXPECT_EQ(request_error(read_heartbeat({.body = R"({"clientID":"c","withoutSub":1})"})),
-            "wrong_type withoutSub");
-}
-
-TEST(Requests, ReadsAndWritesUnregisterRequests) {
-  EXPECT_EQ(*read_unregister_request(command_of("5.4.0", "java/json/unregister-producer")),
-            (UnregisterRequest{.client_id = "192.0.2.2@captx", .producer_group = "PG_TX"}));
-  EXPECT_EQ(read_unregister_request(command_of("5.4.0", "broker/unregister-noid"))->client_id, "");
+TEST(Requests, UnregistersWithoutAGroup) {
   EXPECT_EQ(to_command(UnregisterRequest{.client_id = "c"}).ext, (ExtFields{{"clientID", "c"}}));
 }
 

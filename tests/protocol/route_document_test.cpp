@@ -6,10 +6,12 @@
 #include "protocol/integer_keys.h"
 #include "publish_info.h"
 #include "recorded.h"
+#include "test_cluster/response_writer.h"
 
 namespace sidestep::protocol {
 namespace {
 
+using namespace test_cluster;
 RouteData route(std::string_view document) {
   const Result<RouteData> read = read_route(document);
   EXPECT_TRUE(read) << document << " " << (read ? "" : describe(read.error()));

@@ -1,3 +1,8 @@
+add_library(sidestep_server_protocol STATIC request_reader.cpp response_writer.cpp)
+target_include_directories(sidestep_server_protocol PUBLIC ${PROJECT_SOURCE_DIR}/tools)
+target_link_libraries(sidestep_server_protocol
+  PUBLIC sidestep_protocol PRIVATE ZLIB::ZLIB sidestep_warnings)
+
 # Brokers and a name server that run inside a program, for tests and demonstrations.
 add_library(sidestep_test_cluster STATIC
   asio_environment.cpp
@@ -5,5 +10,5 @@ add_library(sidestep_test_cluster STATIC
   cluster.cpp
   name_server.cpp
   server.cpp)
-target_include_directories(sidestep_test_cluster PUBLIC ${PROJECT_SOURCE_DIR}/tools)
-target_link_libraries(sidestep_test_cluster PUBLIC sidestep_producer PRIVATE sidestep_warnings)
+target_link_libraries(sidestep_test_cluster
+  PUBLIC sidestep_producer sidestep_server_protocol PRIVATE sidestep_warnings)

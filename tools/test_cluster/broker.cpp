@@ -5,6 +5,8 @@
 #include "protocol/batch.h"
 #include "protocol/codes.h"
 #include "protocol/properties.h"
+#include "test_cluster/request_reader.h"
+#include "test_cluster/response_writer.h"
 
 namespace sidestep::test_cluster {
 
@@ -42,24 +44,24 @@ std::optional<protocol::Command> Broker::serve(const protocol::Command& request)
     case protocol::RequestCode::heart_beat: ++heartbeats_; break;
     case protocol::RequestCode::unregister_client: ++unregistrations_; break;
     default:
-      return protocol::response_to(request, protocol::ResponseCode::request_code_not_supported,
-                                   "this test broker only stores messages");
+      return response_to(request, protocol::ResponseCode::request_code_not_supported,
+                         "this test broker only stores messages");
   }
   if (request.oneway) return std::nullopt;
-  return protocol::response_to(request, protocol::ResponseCode::success);
+  return response_to(request, protocol::ResponseCode::success);
 }
 
 protocol::Command Broker::store(const protocol::Command& request) {
-  auto message = protocol::read_send_request(request);
+  auto message = read_send_request(request);
   if (!message)
-    return protocol::response_to(request, protocol::ResponseCode::system_error,
-                                 protocol::describe(message.error()));
+    return response_to(request, protocol::ResponseCode::system_error,
+                       protocol::describe(message.error()));
   std::size_t messages = 1;
   if (message->batch) {
-    const auto parts = protocol::read_batch(message->body);
+    const auto parts = read_batch(message->body);
     if (!parts)
-      return protocol::response_to(request, protocol::ResponseCode::message_illegal,
-                                   protocol::describe(parts.error()));
+      return response_to(request, protocol::ResponseCode::message_illegal,
+                         protocol::describe(parts.error()));
     messages = parts->size();
   }
   protocol::SendResponse response;
@@ -70,10 +72,9 @@ protocol::Command Broker::store(const protocol::Command& request) {
     response.message_id.append(i == 0 ? "" : ",").append(name_ + "-" + std::to_string(count_++));
   response.region = "DefaultRegion";
   if (message->properties.find("TIMER_DEL") != std::string::npos)  // timed delivery
-    response.recall_handle =
-        "recall " + protocol::read_properties(message->properties)->at("UNIQ_KEY");
+    response.recall_handle = "recall " + read_properties(message->properties)->at("UNIQ_KEY");
   if (!discards_) stored_.push_back(std::move(*message));
-  return protocol::response_to(request, response);
+  return response_to(request, response);
 }
 
 }  // namespace sidestep::test_cluster

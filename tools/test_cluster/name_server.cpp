@@ -3,6 +3,8 @@
 #include "protocol/codes.h"
 #include "protocol/requests.h"
 #include "protocol/responses.h"
+#include "test_cluster/request_reader.h"
+#include "test_cluster/response_writer.h"
 
 namespace sidestep::test_cluster {
 
@@ -18,20 +20,19 @@ std::optional<protocol::Command> NameServer::serve(const protocol::Command& requ
 protocol::Command respond_as_name_server(const protocol::Command& request,
                                          const FindRoute& find_route) {
   if (request.code != protocol::to_int(protocol::RequestCode::get_routeinfo_by_topic))
-    return protocol::response_to(request, protocol::ResponseCode::request_code_not_supported,
-                                 "this test name server only responds to route requests");
-  const auto route_request = protocol::read_route_request(request);
+    return response_to(request, protocol::ResponseCode::request_code_not_supported,
+                       "this test name server only responds to route requests");
+  const auto route_request = read_route_request(request);
   if (!route_request)
-    return protocol::response_to(request, protocol::ResponseCode::system_error,
-                                 protocol::describe(route_request.error()));
+    return response_to(request, protocol::ResponseCode::system_error,
+                       protocol::describe(route_request.error()));
   const std::optional<RouteData> route = find_route(route_request->topic);
   if (!route)
-    return protocol::response_to(request, protocol::ResponseCode::topic_not_exist,
-                                 "No topic route info of " + route_request->topic);
+    return response_to(request, protocol::ResponseCode::topic_not_exist,
+                       "No topic route info of " + route_request->topic);
   // Like real name servers: write broker ids in quotes for clients that can read them.
   const bool quoted = request.version >= kFirstVersionWithQuotedIds || route_request->standard_json;
-  return protocol::response_to(
-      request, *route, quoted ? protocol::IntegerKeys::quoted : protocol::IntegerKeys::bare);
+  return response_to(request, *route, quoted ? IntegerKeys::quoted : IntegerKeys::bare);
 }
 
 RouteData make_route(const std::vector<std::pair<std::string, Address>>& brokers,

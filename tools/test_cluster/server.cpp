@@ -4,6 +4,7 @@
 
 #include "protocol/frame.h"
 #include "protocol/responses.h"
+#include "test_cluster/response_writer.h"
 
 namespace sidestep::test_cluster {
 
@@ -85,10 +86,9 @@ void Server::perform(const Session& session, const protocol::Command& request,
     case Reaction::Kind::garbage:
       return session->send_bytes(std::make_shared<const std::string>("\xff\xff\xff\xff no frame"));
     case Reaction::Kind::refuse:
-      return respond(
-          session,
-          protocol::response_to(request, protocol::ResponseCode{reaction.code}, reaction.remark),
-          reaction);
+      return respond(session,
+                     response_to(request, protocol::ResponseCode{reaction.code}, reaction.remark),
+                     reaction);
     case Reaction::Kind::half:
     case Reaction::Kind::serve:
     default:

@@ -8,7 +8,6 @@ sidestep_library(protocol
   decoder.cpp
   error.cpp
   frame.cpp
-  heartbeat.cpp
   integer_keys.cpp
   json_header.cpp
   message_id.cpp
@@ -17,7 +16,6 @@ sidestep_library(protocol
   properties.cpp
   requests.cpp
   route_reader.cpp
-  route_writer.cpp
   signature.cpp
   text.cpp)
 target_link_libraries(sidestep_protocol

@@ -26,23 +26,6 @@ void write_message(std::string& out, const BatchMessage& message, std::size_t nu
   append_to_batch(out, message.flag, message.body, message.properties);
 }
 
-/// Errors name only the member. Building the whole path for each field would cost more than reading
-/// the message.
-BatchMessage read_message(ByteReader& reader) {
-  const auto total = reader.integer<std::int32_t>("size");
-  if (total < static_cast<std::int32_t>(kBatchOverhead))
-    fail(ErrorKind::out_of_range, "size",
-         std::to_string(total) + " is less than the " + std::to_string(kBatchOverhead) +
-             " bytes of the fixed fields");
-  ByteReader message(reader.take(static_cast<std::size_t>(total) - sizeof(std::int32_t), "size"));
-  message.take(2 * sizeof(std::int32_t), "size");  // magic and checksum, which brokers ignore
-  BatchMessage read{.flag = message.integer<std::int32_t>("flag"), .body = {}};
-  read.body = message.length_prefixed<std::int32_t>("body");
-  read.properties = message.length_prefixed<std::int16_t>("properties");
-  message.require_end("size");
-  return read;
-}
-
 }  // namespace
 
 void append_to_batch(std::string& batch, std::int32_t flag, std::string_view body,
@@ -65,17 +48,6 @@ Result<std::string> write_batch(const std::vector<BatchMessage>& messages) {
       write_message(out, messages[number], number);
     return out;
   });
-}
-
-Result<std::vector<BatchMessage>> read_batch(std::string_view body) {
-  std::vector<BatchMessage> messages;
-  try {
-    for (ByteReader reader(body); !reader.empty();) messages.push_back(read_message(reader));
-  } catch (ErrorException& failure) {
-    failure.error.part = part_of(messages.size(), failure.error.part.c_str());
-    return std::move(failure.error);
-  }
-  return messages;
 }
 
 }  // namespace sidestep::protocol

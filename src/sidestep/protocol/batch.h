@@ -30,7 +30,4 @@ inline constexpr std::size_t kBatchBodyOffset = 20;
 void append_to_batch(std::string& batch, std::int32_t flag, std::string_view body,
                      std::string_view properties);
 
-/// Errors: `cut`, `surplus` and `out_of_range`. The error names the part: `messages[2].body`.
-Result<std::vector<BatchMessage>> read_batch(std::string_view body);
-
 }  // namespace sidestep::protocol

@@ -1,4 +1,4 @@
-// Reads and writes big-endian integers in byte strings. Private to this library.
+// Reads and writes big-endian integers in byte strings. Not installed.
 #pragma once
 
 #include <boost/endian/conversion.hpp>

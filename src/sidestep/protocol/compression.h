@@ -1,4 +1,4 @@
-// Compresses and decompresses message bodies; the bits of a send request's sys flag.
+// Compresses message bodies; the bits of a send request's sys flag.
 #pragma once
 
 #include <cstddef>
@@ -22,11 +22,5 @@ inline constexpr std::int32_t kZlibBody = sys_flag::kCompressed | sys_flag::kZli
 /// Compresses with zlib. `level` is from 1 (fastest) to 9 (smallest); Java uses 5. Errors:
 /// `out_of_range` for any other level.
 Result<std::string> compress(std::string_view body, int level = 5);
-
-/// Returns the original body. If the sys flag `flags` says that the body is compressed,
-/// decompresses to at most `limit` bytes. A compressed body without a type is zlib data: clients
-/// before 5.x set no type. Errors: `illegal` for another compression type or for invalid zlib data;
-/// `cut`; `surplus`; `out_of_range` above the limit.
-Result<std::string> decompress(std::string_view body, std::int32_t flags, std::size_t limit);
 
 }  // namespace sidestep::protocol

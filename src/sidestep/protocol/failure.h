@@ -1,5 +1,5 @@
 // Inside this library, invalid values throw ErrorException. The public functions catch it in
-// catch_as_result() and return the error. Private to this library.
+// catch_as_result() and return the error. Not installed.
 #pragma once
 
 #include <exception>

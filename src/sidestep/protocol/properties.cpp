@@ -5,8 +5,6 @@
 namespace sidestep::protocol {
 namespace {
 
-constexpr char kNameEnd = '\x01', kValueEnd = '\x02';
-
 /// `part` returns the name of the checked text. It is called only if the check fails.
 template <class Part>
 void check(std::string_view text, Part part) {
@@ -16,7 +14,7 @@ void check(std::string_view text, Part part) {
     fail(ErrorKind::illegal, part(), "contains a separator: \\x01 or \\x02");
 }
 
-std::string write_pairs(const Properties& properties, PropertiesEnd end) {
+std::string write_pairs(const Properties& properties) {
   std::string out;
   std::size_t size = 0;
   for (const auto& [name, value] : properties) size += name.size() + value.size() + 2;
@@ -26,30 +24,7 @@ std::string write_pairs(const Properties& properties, PropertiesEnd end) {
     check(value, [&key = name] { return "properties." + key; });
     append_property(out, name, value);
   }
-  if (end == PropertiesEnd::bare && !out.empty()) out.pop_back();
   return out;
-}
-
-void read_entry(Properties& properties, std::string_view entry, const std::string& part) {
-  const std::size_t end = entry.find(kNameEnd);
-  if (end == std::string_view::npos)
-    fail(ErrorKind::illegal, part, "has no \\x01 between name and value");
-  if (end == 0) fail(ErrorKind::illegal, part, "has an empty name");
-  const std::string_view value = entry.substr(end + 1);
-  if (value.find(kNameEnd) != std::string_view::npos)
-    fail(ErrorKind::illegal, part, "has a second \\x01");
-  if (!value.empty())
-    properties.insert_or_assign(std::string(entry.substr(0, end)), std::string(value));
-}
-
-Properties read(std::string_view text) {
-  Properties properties;
-  for (std::size_t number = 0; !text.empty(); ++number) {
-    const std::size_t end = text.find(kValueEnd);
-    read_entry(properties, text.substr(0, end), "properties[" + std::to_string(number) + "]");
-    text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
-  }
-  return properties;
 }
 
 }  // namespace
@@ -59,12 +34,8 @@ void append_property(std::string& text, std::string_view name, std::string_view 
   text.append(value).push_back(kValueEnd);
 }
 
-Result<std::string> write_properties(const Properties& properties, PropertiesEnd end) {
-  return catch_as_result([&] { return write_pairs(properties, end); });
-}
-
-Result<Properties> read_properties(std::string_view text) {
-  return catch_as_result([&] { return read(text); });
+Result<std::string> write_properties(const Properties& properties) {
+  return catch_as_result([&] { return write_pairs(properties); });
 }
 
 }  // namespace sidestep::protocol

@@ -1,4 +1,4 @@
-// Reads and writes a message's properties as one text: name \x01 value \x02 name \x01 value \x02 …
+// Writes a message's properties as one text: name \x01 value \x02 name \x01 value \x02 …
 #pragma once
 
 #include <cstdint>
@@ -36,21 +36,13 @@ inline constexpr std::string_view kLightQueues = "INNER_MULTI_DISPATCH";
 inline constexpr std::string_view kUniqueKey = "UNIQ_KEY";
 }  // namespace property
 
-/// Whether there is a \x02 after the last value: 5.x writes it, 4.9.7 does not. Both releases read
-/// both endings.
-enum class PropertiesEnd : std::uint8_t { separator, bare };
+inline constexpr char kNameEnd = '\x01', kValueEnd = '\x02';
 
 /// Errors: `illegal`, naming the property, if a name or value contains \x01 or \x02 or is empty.
 /// Servers drop empty ones.
-Result<std::string> write_properties(const Properties& properties,
-                                     PropertiesEnd end = PropertiesEnd::separator);
+Result<std::string> write_properties(const Properties& properties);
 
 /// Appends one property, without the checks of write_properties().
 void append_property(std::string& text, std::string_view name, std::string_view value);
-
-/// The trailing \x02 is optional. Like servers, this function ignores entries with an empty value;
-/// if a name occurs twice, the last value counts. Errors: `illegal` if an entry has no \x01, more
-/// than one, or an empty name. The error names the entry's index from 0: `properties[2]`.
-Result<Properties> read_properties(std::string_view text);
 
 }  // namespace sidestep::protocol

@@ -1,13 +1,15 @@
 #include "protocol/requests.h"
 
 #include <algorithm>
+#include <boost/json/serialize.hpp>
 #include <charconv>
 
 #include "protocol/codes.h"
-#include "protocol/ext_reader.h"
+#include "protocol/failure.h"
 #include "protocol/frame.h"
 #include "protocol/header.h"
 #include "protocol/signature.h"
+#include "protocol/text.h"
 
 namespace sidestep::protocol {
 namespace {
@@ -23,60 +25,6 @@ RequestCode code_of(const SendRequest& request) {
 /// Writes a number of at most 20 characters, and a text after it. Returns the end.
 char* put_number(char* at, std::int64_t number, std::string_view after) {
   return std::ranges::copy(after, std::to_chars(at, at + 20, number).ptr).out;
-}
-
-/// The names of a send request's fields.
-struct SendNames {
-  std::string_view group, topic, default_topic, default_queue_nums, queue_id, sys_flag, born, flag,
-      properties, reconsume_times, unit_mode, batch, broker_name;
-};
-constexpr SendNames kShortNames{.group = "a",
-                                .topic = "b",
-                                .default_topic = "c",
-                                .default_queue_nums = "d",
-                                .queue_id = "e",
-                                .sys_flag = "f",
-                                .born = "g",
-                                .flag = "h",
-                                .properties = "i",
-                                .reconsume_times = "j",
-                                .unit_mode = "k",
-                                .batch = "m",
-                                .broker_name = "n"};
-/// The field names of request code 10, which some clients still use.
-constexpr SendNames kLongNames{.group = "producerGroup",
-                               .topic = "topic",
-                               .default_topic = "defaultTopic",
-                               .default_queue_nums = "defaultTopicQueueNums",
-                               .queue_id = "queueId",
-                               .sys_flag = "sysFlag",
-                               .born = "bornTimestamp",
-                               .flag = "flag",
-                               .properties = "properties",
-                               .reconsume_times = "reconsumeTimes",
-                               .unit_mode = "unitMode",
-                               .batch = "batch",
-                               .broker_name = "bname"};
-
-SendRequest send_request(const Command& command) {
-  const SendNames& names =
-      RequestCode{command.code} == RequestCode::send_message ? kLongNames : kShortNames;
-  const ExtReader ext(command.ext);
-  SendRequest request{.group = ext.optional_text(names.group).value_or(""),
-                      .topic = ext.text(names.topic)};
-  request.default_topic = ext.optional_text(names.default_topic).value_or("");
-  request.default_queue_nums = ext.integer<std::int32_t>(names.default_queue_nums, 0);
-  request.queue_id = ext.integer<std::int32_t>(names.queue_id);
-  request.sys_flag = ext.integer<std::int32_t>(names.sys_flag, 0);
-  request.born = ext.integer<std::int64_t>(names.born, 0);
-  request.flag = ext.integer<std::int32_t>(names.flag, 0);
-  request.properties = ext.optional_text(names.properties).value_or("");
-  request.reconsume_times = ext.integer<std::int32_t>(names.reconsume_times, 0);
-  request.unit_mode = ext.boolean(names.unit_mode);
-  request.batch = ext.boolean(names.batch);
-  request.broker_name = ext.optional_text(names.broker_name);
-  request.body = command.body;
-  return request;
 }
 
 }  // namespace
@@ -116,9 +64,9 @@ Result<SendHead> SendHead::prepare(const Command& request) {
       const std::string member = '"' + name + R"(":")";
       head.signature_at_ = frame->find(member) + member.size();
       head.signature_size_ = frame->find('"', head.signature_at_) - head.signature_at_;
-    } else if (name < kShortNames.sys_flag) {
+    } else if (name < "f") {  // the SendFields are "f" to "i"
       head.signed_start_ += value;
-    } else if (name > kShortNames.properties) {
+    } else if (name > "i") {
       head.signed_end_ += value;
     }
   }
@@ -158,10 +106,6 @@ Result<std::string> SendHead::encode(const SendFields& own, std::int32_t opaque,
   });
 }
 
-Result<SendRequest> read_send_request(const Command& command) {
-  return catch_as_result([&] { return send_request(command); });
-}
-
 Command to_command(const RouteRequest& request) {
   Command command = command_of(RequestCode::get_routeinfo_by_topic);
   command.ext = {{"topic", request.topic}};
@@ -169,12 +113,16 @@ Command to_command(const RouteRequest& request) {
   return command;
 }
 
-Result<RouteRequest> read_route_request(const Command& command) {
-  return catch_as_result([&] {
-    const ExtReader ext(command.ext);
-    return RouteRequest{.topic = ext.text("topic"),
-                        .standard_json = ext.boolean("acceptStandardJsonOnly")};
-  });
+Command to_command(const Heartbeat& request) {
+  boost::json::array groups;
+  for (const std::string& group : request.producer_groups)
+    groups.push_back(boost::json::object{{"groupName", group}});
+  boost::json::object body{{"clientID", request.client_id},
+                           {"consumerDataSet", boost::json::array{}},
+                           {"producerDataSet", std::move(groups)}};
+  Command command = command_of(RequestCode::heart_beat);
+  command.body = boost::json::serialize(body);
+  return command;
 }
 
 Command to_command(const UnregisterRequest& request) {
@@ -182,14 +130,6 @@ Command to_command(const UnregisterRequest& request) {
   command.ext = {{"clientID", request.client_id}};
   if (request.producer_group) command.ext.emplace("producerGroup", *request.producer_group);
   return command;
-}
-
-Result<UnregisterRequest> read_unregister_request(const Command& command) {
-  return catch_as_result([&] {
-    const ExtReader ext(command.ext);
-    return UnregisterRequest{.client_id = ext.optional_text("clientID").value_or(""),
-                             .producer_group = ext.optional_text("producerGroup")};
-  });
 }
 
 }  // namespace sidestep::protocol

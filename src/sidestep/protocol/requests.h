@@ -1,9 +1,8 @@
-// A producer's requests: typed values, and conversions from and to commands. docs/wire-format.md
+// A producer's requests: typed values, and conversions to commands. docs/wire-format.md
 // lists the names of the extension fields.
 //
 // to_command() leaves the header's own fields to the sender: form, language, version, opaque,
-// oneway. Servers use the readers, which accept the same requests as RocketMQ's servers. They fail
-// with `missing`, `wrong_type` or `out_of_range`, and name the field: `extFields.e`.
+// oneway.
 #pragma once
 
 #include <cstdint>
@@ -36,7 +35,6 @@ struct SendRequest {
   bool operator==(const SendRequest&) const = default;
 };
 Command to_command(SendRequest request);
-Result<SendRequest> read_send_request(const Command& command);
 
 /// The fields of a SendRequest that differ between the messages to one queue.
 struct SendFields {
@@ -75,26 +73,18 @@ struct RouteRequest {
   bool operator==(const RouteRequest&) const = default;
 };
 Command to_command(const RouteRequest& request);
-Result<RouteRequest> read_route_request(const Command& command);
 
-/// The body is JSON; errors name its members: `producerDataSet[0].groupName`. The list of consumers
-/// is written empty, and ignored when read.
+/// The body is JSON, with an empty list of consumers.
 struct Heartbeat {
   std::string client_id;
   std::vector<std::string> producer_groups;
-  std::optional<std::int32_t> fingerprint{};  ///< since 5.x; Java sends 0
-  std::optional<bool> without_sub{};          ///< since 5.x; Java sends false
-  bool operator==(const Heartbeat&) const = default;
 };
 Command to_command(const Heartbeat& request);
-Result<Heartbeat> read_heartbeat(const Command& command);
 
 struct UnregisterRequest {
   std::string client_id{};
   std::optional<std::string> producer_group{};
-  bool operator==(const UnregisterRequest&) const = default;
 };
 Command to_command(const UnregisterRequest& request);
-Result<UnregisterRequest> read_unregister_request(const Command& command);
 
 }  // namespace sidestep::protocol

@@ -1,6 +1,6 @@
 #include "protocol/responses.h"
 
-#include "protocol/ext_reader.h"
+#include "protocol/ext_fields.h"
 
 namespace sidestep::protocol {
 namespace {
@@ -24,21 +24,21 @@ ResponseCode store_status(const Command& response) {
 }
 
 std::string& required(std::optional<std::string>& field, std::string_view name) {
-  if (!field) ExtReader::fail_missing(name);
+  if (!field) fail_missing_field(name);
   return *field;
 }
 
 SendResponse to_send_response(const Command& response, ResponseFields& fields) {
-  return {.status = store_status(response),
-          .message_id = std::move(required(fields.message_id, "msgId")),
-          .queue_id =
-              ExtReader::to_number<std::int32_t>(required(fields.queue_id, "queueId"), "queueId"),
-          .queue_offset = ExtReader::to_number<std::int64_t>(
-              required(fields.queue_offset, "queueOffset"), "queueOffset"),
-          .transaction_id = std::move(fields.transaction_id).value_or(std::string()),
-          .region = std::move(fields.region).value_or(std::string()),
-          .recall_handle = std::move(fields.recall_handle).value_or(std::string()),
-          .trace_on = fields.trace_on != std::string_view("false")};
+  return {
+      .status = store_status(response),
+      .message_id = std::move(required(fields.message_id, "msgId")),
+      .queue_id = field_to_integer<std::int32_t>(required(fields.queue_id, "queueId"), "queueId"),
+      .queue_offset = field_to_integer<std::int64_t>(required(fields.queue_offset, "queueOffset"),
+                                                     "queueOffset"),
+      .transaction_id = std::move(fields.transaction_id).value_or(std::string()),
+      .region = std::move(fields.region).value_or(std::string()),
+      .recall_handle = std::move(fields.recall_handle).value_or(std::string()),
+      .trace_on = fields.trace_on != std::string_view("false")};
 }
 
 bool is_empty(const RouteData& route) {
@@ -89,34 +89,6 @@ Result<RouteData> read_route_response(const Command& response) {
 std::optional<Error> error_of(const Command& response) {
   if (static_cast<ResponseCode>(response.code) != ResponseCode::success) return refusal(response);
   return std::nullopt;
-}
-
-Command response_to(const Command& request, ResponseCode code, std::string remark) {
-  Command response{.form = request.form,
-                   .code = static_cast<std::int32_t>(code),
-                   .opaque = request.opaque,
-                   .response = true};
-  if (!remark.empty()) response.remark = std::move(remark);
-  return response;
-}
-
-Command response_to(const Command& request, const SendResponse& response) {
-  Command command = response_to(request, response.status);
-  command.ext = {{"msgId", response.message_id},
-                 {"queueId", std::to_string(response.queue_id)},
-                 {"queueOffset", std::to_string(response.queue_offset)},
-                 {"TRACE_ON", response.trace_on ? "true" : "false"}};
-  if (!response.transaction_id.empty())
-    command.ext.emplace("transactionId", response.transaction_id);
-  if (!response.region.empty()) command.ext.emplace("MSG_REGION", response.region);
-  if (!response.recall_handle.empty()) command.ext.emplace("recallHandle", response.recall_handle);
-  return command;
-}
-
-Command response_to(const Command& request, const RouteData& route, IntegerKeys keys) {
-  Command command = response_to(request, ResponseCode::success);
-  command.body = write_route(route, keys);
-  return command;
 }
 
 }  // namespace sidestep::protocol

@@ -1,5 +1,4 @@
-// The responses to a producer's requests: typed values, and conversions from and to commands.
-// Clients use the readers, servers the writers.
+// The responses to a producer's requests: typed values, and conversions from commands.
 //
 // If the response is an error, the readers fail with `refused` and the server's code and remark. If
 // a field is missing or invalid, they fail with `missing`, `wrong_type` or `out_of_range`, and name
@@ -45,10 +44,5 @@ Result<RouteData> read_route_response(const Command& response);
 /// The error of a response that carries no data: the responses to a heartbeat, to unregistering and
 /// to a topic update. Nullopt on success.
 std::optional<Error> error_of(const Command& response);
-
-/// Builds a response with the header format and id of `request`, without a body or fields.
-Command response_to(const Command& request, ResponseCode code, std::string remark = {});
-Command response_to(const Command& request, const SendResponse& response);
-Command response_to(const Command& request, const RouteData& route, IntegerKeys keys);
 
 }  // namespace sidestep::protocol

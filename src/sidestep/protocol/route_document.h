@@ -1,4 +1,4 @@
-// Converts the body of a route response to route data, and back. docs/wire-format.md
+// Converts the body of a route response to route data. docs/wire-format.md
 // describes the format.
 #pragma once
 
@@ -11,10 +11,6 @@
 #include "error.h"
 
 namespace sidestep::protocol {
-
-/// How broker ids are written: as quoted strings, which is valid JSON, or bare, as servers write
-/// them to old clients.
-enum class IntegerKeys : std::uint8_t { quoted, bare };
 
 /// [PR-51] The largest document that read_route() accepts, in bytes. It has room for more than
 /// 10,000 brokers. Reading a document takes many times its size in memory, so a larger one could
@@ -29,7 +25,5 @@ inline constexpr std::size_t kNameLimit = 255;
 /// or incomplete document), `missing`, `wrong_type`, `illegal`, `out_of_range` (also for a document
 /// or a name above its limit). Each error names the place: `queueDatas[0].perm`.
 Result<RouteData> read_route(std::string_view document);
-
-std::string write_route(const RouteData& route, IntegerKeys keys = IntegerKeys::quoted);
 
 }  // namespace sidestep::protocol

@@ -2,7 +2,6 @@
 #include <new>
 
 #include "protocol/integer_keys.h"
-#include "protocol/json_body.h"
 #include "protocol/route_document.h"
 #include "protocol/route_members.h"
 
@@ -19,16 +18,30 @@ void check_order_conf(std::string_view rest) {
   }
 }
 
+constexpr ErrorKind error_kind_of(ValueError::Kind kind) {
+  switch (kind) {
+    case ValueError::Kind::missing: return ErrorKind::missing;
+    case ValueError::Kind::wrong_type: return ErrorKind::wrong_type;
+    case ValueError::Kind::out_of_range: return ErrorKind::out_of_range;
+    case ValueError::Kind::illegal: break;
+  }
+  return ErrorKind::illegal;
+}
+
 }  // namespace
 
 Result<RouteData> read_route(std::string_view document) {
   try {
-    return catch_json_errors([&] {
-      check_size(document, kRouteLimit, "document");
-      auto route = read_json_body<RouteData>(quote_integer_keys(document), kNameLimit);
-      if (route.order_topic_conf) check_order_conf(*route.order_topic_conf);
-      return route;
-    });
+    check_size(document, kRouteLimit, "document");
+    auto route = JsonCodec<RouteData>::read(
+        parse_json(quote_integer_keys(document), DuplicateKeys::last_wins), "",
+        {.lenient = true, .name_limit = kNameLimit});
+    if (route.order_topic_conf) check_order_conf(*route.order_topic_conf);
+    return route;
+  } catch (const JsonError& error) {
+    return Error{.kind = ErrorKind::not_json, .part = error.place(), .text = error.text};
+  } catch (const ValueError& error) {
+    return Error{.kind = error_kind_of(error.kind), .part = error.path, .text = error.text};
   } catch (const std::bad_alloc&) {
     return Error{
         .kind = ErrorKind::out_of_range, .part = "document", .text = "does not fit in memory"};

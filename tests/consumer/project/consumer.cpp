@@ -46,7 +46,7 @@ bool can_send(const MessageQueue& queue) {
   protocol::Decoder decoder;
   decoder.feed(*frame);
   const protocol::Result<std::optional<protocol::Command>> command = decoder.next();
-  return command && *command && *protocol::read_send_request(**command) == request;
+  return command && *command && **command == protocol::to_command(request);
 }
 
 bool refuses_to_send() {

@@ -11,6 +11,8 @@
 #include "support/text.h"
 #include "test_cluster/broker.h"
 #include "test_cluster/name_server.h"
+#include "test_cluster/request_reader.h"
+#include "test_cluster/response_writer.h"
 
 namespace sidestep::check {
 namespace {
@@ -24,7 +26,7 @@ T value_of(protocol::Result<T> result) {
 }
 
 std::string id_in(const std::string& properties) {
-  auto read = protocol::read_properties(properties);
+  auto read = test_cluster::read_properties(properties);
   return read ? (*read)[std::string(protocol::property::kUniqueKey)] : "";
 }
 
@@ -34,14 +36,14 @@ std::optional<std::string> plain_body(const protocol::SendRequest& send) {
   const bool is_compressed = (send.sys_flag & protocol::sys_flag::kCompressed) != 0;
   const bool is_zlib = method == 0 || method == protocol::sys_flag::kZlib;
   if (is_compressed && !is_zlib) return std::nullopt;
-  const auto body = protocol::decompress(send.body, send.sys_flag, protocol::kFrameLimit);
+  const auto body = test_cluster::decompress(send.body, send.sys_flag, protocol::kFrameLimit);
   return body ? *body : "";
 }
 
 std::vector<Arrival> messages_of(const protocol::SendRequest& send) {
   if (!send.batch) return {{plain_body(send), id_in(send.properties)}};
   std::vector<Arrival> messages;
-  for (const protocol::BatchMessage& message : value_of(protocol::read_batch(send.body)))
+  for (const protocol::BatchMessage& message : value_of(test_cluster::read_batch(send.body)))
     messages.push_back({message.body, id_in(message.properties)});
   return messages;
 }
@@ -72,8 +74,8 @@ class Remoting final : public Protocol {
       else if (test_cluster::is_send(*request))
         store(*request);
       else
-        respond(*request,
-                protocol::response_to(*request, ResponseCode::success));  // heartbeats and probes
+        respond(*request, test_cluster::response_to(
+                              *request, ResponseCode::success));  // heartbeats and probes
     }
   }
 
@@ -106,12 +108,12 @@ class Remoting final : public Protocol {
   }
 
   void store(const protocol::Command& request) {
-    const protocol::SendRequest send = value_of(protocol::read_send_request(request));
+    const protocol::SendRequest send = value_of(test_cluster::read_send_request(request));
     const std::vector<Arrival> messages = messages_of(send);
     const Reply reply =
         context_.cluster.receive(send.topic, {context_.server, send.queue_id}, messages);
     const auto refuse = [&](ResponseCode code, std::string remark) {
-      respond(request, protocol::response_to(request, code, std::move(remark)));
+      respond(request, test_cluster::response_to(request, code, std::move(remark)));
     };
     switch (reply.kind) {
       case Reply::Kind::busy: return refuse(ResponseCode::system_busy, test_cluster::busy().remark);
@@ -135,7 +137,7 @@ class Remoting final : public Protocol {
         .queue_id = send.queue_id,
         .region = "DefaultRegion"};
     link_.after(reply.delay, [this, request, stored] {
-      respond(request, protocol::response_to(request, stored));
+      respond(request, test_cluster::response_to(request, stored));
     });
   }
 

@@ -1,11 +1,12 @@
+#include "test_cluster/response_writer.h"
+
 #include <boost/json/serialize.hpp>
 #include <boost/json/value.hpp>
-#include <utility>
-#include <vector>
 
-#include "protocol/route_document.h"
+namespace sidestep::test_cluster {
 
-namespace sidestep::protocol {
+using namespace protocol;
+
 namespace {
 
 namespace json = boost::json;
@@ -102,4 +103,32 @@ std::string write_route(const RouteData& route, IntegerKeys keys) {
   return object(members);
 }
 
-}  // namespace sidestep::protocol
+Command response_to(const Command& request, ResponseCode code, std::string remark) {
+  Command response{.form = request.form,
+                   .code = static_cast<std::int32_t>(code),
+                   .opaque = request.opaque,
+                   .response = true};
+  if (!remark.empty()) response.remark = std::move(remark);
+  return response;
+}
+
+Command response_to(const Command& request, const SendResponse& response) {
+  Command command = response_to(request, response.status);
+  command.ext = {{"msgId", response.message_id},
+                 {"queueId", std::to_string(response.queue_id)},
+                 {"queueOffset", std::to_string(response.queue_offset)},
+                 {"TRACE_ON", response.trace_on ? "true" : "false"}};
+  if (!response.transaction_id.empty())
+    command.ext.emplace("transactionId", response.transaction_id);
+  if (!response.region.empty()) command.ext.emplace("MSG_REGION", response.region);
+  if (!response.recall_handle.empty()) command.ext.emplace("recallHandle", response.recall_handle);
+  return command;
+}
+
+Command response_to(const Command& request, const RouteData& route, IntegerKeys keys) {
+  Command command = response_to(request, ResponseCode::success);
+  command.body = write_route(route, keys);
+  return command;
+}
+
+}  // namespace sidestep::test_cluster
