@@ -45,13 +45,13 @@ Answers with_injected_bug(Answers answers) {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   for (const model::Behaviour rule : {model::modern, model::classic}) {
-    const Runner right = public_runner(rule, static_cast<std::uint32_t>(size));
+    const Runner right = guarantees::public_runner(rule, static_cast<std::uint32_t>(size));
     const Runner runner = [&](const Script& script) {
       const std::optional<Answers> answers = right(with_injected_bug(script));
       return answers ? std::optional(with_injected_bug(*answers)) : std::nullopt;
     };
     const Scenario scenario = scenario_of({data, size}, isolation_rule_of(rule), true);
-    if (const auto broken = broken_guarantee(rule, runner, scenario))
+    if (const auto broken = guarantees::broken_guarantee(rule, runner, scenario))
       throw fuzz::PropertyViolation(*broken);
   }
   return 0;

@@ -4,7 +4,7 @@
 #include "fault_strategy.h"
 #include "testing.h"
 
-namespace sidestep::testing {
+namespace sidestep::testing::guarantees {
 namespace {
 
 using namespace std::chrono_literals;
@@ -112,4 +112,4 @@ TEST(Checker, NamesInvalidInput) {
 }
 
 }  // namespace
-}  // namespace sidestep::testing
+}  // namespace sidestep::testing::guarantees

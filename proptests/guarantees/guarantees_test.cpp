@@ -8,7 +8,7 @@
 #include "testing/java_defects.h"
 #include "testing/java_release.h"
 
-namespace sidestep::testing {
+namespace sidestep::testing::guarantees {
 namespace {
 
 void check_random_scenario(model::Behaviour rule) {
@@ -119,4 +119,4 @@ TEST(Guarantees, ABadLineIsNamed) {
 }
 
 }  // namespace
-}  // namespace sidestep::testing
+}  // namespace sidestep::testing::guarantees

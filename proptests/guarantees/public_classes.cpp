@@ -4,7 +4,7 @@
 
 #include "fault_strategy.h"
 
-namespace sidestep::testing {
+namespace sidestep::testing::guarantees {
 
 namespace {
 
@@ -121,4 +121,4 @@ std::optional<std::string> broken_guarantee(model::Behaviour rule, const Runner&
   return std::nullopt;
 }
 
-}  // namespace sidestep::testing
+}  // namespace sidestep::testing::guarantees

@@ -5,7 +5,7 @@
 #include "testing/evidence.h"
 #include "testing/java_release.h"
 
-namespace sidestep::testing {
+namespace sidestep::testing::guarantees {
 
 /// Runs scripts on Classic or Modern. The seed decides where the counters start.
 Runner public_runner(model::Behaviour rule, std::uint32_t seed);
@@ -17,4 +17,4 @@ Runner public_runner(model::Behaviour rule, std::uint32_t seed);
 std::optional<std::string> broken_guarantee(model::Behaviour rule, const Runner& runner,
                                             const Scenario& scenario);
 
-}  // namespace sidestep::testing
+}  // namespace sidestep::testing::guarantees

@@ -66,16 +66,16 @@ void inject(const std::string& list, const std::string& source, const std::strin
   std::filesystem::create_directories(target);
   std::filesystem::copy(source, target, copy_options::recursive | copy_options::overwrite_existing);
 
-  const boost::json::value mutants = support::parse_document(support::read_file(list));
+  const boost::json::value mutants = util::parse_document(util::read_file(list));
   std::map<std::string, ChangedFile> files;
   int number = 0;
   for (const boost::json::value& mutant : mutants.as_array()) {
     const std::string path = "/core/strict/" + member(mutant, "file");
-    if (!files.contains(path)) files[path].text = support::read_file(source + path);
+    if (!files.contains(path)) files[path].text = util::read_file(source + path);
     add_switch(files[path], mutant, ++number);
   }
-  for (const auto& [path, file] : files) support::write_file(target + path, with_switches(file));
-  support::write_file(target + "/injected", "");
+  for (const auto& [path, file] : files) util::write_file(target + path, with_switches(file));
+  util::write_file(target + "/injected", "");
 }
 
 }  // namespace

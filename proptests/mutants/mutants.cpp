@@ -34,7 +34,7 @@ struct Mutant {
 
 std::vector<Mutant> read_mutants() {
   std::vector<Mutant> mutants;
-  const boost::json::value list = support::parse_document(support::read_file(MUTANTS));
+  const boost::json::value list = util::parse_document(util::read_file(MUTANTS));
   for (int number = 0; const boost::json::value& mutant : list.as_array())
     mutants.push_back({++number, std::string(mutant.at("name").as_string()),
                        std::string(mutant.at("property").as_string())});

@@ -1,15 +1,10 @@
-# The driver, the properties and the scenarios. The fuzzers and the command use them, too, so they
-# need no RapidCheck.
+# The driver, the properties and the scenarios. The fuzzers use them, too, so they need no RapidCheck.
 add_library(sidestep_properties STATIC describe.cpp driver.cpp observer.cpp properties.cpp scenario.cpp)
 # A program with its own variant of driver.cpp must be able to link the rest, and the fuzzers
 # leave out scenario.cpp by its name.
 set_source_files_properties(driver.cpp scenario.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-target_include_directories(sidestep_properties PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(sidestep_properties PUBLIC sidestep_util PRIVATE sidestep_warnings)
 
-if(NOT (SIDESTEP_TESTS OR SIDESTEP_FUZZING_ENGINE))
-  return()
-endif()
 add_library(sidestep_strict_comparison STATIC comparison.cpp random_events.cpp)
 target_link_libraries(sidestep_strict_comparison
   PUBLIC sidestep_properties sidestep_strict_model PRIVATE sidestep_warnings)

@@ -5,6 +5,7 @@
 namespace sidestep::strict {
 
 using namespace events;
+using proptests::Outcome;
 using std::chrono::milliseconds;
 
 /// Makes the call for one event. It uses private members only to look at the state, and for Forget,

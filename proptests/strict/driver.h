@@ -9,15 +9,15 @@
 
 #include "model/strict/events.h"
 
-namespace sidestep::events {
+namespace sidestep::proptests {
 
 struct Outcome {
-  Action action{};
+  events::Action action{};
   std::set<std::string> isolated{};   ///< the topic's isolated brokers, if the rule has selected
   std::set<std::string> forgotten{};  ///< [PR-52] tried brokers that nothing uses any more
 };
 
-}  // namespace sidestep::events
+}  // namespace sidestep::proptests
 
 namespace sidestep::strict {
 
@@ -29,7 +29,7 @@ class Driver {
   explicit Driver(const events::Settings& settings);
   ~Driver();
 
-  events::Outcome step(const events::Event& event);
+  proptests::Outcome step(const events::Event& event);
 
   Strategy& strategy() { return *strategy_; }
   /// nullptr: the slot has no open send.

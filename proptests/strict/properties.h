@@ -129,13 +129,6 @@ inline constexpr std::array<Property, 21> kProperties{
 /// This property compares two runs, so it has no check for a single transition.
 inline constexpr Property kNamesAndDates{9, "names_and_dates_do_not_matter", nullptr};
 
-/// kProperties and kNamesAndDates, for listing and explaining them.
-inline std::vector<Property> documented_properties() {
-  std::vector<Property> all(kProperties.begin(), kProperties.end());
-  all.push_back(kNamesAndDates);
-  return all;
-}
-
 /// Checks kProperties on the history of one producer.
 class PropertyCheck {
  public:

@@ -86,7 +86,7 @@ History counterexample(std::string_view property, const rc::Shrinkable<Scenario>
     }
     return broken;
   };
-  support::shrink_list(history.events, first_that_breaks, Time::max());
+  util::shrink_list(history.events, first_that_breaks, Time::max());
   return history;
 }
 

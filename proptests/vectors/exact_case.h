@@ -6,7 +6,7 @@
 
 #include "members.h"
 
-namespace sidestep::testing {
+namespace sidestep::testing::vectors {
 
 /// Each case runs this often, so that its counters start at every position.
 inline constexpr std::uint32_t kStartsPerCase = 64;
@@ -36,4 +36,4 @@ std::map<std::size_t, json::array> run_steps(auto subject, const json::array& st
   return by_step;
 }
 
-}  // namespace sidestep::testing
+}  // namespace sidestep::testing::vectors

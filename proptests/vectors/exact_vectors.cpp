@@ -4,7 +4,7 @@
 #include "testing/java_release.h"
 #include "vectors.h"
 
-namespace sidestep::testing {
+namespace sidestep::testing::vectors {
 namespace {
 
 class ModelSubject {
@@ -92,4 +92,4 @@ json::object exact_vectors(const std::string& rule_name, json::object file) {
   return file;
 }
 
-}  // namespace sidestep::testing
+}  // namespace sidestep::testing::vectors

@@ -5,7 +5,7 @@
 #include "fault_strategy.h"
 #include "util/files.h"
 
-namespace sidestep::testing {
+namespace sidestep::testing::vectors {
 namespace {
 
 using std::chrono::milliseconds;
@@ -88,7 +88,7 @@ bool meets_expectation(const json::object& step, const json::array& results) {
 
 template <class Rule>
 void check_exact_vectors(const std::string& name) {
-  const json::array cases = json::parse(support::read_file(VECTORS + name)).at("cases").as_array();
+  const json::array cases = json::parse(util::read_file(VECTORS + name)).at("cases").as_array();
   ASSERT_FALSE(cases.empty());
   for (const json::value& test : cases) {
     const json::array& steps = test.at("steps").as_array();
@@ -104,4 +104,4 @@ TEST(ExactVectors, Classic) { check_exact_vectors<Classic>("classic_exact.json")
 TEST(ExactVectors, Modern) { check_exact_vectors<Modern>("modern_exact.json"); }
 
 }  // namespace
-}  // namespace sidestep::testing
+}  // namespace sidestep::testing::vectors

@@ -8,7 +8,7 @@
 #include "util/json_document.h"
 #include "vectors.h"
 
-namespace sidestep::testing {
+namespace sidestep::testing::vectors {
 namespace {
 
 /// Pretty-prints JSON, which Boost.JSON cannot do: a short, flat object or array takes one line.
@@ -32,12 +32,12 @@ std::string pretty(const json::value& value, const std::string& indent = "") {
 
 void write_vectors(const std::string& folder, bool only_checks) {
   const auto update = [&](const std::string& name, const std::string& text) {
-    if (!only_checks) support::write_file(folder + name, text);
-    if (support::read_file(folder + name) != text)
+    if (!only_checks) util::write_file(folder + name, text);
+    if (util::read_file(folder + name) != text)
       throw std::runtime_error(folder + name + " is out of date; run: ./dev update");
   };
   const auto handwritten = [&](const std::string& name) {
-    json::object file = support::parse_document(support::read_file(folder + name)).as_object();
+    json::object file = util::parse_document(util::read_file(folder + name)).as_object();
     file["version"] = kVersion;
     return file;
   };
@@ -52,14 +52,14 @@ void write_vectors(const std::string& folder, bool only_checks) {
 }
 
 }  // namespace
-}  // namespace sidestep::testing
+}  // namespace sidestep::testing::vectors
 
 int main(int argc, char** argv) {
   try {
     const bool only_checks = argc == 3 && std::string_view(argv[1]) == "--check";
     if (argc != 2 && !only_checks)
       throw std::runtime_error("usage: sidestep_write_vectors [--check] FOLDER");
-    sidestep::testing::write_vectors(std::string(argv[argc - 1]) + "/", only_checks);
+    sidestep::testing::vectors::write_vectors(std::string(argv[argc - 1]) + "/", only_checks);
     return 0;
   } catch (const std::exception& error) {
     std::cerr << error.what() << "\n";

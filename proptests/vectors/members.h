@@ -3,7 +3,7 @@
 
 #include <boost/json.hpp>
 
-namespace sidestep::testing {
+namespace sidestep::testing::vectors {
 
 namespace json = boost::json;
 
@@ -19,4 +19,4 @@ T member_or(const json::value& object, const char* name, T absent) {
   return found != nullptr && !found->is_null() ? json::value_to<T>(*found) : absent;
 }
 
-}  // namespace sidestep::testing
+}  // namespace sidestep::testing::vectors

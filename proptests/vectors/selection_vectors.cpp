@@ -6,7 +6,7 @@
 #include "testing/scenario.h"
 #include "vectors.h"
 
-namespace sidestep::testing {
+namespace sidestep::testing::vectors {
 namespace {
 
 constexpr std::size_t kRandomScenarios = 50;
@@ -160,4 +160,4 @@ std::string selection_vectors(const std::string& rule_name) {
   return table;
 }
 
-}  // namespace sidestep::testing
+}  // namespace sidestep::testing::vectors

@@ -2,7 +2,7 @@
 
 #include "core/common/codes.h"
 
-namespace sidestep::testing {
+namespace sidestep::testing::vectors {
 namespace {
 
 using Cases = std::vector<SendCase>;
@@ -162,4 +162,4 @@ std::vector<SendCase> send_cases(model::Behaviour rule) {
   return cases;
 }
 
-}  // namespace sidestep::testing
+}  // namespace sidestep::testing::vectors

@@ -3,7 +3,7 @@
 
 #include "model/send.h"
 
-namespace sidestep::testing {
+namespace sidestep::testing::vectors {
 
 struct ScriptedOutcome {
   std::string kind;  ///< a key of kOutcomesByName
@@ -25,4 +25,4 @@ struct SendCase {
 
 std::vector<SendCase> send_cases(model::Behaviour rule);
 
-}  // namespace sidestep::testing
+}  // namespace sidestep::testing::vectors

@@ -6,7 +6,7 @@
 
 #include "core/common/outcomes.h"
 
-namespace sidestep::testing {
+namespace sidestep::testing::vectors {
 
 inline const std::map<std::string, core::AttemptOutcome> kOutcomesByName{
     {"stored", core::AttemptOutcome::response},
@@ -35,4 +35,4 @@ inline bool has_code(core::SendOutcome result) {
   return result == stored || result == client_error || result == broker_error;
 }
 
-}  // namespace sidestep::testing
+}  // namespace sidestep::testing::vectors

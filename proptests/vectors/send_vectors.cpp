@@ -6,7 +6,7 @@
 #include "testing/java_release.h"
 #include "vectors.h"
 
-namespace sidestep::testing {
+namespace sidestep::testing::vectors {
 namespace {
 
 const std::map<std::string, std::string> kFlagNotes{
@@ -162,4 +162,4 @@ json::object send_vectors(const std::string& rule_name) {
           {"cases", cases}};
 }
 
-}  // namespace sidestep::testing
+}  // namespace sidestep::testing::vectors

@@ -8,7 +8,7 @@
 #include "send_names.h"
 #include "util/files.h"
 
-namespace sidestep::testing {
+namespace sidestep::testing::vectors {
 namespace {
 
 using std::chrono::milliseconds;
@@ -117,7 +117,7 @@ class VectorRun {
 
 template <class Rule>
 void check_file(const std::string& name) {
-  const json::array cases = json::parse(support::read_file(VECTORS + name)).at("cases").as_array();
+  const json::array cases = json::parse(util::read_file(VECTORS + name)).at("cases").as_array();
   ASSERT_FALSE(cases.empty());
   for (const json::value& test : cases) {
     SCOPED_TRACE(test.at("name"));
@@ -129,4 +129,4 @@ TEST(SendVectors, Classic) { check_file<Classic>("classic_send.json"); }
 TEST(SendVectors, Modern) { check_file<Modern>("modern_send.json"); }
 
 }  // namespace
-}  // namespace sidestep::testing
+}  // namespace sidestep::testing::vectors

@@ -4,7 +4,7 @@
 #include <boost/json/object.hpp>
 #include <string>
 
-namespace sidestep::testing {
+namespace sidestep::testing::vectors {
 
 /// The header of each file has these.
 inline constexpr const char* kVersion = "sidestep " PROJECT_VERSION;
@@ -17,4 +17,4 @@ boost::json::object send_vectors(const std::string& rule_name);
 /// Returns the file of exact vectors with each expectation replaced by the model's.
 boost::json::object exact_vectors(const std::string& rule_name, boost::json::object file);
 
-}  // namespace sidestep::testing
+}  // namespace sidestep::testing::vectors

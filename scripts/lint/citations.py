@@ -13,17 +13,8 @@ PREFIXES = "ST|RT|QL|IX|SE|FT|DT|SL|VA|PR|DL|GU"
 ID = re.compile(rf"\b(?:{PREFIXES})-\d+\b")
 REQUIREMENT = re.compile(rf"^- \*\*((?:{PREFIXES})-\d+)\*\*", re.MULTILINE)
 CITATION = re.compile(rf"\[((?:{PREFIXES})-\d+(?:, (?:{PREFIXES})-\d+)*)\]")
-CODE = (
-    "src/",
-    "spec/vectors/",
-    "model/",
-    "proptests/",
-    "fuzz/",
-    "tests/",
-    "bench/",
-    "formal/",
-    "tools/",
-    "scripts/",
+CODE = tuple(
+    "src/ spec/vectors/ model/ proptests/ fuzz/ tests/ bench/ formal/ tools/ util/ scripts/".split()
 )
 TEXT = (".cpp", ".h", ".py", ".md", ".v", ".ml", ".txt", ".json", ".java")
 

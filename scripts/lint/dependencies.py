@@ -24,14 +24,18 @@ IN_THE_CORE = {
 # The files of the reference and of the library below it, and all that they may use besides. The
 # shrinker needs POSIX, but only a build with libFuzzer has it.
 REFERENCE = re.compile(
-    r"src/sidestep/(?!protocol/|producer/).*|(?:spec|model|proptests|tests/core|tools/util)/.*"
+    r"src/sidestep/(?!protocol/|producer/).*|(?:spec|model|proptests|tests/core|util)/.*"
     r"|fuzz/(?!outer/|shrink_main).*"
 )
-REFERENCE_INCLUDES = ("boost/json", "gtest/", "rapidcheck")
+REFERENCE_INCLUDES = ("boost/json", "boost/locale/utf.hpp", "gtest/", "rapidcheck")
 REFERENCE_LINKS = {"Boost::json", "GTest::gtest", "GTest::gtest_main", "rapidcheck"}
 
 # What the models may read of the library: types, never a rule.
 MODEL_MAY_READ = re.compile(r"src/sidestep/(?:strategy_types|core/common/(?:types|outcomes))\.h")
+
+# Tests use the namespace of their subject, the proofs' recorders extend the core, and the driver is
+# a friend of the classes of strict.
+MAY_REOPEN_NAMESPACES = re.compile(r"tests/|formal/|proptests/strict/driver\.")
 
 # Folder -> (folders of ours, libraries) that it may include, the C++ standard library aside. No
 # entry: anything.
@@ -48,10 +52,10 @@ SUPPORT_WITHOUT_BOOST = [
 ]
 LIBRARY = (*SUPPORT, "src/sidestep/protocol", "src/sidestep/producer")
 TESTING = "src/sidestep/testing"
-UTIL = "tools/util"
+UTIL = "util"
 ALLOWED = {
     "src/sidestep/core": (RULES, ()),
-    "src/sidestep/support": (SUPPORT, ("boost/json",)),
+    "src/sidestep/support": (SUPPORT, ("boost/json", "boost/locale/utf.hpp")),
     TESTING: ((*RULES, *SUPPORT_WITHOUT_BOOST, TESTING, "model"), ()),
     "src/sidestep/protocol": ((*SUPPORT, "src/sidestep/protocol"), ("boost/", "zlib.h")),
     "src/sidestep/producer": (
@@ -87,7 +91,7 @@ ALLOWED = {
         ),
     ),
     "tools/simulator": ((*SUPPORT, UTIL, "tools/simulator"), ("boost/json/",)),
-    "tools/cli": ((*LIBRARY, TESTING, "proptests/strict", "tools"), ("boost/", "CLI/")),
+    "tools/cli": ((*LIBRARY, TESTING, UTIL, "tools"), ("boost/", "CLI/")),
     "model": (("model", *RULES), ()),
 }
 
@@ -184,8 +188,22 @@ def check_links(root):
     ]
 
 
+def check_namespaces(root):
+    """A namespace within sidestep belongs to one folder, with its subfolders."""
+    folders = {}
+    for file in tree.sources(root):
+        if not MAY_REOPEN_NAMESPACES.match(file):
+            for name in re.findall(r"^namespace (sidestep::\S+) {", tree.text(root, file), re.M):
+                folders.setdefault(name, set()).add(os.path.dirname(file))
+    return [
+        f"namespace {name} is in several folders: {', '.join(sorted(found))}"
+        for name, found in folders.items()
+        if os.path.commonpath(found) not in found
+    ]
+
+
 def check(root):
-    complaints = check_links(root)
+    complaints = check_links(root) + check_namespaces(root)
     for file in tree.sources(root):
         for own, system in INCLUDE.findall(tree.text(root, file)):
             complaints += check_own(root, file, own) if own else check_system(file, system)

@@ -8,7 +8,7 @@ import re
 
 import tree
 
-BUILT = ("src/", "spec/", "model/", "tests/", "proptests/", "fuzz/", "bench/", "tools/", "scripts/")
+BUILT = tuple("src/ spec/ model/ tests/ proptests/ fuzz/ bench/ tools/ util/ scripts/".split())
 
 FOREIGN = {
     "a path of a particular machine": re.compile(

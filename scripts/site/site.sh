@@ -26,7 +26,7 @@ build_wasm() {
 build_playground() {
   local source sources=()
   build_wasm stepper tools/playground/stepper.cpp src/sidestep/testing/{calls,judge}.cpp
-  for source in tools/playground/playground.cpp src/sidestep/support/json/*.cpp tools/util/{json_document,text_layout}.cpp tools/simulator/*.cpp; do
+  for source in tools/playground/playground.cpp src/sidestep/support/json/*.cpp util/{json_document,text_layout}.cpp tools/simulator/*.cpp; do
     [ "$source" = tools/simulator/runner.cpp ] || sources+=("$source")  # that file needs threads
   done
   build_wasm simulator "${sources[@]}"

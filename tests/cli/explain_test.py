@@ -7,7 +7,7 @@ import os
 import re
 import unittest
 
-from running import ROOT, Scratch, run
+from running import ROOT, Scratch, content, run
 
 
 class Explain(Scratch):
@@ -58,10 +58,10 @@ class Explain(Scratch):
                 re.findall(r"^(?:Property )?(\d+)\. [A-Z]", text, re.M), [row["number"]]
             )
 
-    def test_lists_the_property_that_compares_two_runs(self):
-        self.assertIn(
-            "names_and_dates_do_not_matter", [row["id"] for row in self.listed("properties")]
-        )
+    def test_lists_the_properties_that_are_tested(self):
+        tested = re.findall(r'{(\d+), "(\w+)"', content(f"{ROOT}/proptests/strict/properties.h"))
+        listed = [(row["number"], row["id"]) for row in self.listed("properties")]
+        self.assertCountEqual(listed, tested)
 
     def test_lists_each_requirement_that_a_case_names(self):
         named = {case["requirement"] for case in self.listed("cases")} | {"ST-14", "SE-21"}

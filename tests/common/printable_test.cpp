@@ -7,7 +7,7 @@
 
 #include "common/junit.h"
 
-namespace sidestep::support {
+namespace sidestep::common {
 namespace {
 
 using namespace std::string_view_literals;
@@ -66,4 +66,4 @@ TEST(Printable, JUnitIsWellFormedForAnyText) {
 }
 
 }  // namespace
-}  // namespace sidestep::support
+}  // namespace sidestep::common

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace sidestep::support {
+namespace sidestep::common {
 namespace {
 
 using namespace std::chrono_literals;
@@ -50,4 +50,4 @@ TEST(ChildProcess, AMissingCommandIsAnError) {
 }
 
 }  // namespace
-}  // namespace sidestep::support
+}  // namespace sidestep::common

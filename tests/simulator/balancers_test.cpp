@@ -18,15 +18,15 @@ struct BalancerFixture {
   explicit BalancerFixture(const std::string& name)
       : balancer(make_balancer(name, {scenario, cluster, random})) {}
 
-  void end_attempts(int count, Time now, std::int32_t broker, bool stored,
-                    Time took = kMillisecond) {
+  void end_attempts(int count, Micros now, std::int32_t broker, bool stored,
+                    Micros took = kMillisecond) {
     for (int i = 0; i < count; ++i) {
       balancer->attempt_began(broker);
       balancer->attempt_ended(now, broker, stored, took);
     }
   }
   /// Of 1000 choices.
-  int choices_of_a(Time now) {
+  int choices_of_a(Micros now) {
     int count = 0;
     for (int i = 0; i < 1000; ++i) {
       Candidates candidates{0, 1};

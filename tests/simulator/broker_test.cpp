@@ -13,7 +13,7 @@ namespace {
 
 using core::AttemptOutcome;
 
-constexpr Time kRoundTrip = 500;
+constexpr Micros kRoundTrip = 500;
 
 /// A broker that stores a message in 2 ms.
 struct BrokerFixture {
@@ -22,7 +22,7 @@ struct BrokerFixture {
 
   explicit BrokerFixture(std::vector<Fault> faults = {})
       : scenario{.faults = std::move(faults)}, broker(scenario, "a", 1) {}
-  BrokerReply send(Time now, std::int32_t queue = 0, std::int32_t refusal = 0) {
+  BrokerReply send(Micros now, std::int32_t queue = 0, std::int32_t refusal = 0) {
     return broker.send(now, broker.address(now), {.queue = queue, .refusal = refusal});
   }
 };
@@ -119,9 +119,9 @@ TEST(SimulatedBroker, StoresSlowlyWhileWeak) {
 TEST(SimulatedBroker, AFlappingFaultComesBackInEachPeriod) {
   BrokerFixture fixture(
       {{.kind = FaultKind::killed, .from = 1000, .to = 8000, .period = 3000, .lasts = 500}});
-  for (const Time ms : {1000, 1499, 4000, 7499})
+  for (const Micros ms : {1000, 1499, 4000, 7499})
     EXPECT_FALSE(fixture.broker.registered(ms * kMillisecond)) << ms;
-  for (const Time ms : {999, 1500, 3999, 10000})
+  for (const Micros ms : {999, 1500, 3999, 10000})
     EXPECT_TRUE(fixture.broker.registered(ms * kMillisecond)) << ms;
   EXPECT_EQ(fixture.send(4 * kSecond - 1000).what, AttemptOutcome::closed_reused);
   EXPECT_EQ(fixture.send(10 * kSecond - 1000).what, AttemptOutcome::response);
@@ -135,7 +135,7 @@ TEST(SimulatedBroker, PausesThatFillEachOthersGapsEndWithTheScenario) {
 TEST(SimulatedBroker, HasTheRoundTripAndTheSpreadOfItsScenario) {
   const Scenario scenario{.spread = 50, .round_trip_us = 40'000};
   SimulatedBroker broker(scenario, "a", 1);
-  std::vector<Time> times;
+  std::vector<Micros> times;
   for (int i = 0; i < 1000; ++i)
     times.push_back(broker.send(i * kSecond, 0, {}).at - i * kSecond - 40'000);
   EXPECT_NEAR(static_cast<double>(std::ranges::min(times)), 1000, 20)
@@ -162,7 +162,7 @@ TEST(SimulatedBroker, ForecastsWhenItConfirmsAMessage) {
   BrokerFixture slow(
       {{.kind = FaultKind::slow, .delay = 700}, {.kind = FaultKind::frozen, .to = 100}});
   for (int i = 0; i < 3; ++i) {
-    const Time forecast = slow.broker.forecast(0);
+    const Micros forecast = slow.broker.forecast(0);
     EXPECT_EQ(forecast, slow.send(0).at);
   }
   for (const FaultKind kind : {FaultKind::killed, FaultKind::grey, FaultKind::loses_responses,

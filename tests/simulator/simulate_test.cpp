@@ -194,7 +194,7 @@ TEST(Simulation, StrictTakesAResponseThatComesAfterTheLimit) {
                      {.kind = FaultKind::grey, .brokers = {"b"}, .from = 5000}});
   scenario.brokers = 2;
   scenario.load = 20;
-  const std::vector<Time> times = seconds_of(scenario, "strict")[5].stored;
+  const std::vector<Micros> times = seconds_of(scenario, "strict")[5].stored;
   EXPECT_NEAR(static_cast<double>(std::ranges::min(times)), 1510 * kMillisecond, 5 * kMillisecond);
   EXPECT_EQ(summary_of(scenario, "strict").stored_twice, 0);
 }

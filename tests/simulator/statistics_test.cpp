@@ -12,7 +12,7 @@ namespace {
 Summary summary_with(const Scenario& scenario, const std::vector<int>& bad) {
   Statistics statistics(scenario);
   for (int i = 0; i < 200; ++i) {
-    const Time now = i * kSecond / 10;
+    const Micros now = i * kSecond / 10;
     statistics.begun(now);
     statistics.attempt(now, i % 3);
     statistics.ended(now, now + kMillisecond, std::ranges::find(bad, i / 10) == bad.end());
@@ -25,7 +25,7 @@ Scenario paused() {
 }
 
 TEST(Percentile, ReturnsTheValueAtTheRank) {
-  std::vector<Time> times{5, 1, 4, 2, 3};
+  std::vector<Micros> times{5, 1, 4, 2, 3};
   EXPECT_EQ(percentile(times, 0), 1);
   EXPECT_EQ(percentile(times, 50), 3);
   EXPECT_EQ(percentile(times, 99), 5);

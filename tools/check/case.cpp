@@ -30,7 +30,7 @@ inline constexpr auto kEnumNames<State> = std::to_array<EnumName<State>>({
     {State::unavailable, "unavailable"},
     {State::rejects, "rejects"},
     {State::resets, "resets"},
-    {State::loses_responses, "loses_responses"},
+    {State::resets_after_storing, "resets_after_storing"},
 });
 template <>
 inline constexpr auto kEnumNames<Role> =
@@ -285,11 +285,11 @@ struct sidestep::JsonCodec<sidestep::check::Step> {
 
 namespace sidestep::check {
 
-std::vector<Case> read_cases(const std::vector<support::TextFile>& files) {
+std::vector<Case> read_cases(const std::vector<util::TextFile>& files) {
   std::vector<Case> cases;
-  for (const support::TextFile& file : files) {
+  for (const util::TextFile& file : files) {
     try {
-      const json::value document = support::parse_document(file.text);
+      const json::value document = util::parse_document(file.text);
       if (!document.is_array()) reject("", "must be an array of cases");
       for (Case& c : JsonCodec<std::vector<Case>>::read(document, "")) {
         require_names({c.id}, "id");
@@ -332,7 +332,7 @@ std::string describe(State state) {
     case State::unavailable: return "returns \"service not available\"";
     case State::rejects: return "returns \"message illegal\"";
     case State::resets: return "closes the connection instead of storing a message";
-    case State::loses_responses:
+    case State::resets_after_storing:
       return "stores a message, and closes the connection instead of responding";
   }
   return "";

@@ -42,7 +42,7 @@ enum class State : std::uint8_t {
   unavailable,
   rejects,
   resets,
-  loses_responses
+  resets_after_storing
 };
 /// How a broker appears in a route.
 enum class Role : std::uint8_t { master, write_only, read_only, slave };
@@ -137,7 +137,7 @@ inline const std::string kHostNameRequirement = "DL-27";
 inline constexpr Millis kExpectedWait = 40000, kMaxWait = 65000;
 
 /// Throws InvalidInput that names the file and the invalid part.
-std::vector<Case> read_cases(const std::vector<support::TextFile>& files);
+std::vector<Case> read_cases(const std::vector<util::TextFile>& files);
 /// The text of a file with this case.
 std::string write_case(const Case& c);
 

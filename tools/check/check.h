@@ -33,7 +33,7 @@ struct ProgramError : std::runtime_error {
 
 class Check {
  public:
-  /// Tries the program with one message. Throws ProgramError and support::StartError.
+  /// Tries the program with one message. Throws ProgramError and common::StartError.
   explicit Check(CheckOptions options);
 
   bool is_grpc() const { return is_grpc_; }

@@ -90,18 +90,18 @@ void Program::inspect() {
   const Millis now = record_.now();
   if (closed_at_ && now - *closed_at_ > 100) {  // stderr may still have the reason
     if (const std::optional<int> status = child_.status())
-      return fail(support::describe_status(*status));
+      return fail(common::describe_status(*status));
     if (now - *closed_at_ > 5000) return fail("closed its stdout");
   }
   if (now - inspected_at_ < kInspection) return;
   if (now >= next_search_) {
     // The search is expensive, and most programs start all their processes early.
-    processes_ = support::members_of(child_.id());
+    processes_ = common::members_of(child_.id());
     next_search_ = now + std::min(now - started_at_, kMaxSearchPause);
   }
-  if (support::memory_of(processes_) > options_.memory)
+  if (common::memory_of(processes_) > options_.memory)
     return fail("used more than " + std::to_string(options_.memory >> 20U) + " MiB of memory");
-  auto before = std::exchange(waits_, support::waits_for_processor(processes_));
+  auto before = std::exchange(waits_, common::waits_for_processor(processes_));
   const auto was_cpu_starved = [&](const auto& wait) {
     return 2 * (wait.second - before[wait.first]) > std::chrono::milliseconds(now - inspected_at_);
   };
@@ -116,8 +116,7 @@ void Program::fail(const std::string& failure) {
 void Program::stop() {
   is_stopped_ = true;
   child_.kill();
-  for (const pid_t process :
-       support::processes_with_variable(kAddressVariable + "=" + name_server_))
+  for (const pid_t process : common::processes_with_variable(kAddressVariable + "=" + name_server_))
     ::kill(process, SIGKILL);
 }
 

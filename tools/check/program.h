@@ -12,7 +12,7 @@ namespace sidestep::check {
 /// Writes results, logs and faults to the record.
 class Program : public std::enable_shared_from_this<Program> {
  public:
-  /// Throws support::StartError.
+  /// Throws common::StartError.
   Program(boost::asio::io_context& io, const ProgramOptions& options,
           const std::string& name_server, Record& record);
 
@@ -42,7 +42,7 @@ class Program : public std::enable_shared_from_this<Program> {
   const ProgramOptions& options_;
   const std::string name_server_;
   Record& record_;
-  support::Child child_;
+  common::Child child_;
   Output out_{child_.out}, err_{child_.err};
   std::size_t output_size_ = 0;
   bool has_result_ = false, is_stopped_ = false;

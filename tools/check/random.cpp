@@ -85,7 +85,7 @@ Verdict shrink(const Check& check, Episodes episodes, Verdict failure) {
                              support::counted(failure.definition.steps.size(), "step"));
     return fails;
   };
-  support::shrink_list(episodes, still_fail, std::chrono::steady_clock::now() + kShrinkTime);
+  util::shrink_list(episodes, still_fail, std::chrono::steady_clock::now() + kShrinkTime);
   return failure;
 }
 

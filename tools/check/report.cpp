@@ -169,7 +169,7 @@ std::string Report::summary() const {
 
 std::string Report::requirement(const std::string& id) const {
   constexpr std::string_view kMust = "MUST: ";
-  const std::string paragraph = support::requirement_in(specification, id);
+  const std::string paragraph = util::requirement_in(specification, id);
   return paragraph.starts_with(kMust) ? paragraph.substr(kMust.size()) : "";
 }
 
@@ -209,10 +209,10 @@ std::string report_text(const Report& report) {
 }
 
 void write_junit(const Report& report, const std::string& file) {
-  std::vector<support::JUnitTest> tests;
+  std::vector<common::JUnitTest> tests;
   for (const Verdict& verdict : report.verdicts) {
     const Grade grade = verdict.judgement.grade;
-    support::JUnitTest test{"check", verdict.definition.id};
+    common::JUnitTest test{"check", verdict.definition.id};
     const std::string result = report.grade_of(verdict) + ": " + verdict.judgement.figures;
     if (report.is_stale(verdict)) {
       test.failure = describe_stale(verdict);
@@ -224,7 +224,7 @@ void write_junit(const Report& report, const std::string& file) {
     }
     tests.push_back(std::move(test));
   }
-  support::write_junit("sidestep check", tests, file);
+  common::write_junit("sidestep check", tests, file);
 }
 
 void write_json(const Report& report, const std::string& file) {
@@ -247,7 +247,7 @@ void write_json(const Report& report, const std::string& file) {
                      {"definition", json::parse(write_case(verdict.definition)).at(0)}});
   }
   const json::object all{{"protocol", report.is_grpc ? "gRPC" : "remoting"}, {"cases", cases}};
-  support::write_file(file, json::serialize(all) + "\n");
+  util::write_file(file, json::serialize(all) + "\n");
 }
 
 void write_markdown(const Report& report, const std::string& file) {
@@ -259,7 +259,7 @@ void write_markdown(const Report& report, const std::string& file) {
                      explanation_of(report, problem));
   }
   for (const std::string& line : other_results(report)) text += "\n" + in_markdown(line) + "\n";
-  support::write_file(file, text);
+  util::write_file(file, text);
 }
 
 std::vector<std::string> save_failures(const Report& report, const std::string& folder) {
@@ -268,8 +268,8 @@ std::vector<std::string> save_failures(const Report& report, const std::string& 
     if (report.is_known(*failure)) continue;
     std::filesystem::create_directories(folder);
     const std::string stem = (std::filesystem::path(folder) / failure->definition.id).string();
-    support::save_file(files.emplace_back(stem + ".json"), write_case(failure->definition));
-    support::save_file(files.emplace_back(stem + ".log"), whole_log(failure->record));
+    util::save_file(files.emplace_back(stem + ".json"), write_case(failure->definition));
+    util::save_file(files.emplace_back(stem + ".log"), whole_log(failure->record));
   }
   return files;
 }

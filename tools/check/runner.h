@@ -14,7 +14,7 @@ struct ProgramOptions {
 };
 
 /// Blocks until the case has ended, or until `is_cancelled` is true. Many threads may call it at
-/// once; then the processes start one after the other. Throws support::StartError, and
+/// once; then the processes start one after the other. Throws common::StartError, and
 /// std::exception if the machine lacks a resource.
 Record run_case(const Case& c, const ProgramOptions& options,
                 const std::atomic<bool>& is_cancelled = false);

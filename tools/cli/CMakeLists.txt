@@ -24,5 +24,5 @@ sidestep_embed(sidestep cli/built_in.h cli::built_in_properties_page docs/proper
 target_compile_options(sidestep PRIVATE $<$<CONFIG:Release>:-O1>)  # the libraries do the work
 target_compile_definitions(sidestep PRIVATE PROJECT_VERSION="${PROJECT_VERSION}")
 target_link_libraries(sidestep PRIVATE
-  sidestep_conform sidestep_properties sidestep_check sidestep_simulator sidestep_test_cluster
+  sidestep_conform sidestep_check sidestep_simulator sidestep_test_cluster
   CLI11::CLI11 sidestep_warnings)

@@ -9,17 +9,17 @@
 
 namespace sidestep::cli {
 
-std::vector<support::TextFile> built_in_scenarios();
-std::vector<support::TextFile> built_in_check_cases();
-std::vector<support::TextFile> built_in_pages();         ///< of spec/
-std::vector<support::TextFile> built_in_strict_pages();  ///< of spec/strict/
-std::vector<support::TextFile> built_in_properties_page();
+std::vector<util::TextFile> built_in_scenarios();
+std::vector<util::TextFile> built_in_check_cases();
+std::vector<util::TextFile> built_in_pages();         ///< of spec/
+std::vector<util::TextFile> built_in_strict_pages();  ///< of spec/strict/
+std::vector<util::TextFile> built_in_properties_page();
 
 /// The pages of spec/ as one text.
 inline std::string specification() {
   std::string text;
   for (const auto& pages : {built_in_pages(), built_in_strict_pages()})
-    for (const support::TextFile& page : pages) text += "\n" + page.text;
+    for (const util::TextFile& page : pages) text += "\n" + page.text;
   return text;
 }
 

@@ -43,7 +43,7 @@ std::vector<std::string> row(const std::vector<simulator::SecondStats>& seconds,
   std::size_t slow = 0, failed = 0;
   for (std::size_t i = from; i < from + kRowSeconds; ++i) {
     for (std::size_t b = 0; b < attempts.size(); ++b) attempts[b] += seconds[i].attempts[b];
-    for (const simulator::Time time : seconds[i].stored)
+    for (const simulator::Micros time : seconds[i].stored)
       slow += time >= kDelay * simulator::kMillisecond ? 1U : 0U;
     failed += seconds[i].failed.size();
   }
@@ -62,7 +62,7 @@ void run_demo(const std::string& rule) {
     rows.push_back(row(statistics.seconds(), from));
   std::cout << "One thread sends to three brokers with the rule " << rule
             << ", in simulated time.\n"
-            << simulator::isolation_note(client) << support::table(rows, 2);
+            << simulator::isolation_note(client) << util::table(rows, 2);
 }
 
 }  // namespace

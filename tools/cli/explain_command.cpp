@@ -11,9 +11,9 @@
 #include "cli/commands.h"
 #include "cli/options.h"
 #include "cli/plain_text.h"
+#include "cli/properties.h"
 #include "cli/rules.h"
 #include "cli/scenarios.h"
-#include "proptests/strict/properties.h"
 #include "simulator/balancers.h"
 #include "support/text.h"
 #include "testing/judge.h"
@@ -36,12 +36,12 @@ struct ExplainArguments {
 
 std::string requirement_text(std::string id) {
   boost::algorithm::to_upper(id);
-  const std::string paragraph = support::requirement_in(specification(), id);
+  const std::string paragraph = util::requirement_in(specification(), id);
   return paragraph.empty() ? "" : plain_text(id + " " + paragraph);
 }
 
 std::string check_case_text(const check::Case& c) {
-  std::string text = support::wrapped(c.id + ", a case of sidestep check: " + c.title);
+  std::string text = util::wrapped(c.id + ", a case of sidestep check: " + c.title);
   std::istringstream lines(check::steps_of(c));
   for (std::string line; std::getline(lines, line);) text += plain_text("  " + line);
   return text + requirement_text(c.requirement);
@@ -52,17 +52,6 @@ std::string check_case_text(const check::Case& c) {
 std::string to_text(std::string name) {
   std::ranges::replace(name, '_', ' ');
   return CLI::detail::trim_copy(name);
-}
-
-/// The item of the property in the numbered list of docs/properties.md.
-std::string property_text(const proptests::Property& property) {
-  const std::string page = built_in_properties_page().front().text;
-  const std::size_t begin = page.find("\n" + std::to_string(property.number) + ". **") + 1;
-  // The item ends before the next line that is neither empty nor indented.
-  std::size_t end = page.find('\n', begin);
-  while (end + 1 < page.size() && (page[end + 1] == ' ' || page[end + 1] == '\n'))
-    end = page.find('\n', end + 1);
-  return plain_text("Property " + CLI::detail::trim_copy(page.substr(begin, end - begin)));
 }
 
 /// The sections of classic.md, modern.md and send.md on a Java class or method, such as
@@ -99,12 +88,12 @@ std::vector<std::string> texts_about(const std::string& id, std::uint64_t seed) 
   if (std::string text = requirement_text(id); !text.empty()) texts.push_back(std::move(text));
   for (const check::Case& c : check::read_cases(built_in_check_cases()))
     if (c.id == id) texts.push_back(check_case_text(c));
-  for (const proptests::Property& property : proptests::documented_properties())
-    if (to_text(std::string(property.name)) == to_text(id))
-      texts.push_back(property_text(property));
+  for (const Property& property : documented_properties())
+    if (to_text(property.name) == to_text(id))
+      texts.push_back(plain_text("Property " + property.text));
   if (const std::optional<simulator::NamedScenario> named = find_scenario(id, seed))
     texts.push_back(
-        support::wrapped(id + ", a scenario of sidestep simulate: " + named->scenario.about) +
+        util::wrapped(id + ", a scenario of sidestep simulate: " + named->scenario.about) +
         simulator::write_scenario(named->scenario) + "\n");
   for (const auto& [name, about, page] : kRules)
     if (name == id) texts.push_back(id + ", a rule: " + about + ". See " + page + ".\n");
@@ -124,7 +113,7 @@ int explain_file(const std::string& name) {
   if (name.ends_with(".txt"))
     throw InvalidInput(name + ": a saved scenario needs its port; replay it with " +
                        "`sidestep conform --part saved`");
-  const std::vector<check::Case> cases = check::read_cases({{name, support::read_file(name)}});
+  const std::vector<check::Case> cases = check::read_cases({{name, util::read_file(name)}});
   if (cases.empty()) throw InvalidInput(name + ": contains no case");
   for (const check::Case& c : cases) std::cout << check_case_text(c);
   return kExitSuccess;

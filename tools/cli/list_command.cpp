@@ -11,9 +11,9 @@
 #include "cli/commands.h"
 #include "cli/options.h"
 #include "cli/plain_text.h"
+#include "cli/properties.h"
 #include "cli/rules.h"
 #include "cli/scenarios.h"
-#include "proptests/strict/properties.h"
 #include "simulator/balancers.h"
 #include "support/json/printable.h"
 #include "support/text.h"
@@ -58,8 +58,8 @@ TextTable requirements_table() {
 
 TextTable properties_table() {
   TextTable rows{{"number", "id"}};
-  for (const proptests::Property& property : proptests::documented_properties())
-    rows.push_back({std::to_string(property.number), std::string(property.name)});
+  for (const Property& property : documented_properties())
+    rows.push_back({property.number, property.name});
   return rows;
 }
 
@@ -107,7 +107,7 @@ void run_list(const ListArguments& arguments) {
     std::cout << boost::json::serialize(objects(rows)) << "\n";
     return;
   }
-  std::cout << support::table(rows, rows.front().size());
+  std::cout << util::table(rows, rows.front().size());
   if (arguments.what == "rules")
     std::cout << kRulesNote << support::join(simulator::balancer_names(), ", ") << "\n";
 }

@@ -97,7 +97,7 @@ int run(int argc, char** argv) {
 
 int main(int argc, char** argv) {
   using namespace sidestep::cli;
-  sidestep::support::kill_adapters_on_signal();
+  sidestep::common::kill_adapters_on_signal();
   PrintableStream out(std::cout), err(std::cerr);
   const int exit_code = run(argc, argv);
   if (out.finish()) return exit_code;

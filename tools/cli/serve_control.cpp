@@ -81,7 +81,7 @@ boost::json::object respond(test_cluster::Cluster& cluster, const std::string& l
   boost::json::object response;
   cluster.with([&](test_cluster::Cluster& servers) {
     try {
-      response = execute_control_event(servers, support::parse_document(line).as_object());
+      response = execute_control_event(servers, util::parse_document(line).as_object());
     } catch (const std::exception& error) {
       response = {{"error", error.what()}};
     }

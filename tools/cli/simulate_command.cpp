@@ -162,7 +162,7 @@ void run_simulate(const SimulateArguments& arguments) {
 
 std::vector<NamedScenario> all_scenarios() {
   std::vector<NamedScenario> all;
-  for (const support::TextFile& file : built_in_scenarios())
+  for (const util::TextFile& file : built_in_scenarios())
     all.push_back({name_of(file.name), simulator::read_scenario(file.text)});
   return all;
 }

@@ -35,7 +35,7 @@
 #include "common/process.h"
 #include "common/process_groups.h"
 
-namespace sidestep::support {
+namespace sidestep::common {
 
 namespace bp = boost::process;
 
@@ -120,4 +120,4 @@ std::string describe_status(int status) {
          ::strsignal(WTERMSIG(status)) + ")";
 }
 
-}  // namespace sidestep::support
+}  // namespace sidestep::common

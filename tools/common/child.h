@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace sidestep::support {
+namespace sidestep::common {
 
 class Child {
  public:
@@ -40,4 +40,4 @@ class Child {
 /// "exited with 3", "ended by signal 11 (Segmentation fault)".
 std::string describe_status(int status);
 
-}  // namespace sidestep::support
+}  // namespace sidestep::common

@@ -7,7 +7,7 @@
 #include "support/json/printable.h"
 #include "util/files.h"
 
-namespace sidestep::support {
+namespace sidestep::common {
 namespace {
 
 pugi::xml_node add_element(pugi::xml_node parent, const char* tag, const char* attribute,
@@ -52,7 +52,7 @@ void write_junit(const std::string& title, const std::vector<JUnitTest>& tests,
   add_counts(root);
   std::ostringstream text;
   document.save(text, "  ");
-  write_file(file, text.str());
+  util::write_file(file, text.str());
 }
 
-}  // namespace sidestep::support
+}  // namespace sidestep::common

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-namespace sidestep::support {
+namespace sidestep::common {
 
 /// The texts may have any bytes. A test with neither `skipped` nor `failure` has passed.
 struct JUnitTest {
@@ -21,4 +21,4 @@ struct JUnitTest {
 void write_junit(const std::string& title, const std::vector<JUnitTest>& tests,
                  const std::string& file);
 
-}  // namespace sidestep::support
+}  // namespace sidestep::common

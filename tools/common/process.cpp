@@ -10,7 +10,7 @@
 #include "common/child.h"
 #include "common/usage.h"
 
-namespace sidestep::support {
+namespace sidestep::common {
 
 namespace asio = boost::asio;
 using boost::system::error_code;
@@ -216,4 +216,4 @@ std::string Process::stderr_tail() const {
   return state_->tail;
 }
 
-}  // namespace sidestep::support
+}  // namespace sidestep::common

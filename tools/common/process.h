@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace sidestep::support {
+namespace sidestep::common {
 
 /// The command could not be started.
 struct StartError : std::runtime_error {
@@ -61,4 +61,4 @@ class Process {
   std::unique_ptr<State> state_;
 };
 
-}  // namespace sidestep::support
+}  // namespace sidestep::common

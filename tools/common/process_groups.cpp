@@ -16,7 +16,7 @@
 
 #include "common/usage.h"
 
-namespace sidestep::support {
+namespace sidestep::common {
 namespace {
 
 constexpr std::array kTerminationSignals = {SIGINT, SIGTERM, SIGHUP, SIGQUIT};
@@ -116,4 +116,4 @@ void BlockedSignals::in_child() const {
 void register_group(pid_t group) { replace(0, group); }
 void unregister_group(pid_t group) { replace(group, 0); }
 
-}  // namespace sidestep::support
+}  // namespace sidestep::common

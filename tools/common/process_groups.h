@@ -4,7 +4,7 @@
 
 #include <csignal>
 
-namespace sidestep::support {
+namespace sidestep::common {
 
 /// From now on SIGINT, SIGTERM, SIGHUP and SIGQUIT kill all adapters and end the program with 128 +
 /// signal. Ignored signals stay ignored.
@@ -32,4 +32,4 @@ class BlockedSignals {
 void register_group(pid_t group);
 void unregister_group(pid_t group);
 
-}  // namespace sidestep::support
+}  // namespace sidestep::common

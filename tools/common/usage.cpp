@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <fstream>
 
-namespace sidestep::support {
+namespace sidestep::common {
 namespace {
 
 /// The entries of a folder of /proc that stand for a process or a thread.
@@ -64,4 +64,4 @@ std::vector<pid_t> processes_with_variable(const std::string& variable) {
   return processes;
 }
 
-}  // namespace sidestep::support
+}  // namespace sidestep::common

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace sidestep::support {
+namespace sidestep::common {
 
 /// Looks at each process of the machine, so it takes milliseconds.
 std::vector<pid_t> members_of(pid_t group);
@@ -25,4 +25,4 @@ std::map<pid_t, std::chrono::nanoseconds> waits_for_processor(const std::vector<
 /// The processes that were started with this variable, `NAME=value`.
 std::vector<pid_t> processes_with_variable(const std::string& variable);
 
-}  // namespace sidestep::support
+}  // namespace sidestep::common

@@ -61,7 +61,7 @@ std::string with_short_stack_traces(const std::string& text) {
 
 std::string quoted_output(const std::string& stream, const std::string& text) {
   if (text.empty()) return "";
-  std::string lines = support::last_lines(with_short_stack_traces(text), kShownLines);
+  std::string lines = util::last_lines(with_short_stack_traces(text), kShownLines);
   if (lines.ends_with('\n')) lines.pop_back();
   return "\nlast lines of " + stream + ":\n" + lines;
 }
@@ -96,8 +96,8 @@ std::string LineAdapter::finish() {
 
 void LineAdapter::start() {
   try {
-    process_ = std::make_unique<support::Process>(options_.command, options_.limits);
-  } catch (const support::StartError& error) {
+    process_ = std::make_unique<common::Process>(options_.command, options_.limits);
+  } catch (const common::StartError& error) {
     throw AdapterError(error.what());
   }
   // An adapter that answers too many lines would shift all answers. Two topics reveal that.
@@ -145,10 +145,10 @@ std::string LineAdapter::next_answer(milliseconds timeout) {
   const auto deadline = std::chrono::steady_clock::now() + timeout;
   for (milliseconds left = timeout; left.count() > 0;
        left = std::chrono::ceil<milliseconds>(deadline - std::chrono::steady_clock::now())) {
-    const support::ProcessReply reply = process_->receive(left);
-    if (reply.kind == support::ProcessReply::Kind::silent) break;
+    const common::ProcessReply reply = process_->receive(left);
+    if (reply.kind == common::ProcessReply::Kind::silent) break;
     has_hung_ = false;
-    if (reply.kind != support::ProcessReply::Kind::line) return "the adapter " + reply.text;
+    if (reply.kind != common::ProcessReply::Kind::line) return "the adapter " + reply.text;
     const std::size_t mark = reply.text.rfind(kMark);
     if (mark != std::string::npos) {
       std::string answer = reply.text.substr(mark + kMark.size(), kShownBytes);
@@ -158,7 +158,7 @@ std::string LineAdapter::next_answer(milliseconds timeout) {
                               : "the adapter answered \"" + answer + "\", which is not a queue";
     }
     other_output_ =
-        support::last_lines(other_output_ + reply.text.substr(0, kShownBytes) + "\n", kShownLines);
+        util::last_lines(other_output_ + reply.text.substr(0, kShownBytes) + "\n", kShownLines);
   }
   has_hung_ = true;
   return "the adapter did not respond within " + std::to_string(timeout.count()) + " ms";

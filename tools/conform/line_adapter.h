@@ -13,7 +13,7 @@ struct AdapterOptions {
   std::vector<std::string> command;
   std::chrono::milliseconds start_timeout{60000};  ///< for the first answers after a start
   std::chrono::milliseconds timeout{10000};        ///< for each later answer
-  support::ProcessLimits limits;
+  common::ProcessLimits limits;
   /// Called on another thread if the first answers take more than a few seconds.
   std::function<void()> on_slow_start;
 };
@@ -57,7 +57,7 @@ class LineAdapter {
   std::string next_answer(std::chrono::milliseconds timeout);
 
   AdapterOptions options_;
-  std::unique_ptr<support::Process> process_;
+  std::unique_ptr<common::Process> process_;
   std::string other_output_;  ///< the last lines of stdout that were not answers
   std::size_t failures_ = 0;
   bool has_hung_ = false;

@@ -17,8 +17,8 @@ struct VerdictOptions {
   bool has_clock = false;          ///< the adapter executes the line `wait`
 
   bool runs_fixed_scenarios = true, runs_corpus = true;
-  std::vector<support::TextFile> saved;  ///< the lines of earlier findings
-  std::uint64_t seed = 1, from = 0;      ///< the first random scenario is number `from`
+  std::vector<util::TextFile> saved;  ///< the lines of earlier findings
+  std::uint64_t seed = 1, from = 0;   ///< the first random scenario is number `from`
   std::uint64_t random_scenarios = 0;
   std::optional<std::chrono::seconds> time;  ///< for the random scenarios
   std::function<void(std::uint64_t done)> progress;

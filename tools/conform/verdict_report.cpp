@@ -161,7 +161,7 @@ std::string VerdictReport::text() const {
   std::vector<std::vector<std::string>> rows{{"guarantee", "verdict"}};
   for (const GuaranteeText& one : kGuarantees)
     rows.push_back({std::string(one.name), result_of(one.guarantee)});
-  text += support::table(rows, 2) + "\n";
+  text += util::table(rows, 2) + "\n";
   if (std::ranges::count(verdict_.findings, false, &PortFinding::is_inherited) > 0)
     text += "own: a bug in the port, which the reference rule does not have\n";
   if (std::ranges::count(verdict_.findings, true, &PortFinding::is_inherited) > 0)
@@ -170,11 +170,11 @@ std::string VerdictReport::text() const {
 }
 
 std::vector<std::string> VerdictReport::save(const std::string& folder) const {
-  const std::vector<support::TextFile> saved = load_findings(folder);
+  const std::vector<util::TextFile> saved = load_findings(folder);
   std::vector<std::string> files;
   for (const PortFinding& finding : verdict_.findings) {
     const std::string lines = lines_of(finding.evidence.script);
-    const bool is_saved = std::ranges::any_of(saved, [&](const support::TextFile& file) {
+    const bool is_saved = std::ranges::any_of(saved, [&](const util::TextFile& file) {
       return file.name == finding.source || file.text == lines;
     });
     if (!counts(finding) || is_saved) continue;
@@ -184,19 +184,19 @@ std::vector<std::string> VerdictReport::save(const std::string& folder) const {
     std::string file = stem + ".txt";
     for (int number = 2; std::filesystem::exists(file, error); ++number)
       file = stem + "-" + std::to_string(number) + ".txt";
-    support::save_file(file, lines);
+    util::save_file(file, lines);
     files.push_back(file);
   }
   return files;
 }
 
 void VerdictReport::write_junit(const std::string& suite, const std::string& file) const {
-  std::vector<support::JUnitTest> tests;
-  const auto record_failure = [&](support::JUnitTest& test, const std::string& reason) {
+  std::vector<common::JUnitTest> tests;
+  const auto record_failure = [&](common::JUnitTest& test, const std::string& reason) {
     (known_.contains(test.name) ? test.skipped : test.failure) = reason;
   };
   for (const GuaranteeText& one : kGuarantees) {
-    support::JUnitTest& test = tests.emplace_back(support::JUnitTest{suite, std::string(one.name)});
+    common::JUnitTest& test = tests.emplace_back(common::JUnitTest{suite, std::string(one.name)});
     if (!applies(one.guarantee) || verdict_.consequences.contains(one.guarantee) ||
         !verdict_.exercised.contains(one.guarantee))
       test.skipped = result_of(one.guarantee);
@@ -210,18 +210,18 @@ void VerdictReport::write_junit(const std::string& suite, const std::string& fil
     }
   }
   if (verdict_.other_tables) {
-    support::JUnitTest& test =
-        tests.emplace_back(support::JUnitTest{suite, std::string(kTablesFinding)});
+    common::JUnitTest& test =
+        tests.emplace_back(common::JUnitTest{suite, std::string(kTablesFinding)});
     record_failure(test, *verdict_.other_tables);
     test.details = tables_text();
   }
-  support::write_junit("sidestep conform", tests, file);
+  common::write_junit("sidestep conform", tests, file);
 }
 
-std::vector<support::TextFile> load_findings(const std::string& folder) {
-  std::vector<support::TextFile> files;
-  for (const std::string& file : support::files_in(folder, ".txt"))
-    files.push_back({file, support::read_file(file)});
+std::vector<util::TextFile> load_findings(const std::string& folder) {
+  std::vector<util::TextFile> files;
+  for (const std::string& file : util::files_in(folder, ".txt"))
+    files.push_back({file, util::read_file(file)});
   return files;
 }
 

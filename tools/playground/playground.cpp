@@ -22,7 +22,7 @@ double in_ms(double time) { return time / simulator::kMillisecond; }
 json::value figures_of(const simulator::Statistics& statistics) {
   json::array seconds;
   for (const simulator::SecondStats& second : statistics.seconds()) {
-    std::vector<simulator::Time> times = second.times();
+    std::vector<simulator::Micros> times = second.times();
     seconds.push_back({{"attempts", json::value_from(second.attempts)},
                        {"failed", second.failed.size()},
                        {"p99", in_ms(simulator::percentile(times, 99))}});

@@ -12,16 +12,17 @@ BalancerRule::BalancerRule(const SimulationContext& context, std::uint32_t produ
       balancer_(make_balancer(context.client.rule, {context.scenario, context.cluster, random_})),
       items_(static_cast<std::size_t>(context.cluster.size())) {}
 
-Step BalancerRule::report(Time now, std::int32_t slot, std::int32_t attempt, AttemptOutcome what,
+Step BalancerRule::report(Micros now, std::int32_t slot, std::int32_t attempt, AttemptOutcome what,
                           std::int32_t code) {
   return drive(now, send_of(slot), core::send_observed(what, code, attempt));
 }
 
-Step BalancerRule::timer(Time now, std::int32_t slot) {
+Step BalancerRule::timer(Micros now, std::int32_t slot) {
   return drive(now, send_of(slot), core::send_timer());
 }
 
-Step BalancerRule::on_route(Time now, std::int32_t slot, std::optional<RouteQueryFailure> failure) {
+Step BalancerRule::on_route(Micros now, std::int32_t slot,
+                            std::optional<RouteQueryFailure> failure) {
   Send& send = send_of(slot);
   if (failure) return drive(now, send, core::send_route_query_failed(*failure));
   return drive(
@@ -51,7 +52,7 @@ void BalancerRule::set_route(std::int32_t topic, const Route& route) {
     brokers[static_cast<std::size_t>(broker_number(name))].count = count;
 }
 
-Step BalancerRule::start(Time now, std::int32_t slot, std::int32_t topic,
+Step BalancerRule::start(Micros now, std::int32_t slot, std::int32_t topic,
                          const SendOptions& options) {
   Send& send = send_of(slot);
   send.state = {};
@@ -69,7 +70,7 @@ Step BalancerRule::start(Time now, std::int32_t slot, std::int32_t topic,
   return drive(now, send, core::send_begin(request));
 }
 
-Step BalancerRule::drive(Time now, Send& send, const core::SendEvent& event) {
+Step BalancerRule::drive(Micros now, Send& send, const core::SendEvent& event) {
   core::SendAction action = step_loop(now, send, event);
   if (action.kind == core::SendActionKind::select) action = select_and_step(now, send);
   Step step{.deadline = detail::time_of(send.state.timer_at)};
@@ -88,7 +89,7 @@ Step BalancerRule::drive(Time now, Send& send, const core::SendEvent& event) {
   return step;
 }
 
-core::SendAction BalancerRule::step_loop(Time now, Send& send, const core::SendEvent& event) {
+core::SendAction BalancerRule::step_loop(Micros now, Send& send, const core::SendEvent& event) {
   core::FaultTable table{.items = items_.data(), .last_ack_latency = last_ack_latency_};
   send.attempts.emplace_back();
   const core::SendAction action =
@@ -111,7 +112,7 @@ core::SendAction BalancerRule::step_loop(Time now, Send& send, const core::SendE
   return action;
 }
 
-core::SendAction BalancerRule::select_and_step(Time now, Send& send) {
+core::SendAction BalancerRule::select_and_step(Micros now, Send& send) {
   find_candidates(send);
   const std::optional<BalancerChoice> choice =
       candidates_.empty() ? std::nullopt : balancer_->choose(now, candidates_);
@@ -151,7 +152,7 @@ void BalancerRule::find_candidates(const Send& send) {
 
 /// The oracle must not lose by what the loop has not seen. So the forecast replaces the fault item,
 /// and the send waits for the response.
-void BalancerRule::trust_forecast(Time now, Send& send, std::size_t broker, Time forecast) {
+void BalancerRule::trust_forecast(Micros now, Send& send, std::size_t broker, Micros forecast) {
   items_[broker] = {.last = core::AttemptResult::stored,
                     .latest = std::min(forecast / kMillisecond, core::kMaxCost),
                     .attempted_at = now / kMillisecond};

@@ -21,11 +21,12 @@ class BalancerRule final : public SimulatedRule {
   BalancerRule(const SimulationContext& context, std::uint32_t producer);
 
   void set_route(std::int32_t topic, const Route& route) override;
-  Step start(Time now, std::int32_t slot, std::int32_t topic, const SendOptions& options) override;
-  Step report(Time now, std::int32_t slot, std::int32_t attempt, AttemptOutcome what,
+  Step start(Micros now, std::int32_t slot, std::int32_t topic,
+             const SendOptions& options) override;
+  Step report(Micros now, std::int32_t slot, std::int32_t attempt, AttemptOutcome what,
               std::int32_t code) override;
-  Step timer(Time now, std::int32_t slot) override;
-  Step on_route(Time now, std::int32_t slot, std::optional<RouteQueryFailure> failure) override;
+  Step timer(Micros now, std::int32_t slot) override;
+  Step on_route(Micros now, std::int32_t slot, std::optional<RouteQueryFailure> failure) override;
 
  private:
   /// What a topic has on one broker.
@@ -42,19 +43,19 @@ class BalancerRule final : public SimulatedRule {
     Rotation* route = nullptr;
     std::vector<core::AttemptState> attempts;
     /// by attempt; kNever: the balancer expects no response to it, or no longer
-    std::vector<Time> awaited_since;
+    std::vector<Micros> awaited_since;
   };
 
   Send& send_of(std::int32_t slot);
   Rotation& route_of(std::int32_t topic);
   /// Steps the send loop until its next action needs the caller.
-  Step drive(Time now, Send& send, const core::SendEvent& event);
+  Step drive(Micros now, Send& send, const core::SendEvent& event);
   /// Steps the send loop once, and shows the balancer the attempts that begin and end.
-  core::SendAction step_loop(Time now, Send& send, const core::SendEvent& event);
-  core::SendAction select_and_step(Time now, Send& send);
+  core::SendAction step_loop(Micros now, Send& send, const core::SendEvent& event);
+  core::SendAction select_and_step(Micros now, Send& send);
   /// Fills `broker_attempts_` and `candidates_`.
   void find_candidates(const Send& send);
-  void trust_forecast(Time now, Send& send, std::size_t broker, Time forecast);
+  void trust_forecast(Micros now, Send& send, std::size_t broker, Micros forecast);
 
   const SimulationContext* context_;
   support::SeededRandom random_;

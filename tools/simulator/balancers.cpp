@@ -43,7 +43,7 @@ class RoundRobin final : public Balancer {
  public:
   using Balancer::Balancer;
 
-  std::optional<BalancerChoice> choose(Time, Candidates& candidates) override {
+  std::optional<BalancerChoice> choose(Micros, Candidates& candidates) override {
     return BalancerChoice{candidates.front()};
   }
 };
@@ -54,7 +54,7 @@ class Kafka final : public Balancer {
  public:
   using Balancer::Balancer;
 
-  std::optional<BalancerChoice> choose(Time, Candidates& candidates) override {
+  std::optional<BalancerChoice> choose(Micros, Candidates& candidates) override {
     std::int64_t longest = 0, total = 0;
     for (const std::int32_t broker : candidates) longest = std::max(longest, in_flight(broker));
     const auto weight = [&](std::int32_t broker) { return longest + 1 - in_flight(broker); };
@@ -69,7 +69,7 @@ class Kafka final : public Balancer {
 struct Outlier {
   std::int32_t failures = 0;  ///< in a row
   std::int32_t ejections = 0;
-  Time ejected_until = 0;
+  Micros ejected_until = 0;
 };
 
 /// After Envoy's "least request" with outlier detection: failures in a row eject a broker, each
@@ -78,7 +78,7 @@ class Envoy final : public BalancerWith<Outlier> {
  public:
   using BalancerWith::BalancerWith;
 
-  std::optional<BalancerChoice> choose(Time now, Candidates& candidates) override {
+  std::optional<BalancerChoice> choose(Micros now, Candidates& candidates) override {
     avoid(candidates, [&](std::int32_t broker) { return now < record(broker).ejected_until; });
     return cheaper_of_two(context().random, candidates,
                           [&](std::int32_t broker) { return in_flight(broker); });
@@ -86,9 +86,9 @@ class Envoy final : public BalancerWith<Outlier> {
 
  private:
   static constexpr std::int32_t kConsecutiveFailures = 5;
-  static constexpr Time kBaseEjection = 30 * kSecond;
+  static constexpr Micros kBaseEjection = 30 * kSecond;
 
-  void learn(Time now, std::int32_t broker, bool stored, Time) override {
+  void learn(Micros now, std::int32_t broker, bool stored, Micros) override {
     Outlier& outlier = record(broker);
     outlier.failures = stored ? 0 : outlier.failures + 1;
     if (outlier.failures < kConsecutiveFailures || now < outlier.ejected_until || !may_eject(now))
@@ -98,7 +98,7 @@ class Envoy final : public BalancerWith<Outlier> {
   }
 
   /// A tenth of the brokers may be ejected, and always one.
-  bool may_eject(Time now) const {
+  bool may_eject(Micros now) const {
     const auto ejected = std::ranges::count_if(
         records(), [now](const Outlier& outlier) { return now < outlier.ejected_until; });
     return ejected == 0 || 10 * (ejected + 1) <= std::ssize(records());
@@ -107,10 +107,10 @@ class Envoy final : public BalancerWith<Outlier> {
 
 struct PeakLatency {
   double average = 0;  ///< µs; 0: no attempt has ended yet
-  Time updated_at = 0;
+  Micros updated_at = 0;
   std::int32_t failures = 0;  ///< in a row
   std::int32_t removals = 0;  ///< since the last success
-  Time removed_until = 0;
+  Micros removed_until = 0;
 };
 
 /// After Finagle and Linkerd: a broker costs its latency times its attempts in flight. The latency
@@ -120,7 +120,7 @@ class PeakEwma final : public BalancerWith<PeakLatency> {
  public:
   using BalancerWith::BalancerWith;
 
-  std::optional<BalancerChoice> choose(Time now, Candidates& candidates) override {
+  std::optional<BalancerChoice> choose(Micros now, Candidates& candidates) override {
     avoid(candidates, [&](std::int32_t broker) { return now < record(broker).removed_until; });
     return cheaper_of_two(context().random, candidates,
                           [&](std::int32_t broker) { return cost(now, broker); });
@@ -131,21 +131,21 @@ class PeakEwma final : public BalancerWith<PeakLatency> {
   /// keeps further messages from a broker until its first attempt has ended
   static constexpr double kUnknownLatency = 1e12;
   static constexpr std::int32_t kConsecutiveFailures = 5, kMaxDoublings = 6;
-  static constexpr Time kFirstRemoval = 5 * kSecond;
+  static constexpr Micros kFirstRemoval = 5 * kSecond;
 
   /// The weight that the average has left at `now`.
-  static double decay(const PeakLatency& peak, Time now) {
+  static double decay(const PeakLatency& peak, Micros now) {
     return std::exp(static_cast<double>(peak.updated_at - now) / kDecayTime);
   }
 
-  double cost(Time now, std::int32_t broker) {
+  double cost(Micros now, std::int32_t broker) {
     const PeakLatency& peak = record(broker);
     const auto open = static_cast<double>(in_flight(broker));
     return peak.average == 0 ? kUnknownLatency * open
                              : peak.average * decay(peak, now) * (open + 1);
   }
 
-  void learn(Time now, std::int32_t broker, bool stored, Time took) override {
+  void learn(Micros now, std::int32_t broker, bool stored, Micros took) override {
     PeakLatency& peak = record(broker);
     const double weight = decay(peak, now), latency = static_cast<double>(took);
     peak.average =
@@ -164,12 +164,12 @@ class Oracle final : public Balancer {
  public:
   using Balancer::Balancer;
 
-  std::optional<BalancerChoice> choose(Time now, Candidates& candidates) override {
+  std::optional<BalancerChoice> choose(Micros now, Candidates& candidates) override {
     const SimulatedCluster& cluster = context().cluster;
     std::optional<BalancerChoice> best;
-    Time soonest = context().scenario.timeout * kMillisecond;
+    Micros soonest = context().scenario.timeout * kMillisecond;
     for (const std::int32_t broker : candidates) {
-      const Time forecast = cluster.broker(broker).forecast(now);
+      const Micros forecast = cluster.broker(broker).forecast(now);
       if (forecast >= soonest) continue;
       soonest = forecast;
       best = {broker, forecast};

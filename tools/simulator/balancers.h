@@ -21,7 +21,7 @@ using Candidates = std::vector<std::int32_t>;
 struct BalancerChoice {
   std::int32_t broker = 0;
   /// only the oracle: how long the broker needs for its confirmation, on average, or kNever
-  std::optional<Time> forecast{};
+  std::optional<Micros> forecast{};
 };
 
 /// What a balancer may use. All of it must outlive the balancer. Only the oracle looks at the state
@@ -41,18 +41,18 @@ class Balancer {
 
   /// May remove candidates. nullopt: no attempt starts. The send may also wait instead of using the
   /// choice.
-  virtual std::optional<BalancerChoice> choose(Time now, Candidates& candidates) = 0;
+  virtual std::optional<BalancerChoice> choose(Micros now, Candidates& candidates) = 0;
 
   /// An attempt that expects a response has begun.
   void attempt_began(std::int32_t broker) { ++in_flight_[static_cast<std::size_t>(broker)]; }
   /// That attempt has ended after the time `took`. `stored`: the broker has confirmed the message.
-  void attempt_ended(Time now, std::int32_t broker, bool stored, Time took) {
+  void attempt_ended(Micros now, std::int32_t broker, bool stored, Micros took) {
     --in_flight_[static_cast<std::size_t>(broker)];
     learn(now, broker, stored, took);
   }
 
  protected:
-  virtual void learn(Time /*now*/, std::int32_t /*broker*/, bool /*stored*/, Time /*took*/) {}
+  virtual void learn(Micros /*now*/, std::int32_t /*broker*/, bool /*stored*/, Micros /*took*/) {}
   const BalancerContext& context() const { return context_; }
   std::int64_t in_flight(std::int32_t broker) const {
     return in_flight_[static_cast<std::size_t>(broker)];

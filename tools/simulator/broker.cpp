@@ -11,7 +11,7 @@ namespace sidestep::simulator {
 namespace {
 
 /// What an error costs in a forecast. The penalty is high, because the send may have no retry left.
-constexpr Time kErrorPenalty = kSecond;
+constexpr Micros kErrorPenalty = kSecond;
 
 }  // namespace
 
@@ -26,19 +26,19 @@ SimulatedBroker::SimulatedBroker(const Scenario& scenario, std::string name, std
                           : 0);
 }
 
-std::int32_t SimulatedBroker::queues(Time now, std::int32_t topic) const {
+std::int32_t SimulatedBroker::queues(Micros now, std::int32_t topic) const {
   const std::int32_t usual = queues_[static_cast<std::size_t>(topic)];
   const Fault* changed = faults_.active(FaultKind::queues, now);
   return changed != nullptr && usual > 0 ? static_cast<std::int32_t>(*changed->queues) : usual;
 }
 
-Time SimulatedBroker::service_time(Time now) const {
+Micros SimulatedBroker::service_time(Micros now) const {
   const Fault* weak = faults_.active(FaultKind::weak, now);
   return kSecond / (weak != nullptr ? *weak->rate : scenario_->rate);
 }
 
-BrokerReply SimulatedBroker::send(Time now, std::int32_t address, const BrokerRequest& request) {
-  const Time arrived = now + network_delay();
+BrokerReply SimulatedBroker::send(Micros now, std::int32_t address, const BrokerRequest& request) {
+  const Micros arrived = now + network_delay();
   if (!registered(arrived) || address != this->address(arrived))
     return {arrived + network_delay(), core::AttemptOutcome::connect_refused};
   BrokerReply reply = process(arrived, request);
@@ -46,13 +46,13 @@ BrokerReply SimulatedBroker::send(Time now, std::int32_t address, const BrokerRe
   return deliver(arrived, reply);
 }
 
-Time SimulatedBroker::forecast(Time now) const {
-  const Time arrived = now + network_delay();
+Micros SimulatedBroker::forecast(Micros now) const {
+  const Micros arrived = now + network_delay();
   if (!registered(arrived) || unresponsive(arrived)) return kNever;
-  const Time read = resumes_at(arrived), start = resumes_at(std::max(idle_at_, read));
+  const Micros read = resumes_at(arrived), start = resumes_at(std::max(idle_at_, read));
   if (start == kNever || start - read > max_wait() || has(FaultKind::busy, read) || !writable(read))
     return kNever;
-  Time time = start - now + service_time(start) + network_delay();
+  Micros time = start - now + service_time(start) + network_delay();
   if (const Fault* slow = faults_.active(FaultKind::slow, start))
     time += *slow->delay * kMillisecond / slow->one_in.value_or(1);
   const Fault* error = faults_.active(FaultKind::error, read);
@@ -60,9 +60,9 @@ Time SimulatedBroker::forecast(Time now) const {
   return error->one_in.value_or(1) == 1 ? kNever : time + kErrorPenalty / *error->one_in;
 }
 
-BrokerReply SimulatedBroker::process(Time arrived, const BrokerRequest& request) {
+BrokerReply SimulatedBroker::process(Micros arrived, const BrokerRequest& request) {
   if (has(FaultKind::grey, arrived)) return {};
-  const Time read = resumes_at(arrived);
+  const Micros read = resumes_at(arrived);
   if (read == kNever) return {};
   const auto busy = [&] {
     return BrokerReply{resumes_at(read + max_wait()), core::AttemptOutcome::broker_error,
@@ -71,13 +71,13 @@ BrokerReply SimulatedBroker::process(Time arrived, const BrokerRequest& request)
   if (has(FaultKind::busy, read)) return busy();
   if (const std::int32_t code = error_code(read, request))
     return {read, core::AttemptOutcome::broker_error, code};
-  const Time start = resumes_at(std::max(idle_at_, read));
+  const Micros start = resumes_at(std::max(idle_at_, read));
   if (start - read <= max_wait()) return store(start);
   if (start != kNever) idle_at_ += service_time(read) * scenario_->busy_cost / 100;
   return busy();
 }
 
-std::int32_t SimulatedBroker::error_code(Time read, const BrokerRequest& request) {
+std::int32_t SimulatedBroker::error_code(Micros read, const BrokerRequest& request) {
   if (!writable(read)) return core::kNoPermission;
   const std::int32_t count = queues(read, request.topic);
   if (count == 0) return core::kTopicNotExist;
@@ -89,10 +89,10 @@ std::int32_t SimulatedBroker::error_code(Time read, const BrokerRequest& request
              : 0;
 }
 
-BrokerReply SimulatedBroker::store(Time start) {
-  const Time usual = service_time(start), varying = usual * scenario_->spread / 100;
-  const Time drawn =
-      varying == 0 ? 0 : static_cast<Time>(exponential(random_, static_cast<double>(varying)));
+BrokerReply SimulatedBroker::store(Micros start) {
+  const Micros usual = service_time(start), varying = usual * scenario_->spread / 100;
+  const Micros drawn =
+      varying == 0 ? 0 : static_cast<Micros>(exponential(random_, static_cast<double>(varying)));
   idle_at_ = resumes_at(start + usual - varying + drawn);
   if (idle_at_ == kNever) return {};
   const Fault* slow = faults_.active(FaultKind::slow, start);
@@ -100,9 +100,9 @@ BrokerReply SimulatedBroker::store(Time start) {
   return {.at = idle_at_ + (late ? *slow->delay * kMillisecond : 0), .stored_at = idle_at_};
 }
 
-BrokerReply SimulatedBroker::deliver(Time arrived, BrokerReply reply) const {
-  const Time crash = std::min(faults_.next_start(FaultKind::killed, arrived),
-                              faults_.next_start(FaultKind::new_master, arrived));
+BrokerReply SimulatedBroker::deliver(Micros arrived, BrokerReply reply) const {
+  const Micros crash = std::min(faults_.next_start(FaultKind::killed, arrived),
+                                faults_.next_start(FaultKind::new_master, arrived));
   if (crash < reply.at)
     return {crash + network_delay(), core::AttemptOutcome::closed_reused, 0,
             reply.stored_at <= crash ? reply.stored_at : kNever};

@@ -70,7 +70,7 @@ std::string isolation_note(const ClientConfig& client) {
 }
 
 std::vector<ClientConfig> read_clients(std::string_view text) {
-  auto clients = JsonCodec<std::vector<ClientConfig>>::read(support::parse_document(text), "");
+  auto clients = JsonCodec<std::vector<ClientConfig>>::read(util::parse_document(text), "");
   for (std::size_t i = 0; i < clients.size(); ++i)
     check_client(clients[i], "[" + std::to_string(i) + "]");
   return clients;

@@ -11,7 +11,7 @@ SimulatedCluster::SimulatedCluster(const Scenario& scenario, std::uint64_t seed)
   }
 }
 
-std::optional<Route> SimulatedCluster::route(Time now, std::int32_t topic) const {
+std::optional<Route> SimulatedCluster::route(Micros now, std::int32_t topic) const {
   Route route;
   for (const SimulatedBroker& broker : brokers_) {
     const std::int32_t queues = broker.queues(now, topic);

@@ -24,7 +24,7 @@ class SimulatedCluster {
   }
   std::int32_t size() const { return static_cast<std::int32_t>(brokers_.size()); }
   /// A topic's route; nullopt: no broker has the topic, so the name server does not know it.
-  std::optional<Route> route(Time now, std::int32_t topic) const;
+  std::optional<Route> route(Micros now, std::int32_t topic) const;
   /// The topic of a new message. A topic is drawn in proportion to the number of its brokers.
   std::int32_t draw_topic(support::Random& random) const {
     return topics_.back() == 0 ? 0 : random.of(topics_);

@@ -8,7 +8,7 @@ namespace sidestep::simulator {
 
 namespace {
 
-constexpr Time kThreadsStartWithin = 10 * kMillisecond;
+constexpr Micros kThreadsStartWithin = 10 * kMillisecond;
 
 std::int64_t peak_load(const Scenario& scenario) {
   std::int64_t peak = scenario.load;
@@ -49,8 +49,8 @@ SimulatedProducer::SimulatedProducer(SimulationContext& context, std::uint32_t n
   if (scenario.threads == 0) add_message(0);
 }
 
-void SimulatedProducer::run_task(Time now, const Task& task) {
-  if (const Time resumes = context_->faults.next_inactive(FaultKind::client_pause, now);
+void SimulatedProducer::run_task(Micros now, const Task& task) {
+  if (const Micros resumes = context_->faults.next_inactive(FaultKind::client_pause, now);
       resumes > now)
     return context_->tasks.add(resumes, task);
   switch (task.kind) {
@@ -68,7 +68,7 @@ void SimulatedProducer::run_task(Time now, const Task& task) {
   }
 }
 
-void SimulatedProducer::send_message(Time now) {
+void SimulatedProducer::send_message(Micros now) {
   const Scenario& scenario = context_->scenario;
   Message message{.topic = context_->cluster.draw_topic(random_), .awaited = scenario.threads > 0};
   for (const Fault& fault : scenario.faults) {
@@ -85,9 +85,9 @@ void SimulatedProducer::send_message(Time now) {
 /// Adds the next message. The time until then is exponentially distributed, because users send
 /// independently of each other. Moments are drawn for the peak load, and some are skipped. So a
 /// surge also reaches a producer whose previous message is long ago.
-void SimulatedProducer::add_message(Time now) {
-  for (Time at = now;;) {
-    at += static_cast<Time>(exponential(random_, pause_));
+void SimulatedProducer::add_message(Micros now) {
+  for (Micros at = now;;) {
+    at += static_cast<Micros>(exponential(random_, pause_));
     if (at >= context_->scenario.end * kMillisecond) return;
     const Fault* surge = context_->faults.active(FaultKind::surge, at);
     const std::int64_t load = surge != nullptr ? *surge->load : context_->scenario.load;
@@ -96,7 +96,7 @@ void SimulatedProducer::add_message(Time now) {
   }
 }
 
-void SimulatedProducer::add_refused_message(Time at, std::int32_t fault) {
+void SimulatedProducer::add_refused_message(Micros at, std::int32_t fault) {
   const Scenario& scenario = context_->scenario;
   const std::int64_t end =
       scenario.faults[static_cast<std::size_t>(fault)].to.value_or(scenario.end);

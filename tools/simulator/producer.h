@@ -19,13 +19,13 @@ class SimulatedProducer {
   SimulatedProducer(const SimulatedProducer&) = delete;
   SimulatedProducer& operator=(const SimulatedProducer&) = delete;
 
-  void run_task(Time now, const Task& task);
+  void run_task(Micros now, const Task& task);
   std::size_t in_flight() const { return sends_.in_flight(); }
 
  private:
-  void send_message(Time now);
-  void add_message(Time now);
-  void add_refused_message(Time at, std::int32_t fault);
+  void send_message(Micros now);
+  void add_message(Micros now);
+  void add_refused_message(Micros at, std::int32_t fault);
 
   SimulationContext* context_;
   std::uint32_t number_;

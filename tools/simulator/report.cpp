@@ -24,7 +24,7 @@ std::string with_digits(std::optional<double> value, int digits) {
   return value ? with_digits(*value, digits) : "";
 }
 
-std::string in_ms(Time time) { return std::to_string((time + kMillisecond / 2) / kMillisecond); }
+std::string in_ms(Micros time) { return std::to_string((time + kMillisecond / 2) / kMillisecond); }
 
 double share(const Summary& summary, std::size_t broker) {
   return summary.attempts == 0 ? 0
@@ -81,7 +81,7 @@ void write_summary(std::ostream& out, const Summary& summary) {
 }
 
 void write_second(std::ostream& out, const SecondStats& second, std::size_t broker_columns) {
-  std::vector<Time> times = second.times();
+  std::vector<Micros> times = second.times();
   out << ',' << second.begun << ',' << second.failed.size();
   for (const double percent : {50, 90, 99}) out << ',' << in_ms(percentile(times, percent));
   for (const std::int64_t attempts : second.attempts) out << ',' << attempts;
@@ -109,13 +109,13 @@ std::string counts_of(const std::vector<Loss>& losses) {
 
 std::string losses_report(const std::string& claim, const std::vector<Loss>& losses) {
   std::string report =
-      "\n" + support::wrapped(claim + ", by over " + with_digits(kNoise, 1) + " points, in " +
-                              counts_of(losses) + " scenarios (against " + kJavaClients[0] + "/" +
-                              kJavaClients[1] + ").");
+      "\n" + util::wrapped(claim + ", by over " + with_digits(kNoise, 1) + " points, in " +
+                           counts_of(losses) + " scenarios (against " + kJavaClients[0] + "/" +
+                           kJavaClients[1] + ").");
   for (const Loss& loss : losses) {
     const auto& [name, scenario] = *loss.scenario;
     report += "\n" + name + ": " + with_digits(loss.points, 2) + " points against " + loss.java +
-              "\n" + support::wrapped(senders(scenario) + ": " + scenario.about, "  ");
+              "\n" + util::wrapped(senders(scenario) + ": " + scenario.about, "  ");
   }
   return report;
 }
@@ -125,7 +125,7 @@ std::string losses_report(const std::string& claim, const std::vector<Loss>& los
 std::string scenario_report(const ScenarioRuns& results) {
   const Scenario& scenario = results.scenario;
   const std::size_t brokers = std::min(kShownBrokers, static_cast<std::size_t>(scenario.brokers));
-  std::string report = support::wrapped(results.name + ": " + scenario.about) +
+  std::string report = util::wrapped(results.name + ": " + scenario.about) +
                        counted(scenario.brokers, "broker") + ", " + senders(scenario) + "\n";
   for (const SimulationRun& run : results.runs) report += isolation_note(run.client);
   // Each client has a column. Those that do not fit go to a further table.
@@ -136,8 +136,8 @@ std::string scenario_report(const ScenarioRuns& results) {
     for (; run != results.runs.end(); ++run) {
       const std::vector<std::string> column = figures(*run, brokers);
       for (std::size_t i = 0; i < rows.size(); ++i) rows[i].push_back(column[i]);
-      const std::string wider = support::table(rows, 1);
-      if (!table.empty() && wider.find('\n') > support::kTerminalColumns) break;
+      const std::string wider = util::table(rows, 1);
+      if (!table.empty() && wider.find('\n') > util::kTerminalColumns) break;
       table = wider;
     }
     report += "\n" + table;
@@ -155,7 +155,7 @@ std::string comparison_report(const std::vector<ClientScore>& scores) {
                     score.queues_differ ? with_digits(score.queues_differ, 1) : "-"});
   }
   const ClientScore& first = scores.front();
-  return support::table(rows, 1) +
+  return util::table(rows, 1) +
          losses_report(first.client + " fails more messages", first.more_failures) +
          losses_report(first.client + " stores needless duplicates", first.needless_duplicates);
 }

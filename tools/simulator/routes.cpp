@@ -6,7 +6,7 @@ namespace sidestep::simulator {
 
 namespace {
 
-constexpr Time kMinRouteQueryInterval = kSecond;
+constexpr Micros kMinRouteQueryInterval = kSecond;
 
 }  // namespace
 
@@ -19,14 +19,14 @@ SimulatedRoutes::SimulatedRoutes(SimulationContext& context, SimulatedRule& rule
       addresses_(static_cast<std::size_t>(context.cluster.size())),
       route_queries_(context.scenario.topics.size()) {}
 
-void SimulatedRoutes::start(Time first_poll) {
+void SimulatedRoutes::start(Micros first_poll) {
   for (std::int32_t topic = 0; topic < std::ssize(route_queries_); ++topic) {
     poll(0, topic, route_queries(topic).generation);
     schedule(first_poll, topic);
   }
 }
 
-bool SimulatedRoutes::query_route(Time now, std::int32_t topic) {
+bool SimulatedRoutes::query_route(Micros now, std::int32_t topic) {
   route_queries(topic).asked_at = now;
   schedule(now + kPollInterval, topic);
   const std::optional<Route> route = cluster_->route(now, topic);
@@ -41,15 +41,15 @@ bool SimulatedRoutes::query_route(Time now, std::int32_t topic) {
   return true;
 }
 
-void SimulatedRoutes::poll(Time now, std::int32_t topic, std::uint32_t generation) {
+void SimulatedRoutes::poll(Micros now, std::int32_t topic, std::uint32_t generation) {
   if (generation == route_queries(topic).generation) query_route(now, topic);
 }
 
-void SimulatedRoutes::refresh(Time now, std::int32_t topic) {
+void SimulatedRoutes::refresh(Micros now, std::int32_t topic) {
   schedule(std::max(now, route_queries(topic).asked_at + kMinRouteQueryInterval), topic);
 }
 
-void SimulatedRoutes::schedule(Time at, std::int32_t topic) {
+void SimulatedRoutes::schedule(Micros at, std::int32_t topic) {
   tasks_->add(at, {.kind = TaskKind::query_route,
                    .producer = producer_,
                    .subject = topic,

@@ -11,7 +11,7 @@
 
 namespace sidestep::simulator {
 
-inline constexpr Time kPollInterval = 30 * kSecond;
+inline constexpr Micros kPollInterval = 30 * kSecond;
 
 /// A `topic` is a position in the scenario's topics.
 class SimulatedRoutes {
@@ -20,14 +20,14 @@ class SimulatedRoutes {
   SimulatedRoutes(SimulationContext& context, SimulatedRule& rule, std::uint32_t producer);
 
   /// The producer knows the routes from the start, and asks again at `first_poll`.
-  void start(Time first_poll);
+  void start(Micros first_poll);
   /// Asks the name server now, and again after kPollInterval. False: no broker has the topic,
   /// and the known route and addresses stay.
-  bool query_route(Time now, std::int32_t topic);
+  bool query_route(Micros now, std::int32_t topic);
   /// Makes a route query that was scheduled. Ignores it if another one was scheduled since then.
-  void poll(Time now, std::int32_t topic, std::uint32_t generation);
+  void poll(Micros now, std::int32_t topic, std::uint32_t generation);
   /// Schedules an early route query, at least a second after the previous one.
-  void refresh(Time now, std::int32_t topic);
+  void refresh(Micros now, std::int32_t topic);
 
   /// The address under which the producer knows the broker; nullopt: none.
   std::optional<std::int32_t> address(std::int32_t broker) const {
@@ -36,14 +36,14 @@ class SimulatedRoutes {
 
  private:
   struct RouteQueries {
-    Time asked_at = 0;
+    Micros asked_at = 0;
     std::uint32_t generation = 0;  ///< of the route query that was scheduled last
   };
 
   RouteQueries& route_queries(std::int32_t topic) {
     return route_queries_[static_cast<std::size_t>(topic)];
   }
-  void schedule(Time at, std::int32_t topic);
+  void schedule(Micros at, std::int32_t topic);
 
   TaskQueue* tasks_;
   const SimulatedCluster* cluster_;

@@ -17,12 +17,12 @@ class PublicRule : public SimulatedRule {
  public:
   explicit PublicRule(const auto& settings) : strategy(settings) {}
 
-  Step report(Time now, std::int32_t slot, std::int32_t attempt, AttemptOutcome what,
+  Step report(Micros now, std::int32_t slot, std::int32_t attempt, AttemptOutcome what,
               std::int32_t code) final {
     return send_of(slot)->report(attempt, what, code, rule_time(now));
   }
-  Step timer(Time now, std::int32_t slot) final { return send_of(slot)->timer(rule_time(now)); }
-  Step on_route(Time now, std::int32_t slot, std::optional<RouteQueryFailure> failure) final {
+  Step timer(Micros now, std::int32_t slot) final { return send_of(slot)->timer(rule_time(now)); }
+  Step on_route(Micros now, std::int32_t slot, std::optional<RouteQueryFailure> failure) final {
     return send_of(slot)->on_route(rule_time(now), failure);
   }
 
@@ -45,7 +45,8 @@ class StrictRule final : public PublicRule<strict::Strategy, strict::Send> {
   void set_route(std::int32_t topic, const Route& route) override {
     strategy.set_route(topic_name(topic), route);
   }
-  Step start(Time now, std::int32_t slot, std::int32_t topic, const SendOptions& options) override {
+  Step start(Micros now, std::int32_t slot, std::int32_t topic,
+             const SendOptions& options) override {
     return send_of(slot).emplace(strategy, topic_name(topic), options).start(rule_time(now));
   }
 
@@ -61,7 +62,8 @@ class JavaRule final : public PublicRule<MQFaultStrategy<Rule>, Send<Rule>> {
   void set_route(std::int32_t topic, const Route& route) override {
     info_of(topic).set_route(route);
   }
-  Step start(Time now, std::int32_t slot, std::int32_t topic, const SendOptions& options) override {
+  Step start(Micros now, std::int32_t slot, std::int32_t topic,
+             const SendOptions& options) override {
     auto& send =
         this->send_of(slot).emplace(this->strategy, info_of(topic), options, threads_[slot]);
     return send.start(rule_time(now));

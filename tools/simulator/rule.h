@@ -15,16 +15,17 @@ class SimulatedRule {
  public:
   virtual ~SimulatedRule() = default;
   virtual void set_route(std::int32_t topic, const Route& route) = 0;
-  virtual Step start(Time now, std::int32_t slot, std::int32_t topic,
+  virtual Step start(Micros now, std::int32_t slot, std::int32_t topic,
                      const SendOptions& options) = 0;
-  virtual Step report(Time now, std::int32_t slot, std::int32_t attempt, AttemptOutcome what,
+  virtual Step report(Micros now, std::int32_t slot, std::int32_t attempt, AttemptOutcome what,
                       std::int32_t code) = 0;
-  virtual Step timer(Time now, std::int32_t slot) = 0;
-  virtual Step on_route(Time now, std::int32_t slot, std::optional<RouteQueryFailure> failure) = 0;
+  virtual Step timer(Micros now, std::int32_t slot) = 0;
+  virtual Step on_route(Micros now, std::int32_t slot,
+                        std::optional<RouteQueryFailure> failure) = 0;
 };
 
 /// A time point as the rules see it, in whole ms.
-inline sidestep::Time rule_time(Time now) { return detail::time_of(now / kMillisecond); }
+inline Time rule_time(Micros now) { return detail::time_of(now / kMillisecond); }
 
 /// Throws FaultStrategyError if the client's rule refuses its settings.
 void check_rule_settings(const ClientConfig& client);

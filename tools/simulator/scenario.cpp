@@ -177,7 +177,7 @@ void check_ranges(const Scenario& scenario) {
 }
 
 Scenario read_scenario(std::string_view text) {
-  auto scenario = JsonCodec<Scenario>::read(support::parse_document(text), "");
+  auto scenario = JsonCodec<Scenario>::read(util::parse_document(text), "");
   check_ranges(scenario);
   return scenario;
 }

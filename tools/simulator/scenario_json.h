@@ -118,7 +118,7 @@ namespace sidestep::simulator {
 /// Reads a file, and returns what `read` makes of its text. Throws InvalidInput that starts
 /// with the file's name.
 auto read_from(const std::string& file, auto read) {
-  const std::string text = support::read_file(file);
+  const std::string text = util::read_file(file);
   try {
     return read(std::string_view(text));
   } catch (const InvalidInput& error) {

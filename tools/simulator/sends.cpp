@@ -11,11 +11,11 @@ constexpr std::int32_t kThreads = 10;  ///< in the pool of a Java application, a
 /// How late a timer wakes its send. Java's releases blame the next broker, too, if they see the
 /// timeout within its last millisecond [SL-22]: published clients did so after 18 of 100 timeouts
 /// (4.9.7) and after 44 (5.5.0).
-constexpr Time kTimerDelay = 700;
+constexpr Micros kTimerDelay = 700;
 /// A thread backs off after a failed send. Otherwise it would spin if sends fail at once.
-constexpr Time kFailureBackoff = 10 * kMillisecond;
+constexpr Micros kFailureBackoff = 10 * kMillisecond;
 
-Time deadline_of(const Step& step, Time now) {
+Micros deadline_of(const Step& step, Micros now) {
   return now + (step.deadline - rule_time(now)) / std::chrono::microseconds(1);
 }
 
@@ -59,7 +59,7 @@ std::int32_t SimulatedSends::take_slot() {
   return slot;
 }
 
-void SimulatedSends::begin(Time now, const Message& message) {
+void SimulatedSends::begin(Micros now, const Message& message) {
   const std::int32_t slot = take_slot();
   const Topic& topic = context_->scenario.topics[static_cast<std::size_t>(message.topic)];
   options_.oneway = topic.mode.value_or(context_->scenario.mode) == core::Mode::oneway;
@@ -72,14 +72,14 @@ void SimulatedSends::begin(Time now, const Message& message) {
   advance(now, slot, rule_->start(now, slot, message.topic, options_));
 }
 
-void SimulatedSends::on_response(Time now, const Task& task) {
+void SimulatedSends::on_response(Micros now, const Task& task) {
   Send& send = at(task.subject);
   if (send.responses != task.generation) return;
   send.connection.reset();
   advance(now, task.subject, rule_->report(now, task.subject, task.attempt, task.what, task.code));
 }
 
-void SimulatedSends::timer(Time now, const Task& task) {
+void SimulatedSends::timer(Micros now, const Task& task) {
   Send& send = at(task.subject);
   if (send.timers != task.generation) return;
   const std::optional<std::int32_t> unresponsive = std::exchange(send.connection, std::nullopt);
@@ -89,7 +89,7 @@ void SimulatedSends::timer(Time now, const Task& task) {
 
 /// Java: NettyRemotingAbstract.failFast. All releases report these requests as not sent, also those
 /// that miss a close by the broker.
-void SimulatedSends::close_connection(Time now, std::int32_t broker) {
+void SimulatedSends::close_connection(Micros now, std::int32_t broker) {
   for (std::int32_t slot = 0; slot < std::ssize(sends_); ++slot) {
     if (at(slot).connection != broker) continue;
     at(slot).connection.reset();
@@ -99,7 +99,7 @@ void SimulatedSends::close_connection(Time now, std::int32_t broker) {
   }
 }
 
-void SimulatedSends::advance(Time now, std::int32_t slot, Step step) {
+void SimulatedSends::advance(Micros now, std::int32_t slot, Step step) {
   ++at(slot).timers;
   for (;;) {
     if (step.refresh_route) routes_->refresh(now, at(slot).message.topic);
@@ -116,11 +116,11 @@ void SimulatedSends::advance(Time now, std::int32_t slot, Step step) {
   }
 }
 
-std::optional<Step> SimulatedSends::attempt(Time now, std::int32_t slot, const Step& step) {
+std::optional<Step> SimulatedSends::attempt(Micros now, std::int32_t slot, const Step& step) {
   const auto ends_with = [&](AttemptOutcome what) {
     return rule_->report(now, slot, step.attempt, what, 0);
   };
-  const Time deadline = deadline_of(step, now);
+  const Micros deadline = deadline_of(step, now);
   // [SL-22] With no time left, the attempt fails before anything reaches the broker.
   if (deadline <= now) return ends_with(AttemptOutcome::timed_out);
   const std::int32_t broker = broker_number(step.broker);
@@ -150,7 +150,7 @@ BrokerReply SimulatedSends::as_seen_by_client(BrokerReply reply, bool oneway) co
   return reply;
 }
 
-BrokerReply SimulatedSends::transmit(Time now, Send& send, std::int32_t broker,
+BrokerReply SimulatedSends::transmit(Micros now, Send& send, std::int32_t broker,
                                      std::int32_t address, std::int32_t queue) {
   const BrokerReply reply = context_->cluster.broker(broker).send(
       now, address, {send.message.topic, queue, send.message.refusal});
@@ -161,7 +161,7 @@ BrokerReply SimulatedSends::transmit(Time now, Send& send, std::int32_t broker,
 }
 
 /// The name server responds at once. It has no route that could stand in for the topic's.
-Step SimulatedSends::query_route(Time now, std::int32_t slot, Query query) {
+Step SimulatedSends::query_route(Micros now, std::int32_t slot, Query query) {
   if (query == Query::topic && routes_->query_route(now, at(slot).message.topic))
     return rule_->on_route(now, slot, std::nullopt);
   return rule_->on_route(now, slot, RouteQueryFailure::unknown_topic);
@@ -169,7 +169,7 @@ Step SimulatedSends::query_route(Time now, std::int32_t slot, Query query) {
 
 /// The caller of a oneway send learns nothing, so the results count what the broker does with the
 /// message.
-void SimulatedSends::finish(Time now, std::int32_t slot, bool is_confirmed) {
+void SimulatedSends::finish(Micros now, std::int32_t slot, bool is_confirmed) {
   Send& send = at(slot);
   ++send.responses;
   const bool oneway_stored = send.oneway && send.copies > 0;
@@ -177,7 +177,7 @@ void SimulatedSends::finish(Time now, std::int32_t slot, bool is_confirmed) {
   if (send.message.refusal == 0)
     context_->statistics.ended(send.began, oneway_stored ? send.stored_at : now, stored);
   idle_.push_back(slot);
-  const Time next = stored ? now : now + kFailureBackoff;
+  const Micros next = stored ? now : now + kFailureBackoff;
   if (send.message.awaited && next < context_->scenario.end * kMillisecond)
     context_->tasks.add(next, {.kind = TaskKind::message, .producer = producer_});
 }
@@ -188,7 +188,7 @@ void SimulatedSends::add_response(std::int32_t slot, std::int32_t attempt,
                                  slot, at(slot).responses});
 }
 
-void SimulatedSends::set_timer(Time due, std::int32_t slot) {
+void SimulatedSends::set_timer(Micros due, std::int32_t slot) {
   context_->tasks.add(due + kTimerDelay, {.kind = TaskKind::timer,
                                           .producer = producer_,
                                           .subject = slot,

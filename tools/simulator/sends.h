@@ -26,9 +26,9 @@ class SimulatedSends {
   SimulatedSends(SimulationContext& context, SimulatedRoutes& routes, SimulatedRule& rule,
                  std::uint32_t producer);
 
-  void begin(Time now, const Message& message);
-  void on_response(Time now, const Task& task);
-  void timer(Time now, const Task& task);
+  void begin(Micros now, const Message& message);
+  void on_response(Micros now, const Task& task);
+  void timer(Micros now, const Task& task);
 
   std::size_t in_flight() const { return sends_.size() - idle_.size(); }
 
@@ -37,9 +37,9 @@ class SimulatedSends {
     Message message{};
     bool oneway = false;
     std::int32_t attempt = 0;  ///< the number of the latest one
-    Time began = 0;
-    std::int32_t copies = 0;  ///< how many of its attempts the brokers store
-    Time stored_at = kNever;  ///< the first of these copies
+    Micros began = 0;
+    std::int32_t copies = 0;    ///< how many of its attempts the brokers store
+    Micros stored_at = kNever;  ///< the first of these copies
     /// Java: the broker on whose connection the send waits for a response
     std::optional<std::int32_t> connection{};
     /// the generation of its responses; it grows when the send gives up all open attempts
@@ -51,20 +51,20 @@ class SimulatedSends {
   std::int32_t take_slot();
   Send& at(std::int32_t slot) { return sends_[static_cast<std::size_t>(slot)]; }
   /// Does what the rule asks for, until the send has to wait.
-  void advance(Time now, std::int32_t slot, Step step);
+  void advance(Micros now, std::int32_t slot, Step step);
   /// Starts an attempt. Returns the rule's next step if the attempt ended at once.
-  std::optional<Step> attempt(Time now, std::int32_t slot, const Step& step);
+  std::optional<Step> attempt(Micros now, std::int32_t slot, const Step& step);
   /// What the client's transport notices of a reply.
   BrokerReply as_seen_by_client(BrokerReply reply, bool oneway) const;
   /// Hands the message to a broker, and counts the copy if the broker stores it.
-  BrokerReply transmit(Time now, Send& send, std::int32_t broker, std::int32_t address,
+  BrokerReply transmit(Micros now, Send& send, std::int32_t broker, std::int32_t address,
                        std::int32_t queue);
   /// The sends that wait on the connection fail at once. The broker still processes their requests.
-  void close_connection(Time now, std::int32_t broker);
-  Step query_route(Time now, std::int32_t slot, Query query);
-  void finish(Time now, std::int32_t slot, bool is_confirmed);
+  void close_connection(Micros now, std::int32_t broker);
+  Step query_route(Micros now, std::int32_t slot, Query query);
+  void finish(Micros now, std::int32_t slot, bool is_confirmed);
   void add_response(std::int32_t slot, std::int32_t attempt, const BrokerReply& reply);
-  void set_timer(Time due, std::int32_t slot);
+  void set_timer(Micros due, std::int32_t slot);
 
   SimulationContext* context_;
   SimulatedRoutes* routes_;

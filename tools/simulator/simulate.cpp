@@ -22,7 +22,7 @@ Statistics simulate(Scenario scenario, const ClientConfig& client, std::uint64_t
   // After the end each send gets its outcome.
   while (context.tasks.next() < scenario.end * kMillisecond ||
          std::ranges::any_of(producers, is_sending)) {
-    const Time now = context.tasks.next();
+    const Micros now = context.tasks.next();
     const Task task = context.tasks.take();
     producers[task.producer].run_task(now, task);
   }

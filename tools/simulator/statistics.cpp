@@ -15,8 +15,8 @@ constexpr std::size_t kStableSeconds = 5;
 constexpr std::int64_t kIgnoredSeconds = 3;
 
 /// Whether more than 1 % of a second's messages failed or were late.
-bool is_degraded(const SecondStats& second, Time late) {
-  const auto slow = std::ranges::count_if(second.times(), [late](Time t) { return t > late; });
+bool is_degraded(const SecondStats& second, Micros late) {
+  const auto slow = std::ranges::count_if(second.times(), [late](Micros t) { return t > late; });
   return 100 * std::max<std::int64_t>(slow, std::ssize(second.failed)) > second.begun;
 }
 
@@ -43,8 +43,8 @@ std::int64_t compared_queues(const Scenario& scenario, const Topic& topic,
 
 }  // namespace
 
-std::vector<Time> SecondStats::times() const {
-  std::vector<Time> all = stored;
+std::vector<Micros> SecondStats::times() const {
+  std::vector<Micros> all = stored;
   all.insert(all.end(), failed.begin(), failed.end());
   return all;
 }
@@ -69,11 +69,11 @@ Statistics::Statistics(Scenario scenario)
   }
 }
 
-SecondStats& Statistics::at(Time now) {
+SecondStats& Statistics::at(Micros now) {
   return seconds_[std::min(static_cast<std::size_t>(now / kSecond), seconds_.size() - 1)];
 }
 
-void Statistics::copy_stored(Time began, const TopicQueue& queue, std::int32_t copy) {
+void Statistics::copy_stored(Micros began, const TopicQueue& queue, std::int32_t copy) {
   SecondStats& second = at(began);
   ++second.copies;
   if (copy == 2) ++second.stored_twice;
@@ -83,12 +83,12 @@ void Statistics::copy_stored(Time began, const TopicQueue& queue, std::int32_t c
   if (queue.id >= 0 && queue.id < std::ssize(queues)) ++queues[static_cast<std::size_t>(queue.id)];
 }
 
-void Statistics::ended(Time began, Time now, bool stored) {
+void Statistics::ended(Micros began, Micros now, bool stored) {
   SecondStats& second = at(began);
   (stored ? second.stored : second.failed).push_back(now - began);
 }
 
-Time percentile(std::vector<Time>& times, double percent) {
+Micros percentile(std::vector<Micros>& times, double percent) {
   if (times.empty()) return 0;
   const auto rank = static_cast<std::ptrdiff_t>(percent / 100 * static_cast<double>(times.size()));
   const auto nth = times.begin() + std::min(rank, std::ssize(times) - 1);
@@ -115,7 +115,7 @@ std::optional<double> Statistics::queues_differ() const {
 Summary Statistics::summary() const {
   Summary all;
   all.by_broker.resize(static_cast<std::size_t>(scenario_.brokers));
-  std::vector<Time> stored, failed;
+  std::vector<Micros> stored, failed;
   for (std::int64_t i = count_from_; i < count_to_; ++i) {
     const SecondStats& second = seconds_[static_cast<std::size_t>(i)];
     all.messages += second.begun;
@@ -131,14 +131,14 @@ Summary Statistics::summary() const {
       std::accumulate(stored.begin(), stored.end(), all.failed * scenario_.timeout * kMillisecond));
   all.per_second = static_cast<double>(stored.size()) /
                    static_cast<double>(std::max<std::int64_t>(1, count_to_ - count_from_));
-  std::vector<Time> times = stored;
+  std::vector<Micros> times = stored;
   times.insert(times.end(), failed.begin(), failed.end());
   all.p50 = percentile(times, 50);
   all.p90 = percentile(times, 90);
   all.p99 = percentile(times, 99);
-  constexpr Time kFailed = std::numeric_limits<Time>::max();
+  constexpr Micros kFailed = std::numeric_limits<Micros>::max();
   stored.resize(times.size(), kFailed);
-  if (const Time stored_90 = percentile(stored, 90); stored_90 != kFailed)
+  if (const Micros stored_90 = percentile(stored, 90); stored_90 != kFailed)
     all.stored_90 = stored_90;
   all.recovery = recovery(scenario_, seconds_);
   all.queues_differ = queues_differ();

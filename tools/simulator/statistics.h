@@ -13,27 +13,27 @@ namespace sidestep::simulator {
 /// The messages that were sent within one second, even if their outcome came later, and the
 /// attempts made within that second.
 struct SecondStats {
-  std::vector<Time> stored;  ///< for each stored message: the time from the call to the outcome
-  std::vector<Time> failed;  ///< the same for each message whose send failed
+  std::vector<Micros> stored;  ///< for each stored message: the time from the call to the outcome
+  std::vector<Micros> failed;  ///< the same for each message whose send failed
   std::int64_t begun = 0;
   std::int64_t copies = 0;  ///< what the brokers stored of these messages, also of the failed ones
   std::int64_t stored_twice = 0;       ///< the messages with two copies or more
   std::vector<std::int64_t> attempts;  ///< by broker
 
   /// Of all messages.
-  std::vector<Time> times() const;
+  std::vector<Micros> times() const;
   std::int64_t all_attempts() const;
 };
 
 /// A client's result from the scenario's `count_from` on. The last 3 s do not count.
 struct Summary {
   std::int64_t messages = 0, failed = 0, attempts = 0, copies = 0, stored_twice = 0;
-  Time p50 = 0, p90 = 0, p99 = 0;
+  Micros p50 = 0, p90 = 0, p99 = 0;
   /// µs; a failed send counts as its timeout, so that failing quickly gains nothing
   double mean = 0;
   double per_second = 0;  ///< sends that succeeded
   /// the time within which 90 % of the messages were stored; nullopt: more than 10 % failed
-  std::optional<Time> stored_90{};
+  std::optional<Micros> stored_90{};
   std::vector<std::int64_t> by_broker{};  ///< attempts
   /// Seconds from the last change until at least 99 % of each second's messages are stored in time;
   /// nullopt: not within the simulation.
@@ -59,14 +59,14 @@ class Statistics {
  public:
   explicit Statistics(Scenario scenario);
 
-  void begun(Time now) { ++at(now).begun; }
-  void attempt(Time now, std::int32_t broker) {
+  void begun(Micros now) { ++at(now).begun; }
+  void attempt(Micros now, std::int32_t broker) {
     ++at(now).attempts[static_cast<std::size_t>(broker)];
   }
   /// A broker stores the message that was sent at `began`. `copy` is 1 for the first copy of the
   /// message.
-  void copy_stored(Time began, const TopicQueue& queue, std::int32_t copy);
-  void ended(Time began, Time now, bool stored);
+  void copy_stored(Micros began, const TopicQueue& queue, std::int32_t copy);
+  void ended(Micros began, Micros now, bool stored);
 
   const std::vector<SecondStats>& seconds() const { return seconds_; }
   Summary summary() const;
@@ -74,7 +74,7 @@ class Statistics {
  private:
   /// The second of a moment. What happens after the end of the simulation counts for the last
   /// second.
-  SecondStats& at(Time now);
+  SecondStats& at(Micros now);
   std::optional<double> queues_differ() const;
 
   Scenario scenario_;
@@ -87,6 +87,6 @@ class Statistics {
 
 /// The time within which `percent` % of the messages had their outcome; 0 if there are none.
 /// Reorders `times`.
-Time percentile(std::vector<Time>& times, double percent);
+Micros percentile(std::vector<Micros>& times, double percent);
 
 }  // namespace sidestep::simulator

@@ -10,9 +10,9 @@
 namespace sidestep::simulator {
 
 /// µs from the simulation's start.
-using Time = std::int64_t;
-inline constexpr Time kMillisecond = 1000, kSecond = 1'000'000;
-inline constexpr Time kNever = INT64_MAX;
+using Micros = std::int64_t;
+inline constexpr Micros kMillisecond = 1000, kSecond = 1'000'000;
+inline constexpr Micros kNever = INT64_MAX;
 
 enum class TaskKind : std::uint8_t { message, refused_message, response, timer, query_route };
 
@@ -34,10 +34,10 @@ struct Task {
 /// added.
 class TaskQueue {
  public:
-  void add(Time at, const Task& task) { entries_.push({at, added_++, task}); }
+  void add(Micros at, const Task& task) { entries_.push({at, added_++, task}); }
   bool empty() const { return entries_.empty(); }
   /// When the next task is due.
-  Time next() const { return entries_.top().at; }
+  Micros next() const { return entries_.top().at; }
   Task take() {
     const Task task = entries_.top().task;
     entries_.pop();
@@ -46,7 +46,7 @@ class TaskQueue {
 
  private:
   struct Entry {
-    Time at;
+    Micros at;
     std::uint64_t number;
     Task task;
     bool operator<(const Entry& other) const {

@@ -9,7 +9,7 @@ Timeline::Timeline(const Scenario& scenario, const std::string& broker) {
     if (!includes(fault.brokers, broker)) continue;
     // Flapping stops with the scenario. Otherwise next_inactive() would never return if two
     // flapping faults fill each other's gaps.
-    const Time to =
+    const Micros to =
         fault.to || fault.period ? fault.to.value_or(scenario.end) * kMillisecond : kNever;
     entries_.push_back({&fault, fault.from * kMillisecond, to,
                         fault.period.value_or(0) * kMillisecond,
@@ -17,12 +17,12 @@ Timeline::Timeline(const Scenario& scenario, const std::string& broker) {
   }
 }
 
-Time Timeline::Entry::holds_until(Time now) const {
+Micros Timeline::Entry::holds_until(Micros now) const {
   if (now < from || now >= to) return now;
   return period == 0 ? to : std::clamp(period_start(now) + lasts, now, to);
 }
 
-Time Timeline::next_inactive(FaultKind kind, Time now) const {
+Micros Timeline::next_inactive(FaultKind kind, Micros now) const {
   while (active(kind, now) != nullptr) {
     for (const Entry& entry : entries_)
       if (entry.fault->kind == kind) now = entry.holds_until(now);
@@ -30,18 +30,18 @@ Time Timeline::next_inactive(FaultKind kind, Time now) const {
   return now;
 }
 
-Time Timeline::next_start(FaultKind kind, Time now) const {
-  Time next = kNever;
+Micros Timeline::next_start(FaultKind kind, Micros now) const {
+  Micros next = kNever;
   for (const Entry& entry : entries_) {
     if (entry.fault->kind != kind) continue;
-    const Time start =
+    const Micros start =
         entry.period == 0 || now < entry.from ? entry.from : entry.period_start(now) + entry.period;
     if (start > now && start < entry.to) next = std::min(next, start);
   }
   return next;
 }
 
-std::int32_t Timeline::ended(FaultKind kind, Time now) const {
+std::int32_t Timeline::ended(FaultKind kind, Micros now) const {
   return static_cast<std::int32_t>(std::ranges::count_if(
       entries_, [&](const Entry& entry) { return entry.fault->kind == kind && now >= entry.to; }));
 }

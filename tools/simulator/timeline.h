@@ -16,30 +16,30 @@ class Timeline {
   explicit Timeline(const Scenario& scenario, const std::string& broker = "");
 
   /// The first fault of this kind that holds at `now`; nullptr if none does.
-  const Fault* active(FaultKind kind, Time now) const {
+  const Fault* active(FaultKind kind, Micros now) const {
     for (const Entry& entry : entries_)
       if (entry.fault->kind == kind && entry.holds_until(now) > now) return entry.fault;
     return nullptr;
   }
   /// The earliest time from `now` on at which no fault of this kind holds; kNever if there is
   /// none.
-  Time next_inactive(FaultKind kind, Time now) const;
+  Micros next_inactive(FaultKind kind, Micros now) const;
   /// The next moment after `now` at which a fault of this kind begins or comes back; kNever if
   /// there is none.
-  Time next_start(FaultKind kind, Time now) const;
+  Micros next_start(FaultKind kind, Micros now) const;
   /// How many faults of this kind have ended permanently by `now`.
-  std::int32_t ended(FaultKind kind, Time now) const;
+  std::int32_t ended(FaultKind kind, Micros now) const;
 
  private:
   struct Entry {
     const Fault* fault;
-    Time from, to;
-    Time period, lasts;  ///< 0: the fault does not flap
+    Micros from, to;
+    Micros period, lasts;  ///< 0: the fault does not flap
 
     /// `now` if the fault does not hold at `now`.
-    Time holds_until(Time now) const;
+    Micros holds_until(Micros now) const;
     /// The start of the period of flapping that contains `now`.
-    Time period_start(Time now) const { return now - (now - from) % period; }
+    Micros period_start(Micros now) const { return now - (now - from) % period; }
   };
 
   std::vector<Entry> entries_;

@@ -636,7 +636,7 @@ class Cluster:
         hosts = [self.brokers[letter].host for letter in letters]
 
         def end():
-            if state == "loses_responses":
+            if state == "resets_after_storing":
                 shell("ss -K -t " + " or ".join(f"dst {host}" for host in hosts))
             else:
                 for letter in letters:

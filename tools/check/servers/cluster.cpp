@@ -125,7 +125,7 @@ Reply Cluster::receive(const std::string& topic, const MessageQueue& queue,
                   .was_offered = offered_[topic].contains(queue),
                   .is_in_route = std::ranges::count(writable(topic), queue) > 0,
                   .route = last_read_[topic]};
-  const bool loses_response = set.state == State::loses_responses;
+  const bool loses_response = set.state == State::resets_after_storing;
   if (attempt.is_stored && !loses_response) attempt.confirmed_at = attempt.at + reply.delay;
   for (const Arrival& message : messages) {
     const std::optional<std::size_t> send = send_of(topic, message);

@@ -1,8 +1,7 @@
 #include "support/json/printable.h"
 
 #include <algorithm>
-#include <array>
-#include <cstdint>
+#include <boost/locale/utf.hpp>
 
 namespace sidestep {
 namespace {
@@ -15,19 +14,11 @@ struct CodePoint {
 /// Decodes the first character of a non-empty text. Overlong forms, surrogates and values above
 /// U+10FFFF are not UTF-8.
 CodePoint decode(std::string_view text) {
-  const auto byte = [&](std::size_t i) { return static_cast<std::uint8_t>(text[i]); };
-  if (byte(0) < 0x80) return {byte(0), 1};
-  const std::size_t length = byte(0) >= 0xF0 ? 4 : byte(0) >= 0xE0 ? 3 : 2;
-  if (byte(0) < 0xC2 || byte(0) > 0xF4 || text.size() < length) return {};
-  char32_t point = byte(0) & (0x7FU >> length);
-  for (std::size_t i = 1; i < length; ++i) {
-    if ((byte(i) & 0xC0U) != 0x80) return {};
-    point = (point << 6U) | (byte(i) & 0x3FU);
-  }
-  constexpr std::array<char32_t, 5> kMinValue = {0, 0, 0x80, 0x800, 0x10000};
-  if (point < kMinValue[length] || point > 0x10FFFF || (point >= 0xD800 && point <= 0xDFFF))
-    return {};
-  return {point, length};
+  namespace utf = boost::locale::utf;
+  const char* end = text.data();
+  const utf::code_point point = utf::utf_traits<char>::decode(end, text.data() + text.size());
+  if (!utf::is_valid_codepoint(point)) return {};
+  return {point, static_cast<std::size_t>(end - text.data())};
 }
 
 bool is_control(char32_t point) {

@@ -5,7 +5,7 @@
 #include "support/json/codec.h"
 #include "support/json/parse.h"
 
-namespace sidestep::support {
+namespace sidestep::util {
 
 json::value parse_document(std::string_view text) {
   try {
@@ -19,4 +19,4 @@ json::value parse_document(std::string_view text) {
   }
 }
 
-}  // namespace sidestep::support
+}  // namespace sidestep::util

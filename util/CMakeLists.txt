@@ -4,5 +4,5 @@ add_library(sidestep_util STATIC
   files.cpp
   json_document.cpp
   text_layout.cpp)
-target_include_directories(sidestep_util PUBLIC ${PROJECT_SOURCE_DIR}/tools)
+target_include_directories(sidestep_util PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(sidestep_util PUBLIC sidestep_support PRIVATE sidestep_warnings)

@@ -9,7 +9,7 @@
 #include <iostream>
 #include <random>
 
-namespace sidestep::support {
+namespace sidestep::util {
 
 namespace fs = std::filesystem;
 
@@ -120,4 +120,4 @@ bool same_file(const std::string& one, const std::string& other) {
          fs::weakly_canonical(fs::absolute(other, error), error);
 }
 
-}  // namespace sidestep::support
+}  // namespace sidestep::util

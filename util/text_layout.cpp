@@ -4,7 +4,7 @@
 #include <sstream>
 #include <utility>
 
-namespace sidestep::support {
+namespace sidestep::util {
 
 std::string wrapped(const std::string& text, const std::string& prefix) {
   std::string lines, line;
@@ -55,4 +55,4 @@ std::string table(const std::vector<std::vector<std::string>>& rows, std::size_t
   return all;
 }
 
-}  // namespace sidestep::support
+}  // namespace sidestep::util
