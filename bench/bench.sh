@@ -19,7 +19,7 @@ measure_detector() {
   need python java faults
   tests/external/jars/build.sh 5.5.1
   javac --release 11 -d build/java/programs -cp "build/java/jars/5.5.1/*" tests/external/detector/Producers.java
-  python3 -B tests/external/detector/measure.py
+  python3 -Bm tests.external.detector.measure
 }
 
 cmd_bench() {
@@ -39,8 +39,8 @@ cmd_bench() {
     --benchmark_out="$REPORT/bench.json" --benchmark_out_format=json >"$REPORT/bench.txt"
   time_java 4.7.1 v4
   time_java 5.5.1 v5
-  python3 -B bench/side_by_side.py "$REPORT/bench.json" "4.7.1=classic=$REPORT/bench-java-4.7.1.json" "5.5.1=modern=$REPORT/bench-java-5.5.1.json" \
+  python3 -Bm bench.side_by_side "$REPORT/bench.json" "4.7.1=classic=$REPORT/bench-java-4.7.1.json" "5.5.1=modern=$REPORT/bench-java-5.5.1.json" \
     | tee "$REPORT/bench-side-by-side.txt"
   say "timing sends of sidestep and of the published clients"
-  python3 -B bench/clients/run.py build/release/bin/sidestep{_bench_client,_bench_bare,} --wire "$REPORT/bench.json" "$@"
+  python3 -Bm bench.clients.run build/release/bin/sidestep{_bench_client,_bench_bare,} --wire "$REPORT/bench.json" "$@"
 }

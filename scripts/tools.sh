@@ -18,7 +18,7 @@ packages() {
     reference) packages compiler; echo libboost{,-json}$boost-dev libgtest-dev librapidcheck-dev ;;
     build) packages compiler; echo git ccache libboost{,-json}$boost-dev libcli11-dev libpugixml-dev libnghttp2-dev libprotozero-dev zlib1g-dev libssl-dev ;;
     test) packages reference; echo pkg-config python3 python3-h2 openssl ;;
-    java) echo maven default-jdk-headless bsdextrautils openssl ;;
+    java) echo python3 maven default-jdk-headless bsdextrautils openssl ;;
     go) echo golang-go ;;
     node) echo nodejs ;;
     npm) echo nodejs npm ;;

@@ -6,13 +6,13 @@ import shutil
 import subprocess
 import sys
 
+from scripts import maven
+from tests.external.real_servers import processes, release
+
 HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
 BUILD = os.path.join(ROOT, "build", "bench-clients")
-sys.path.insert(0, os.path.join(ROOT, "tests", "external", "real_servers"))
 
-import processes  # noqa: E402  in tests/external/real_servers/
-import release  # noqa: E402
 
 JAVA_CLIENT = "5.5.0"
 
@@ -42,23 +42,13 @@ def all_of(sidestep_client, bare_client):
 def java():
     folder = os.path.join(BUILD, "java")
     jars, classes = os.path.join(folder, "lib"), os.path.join(folder, "classes")
-    os.makedirs(folder, exist_ok=True)
     try:
-        release.fetch(
-            os.path.join(HERE, "java", "pom.xml"),
-            f"-Dclient.version={JAVA_CLIENT}",
-            jars,
-            f"the Java client {JAVA_CLIENT}",
-        )
-    except processes.Failed as error:
+        maven.fetch(jars, f"org.apache.rocketmq:rocketmq-client:{JAVA_CLIENT}")
+    except maven.Failed as error:
         return say(f"leaving out the Java client: {error}")
     release.run(
         [
-            "javac",
-            "--release",
-            "17",
-            "-nowarn",
-            "-d",
+            *"javac --release 17 -nowarn -d".split(),
             classes,
             "-cp",
             f"{jars}/*",

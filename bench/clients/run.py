@@ -10,18 +10,16 @@ import sys
 import tempfile
 import time
 
-import programs  # must be first: it adds tests/external/real_servers/ to the module path
-import table
-from programs import say
-from table import Section
-
-import admin as administration
-import processes
-import release as releases
-import servers as cluster
-
-sys.path.insert(0, os.path.dirname(programs.HERE))
-import side_by_side
+from bench import side_by_side
+from tests.external.real_servers import (
+    admin as administration,
+    processes,
+    release as releases,
+    servers as cluster,
+)
+from . import programs, table
+from .programs import say
+from .table import Section
 
 SERVERS = "5.4.0"
 TOPIC = "bench_clients"
@@ -60,10 +58,7 @@ def embedded(sidestep, folder):
                 "serve",
                 "--topic",
                 TOPIC,
-                "--brokers",
-                "2",
-                "--queues",
-                "4",
+                *"--brokers 2 --queues 4".split(),
             ],
             output,
         )

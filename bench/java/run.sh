@@ -20,15 +20,11 @@ case ${1:-} in -h | --help) usage; exit 0 ;; esac
 [ $# = 3 ] || { usage >&2; exit 2; }
 case $2 in v4 | v5) ;; *) usage >&2; exit 2 ;; esac
 case $3 in /*) ;; *) usage >&2; exit 2 ;; esac
-cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")"
+cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../.."
 version=$1 api=$2 output=$3
-out=$(cd ../.. && pwd)/build/bench-java/$version
-mkdir -p "$out"
-if ! mvn -B -q compile dependency:build-classpath -Dmdep.outputFile="$out/classpath" \
-  -Dclient.version="$version" -Dclient.api="$api" -Dout="$out" >"$out/mvn.log" 2>&1; then
-  tail -n 20 "$out/mvn.log" >&2
-  exit 1
-fi
+out=$PWD/build/bench-java/$version
+python3 -Bm scripts.maven run "$out" bench/java/pom.xml compile dependency:build-classpath \
+  -Dmdep.outputFile="$out/classpath" -Dclient.version="$version" -Dclient.api="$api" -Dout="$out"
 # The client writes its logs to the user's home folder.
 java -Duser.home="$out/home" -cp "$out/classes:$(cat "$out/classpath")" org.openjdk.jmh.Main \
   -f 1 -wi "${WARMUPS:-3}" -w 1 -i "${ITERATIONS:-5}" -r 1 -foe true -rf json -rff "$output" >"$out/jmh.log" 2>&1 || { tail -n 20 "$out/jmh.log" >&2; exit 1; }

@@ -1,12 +1,11 @@
 """Injects bugs in a copy of src/sidestep/core/classic.h. Each makes one theorem false.
 
-usage: refute.py FOLDER
+usage: python3 -m formal.classic.refute FOLDER
 """
 import pathlib
 import sys
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
-from injection import GIVES_UP_EARLY, Bug, refute_all, wrong_default, wrong_result  # noqa: E402
+from formal.common.injection import GIVES_UP_EARLY, Bug, refute_all, wrong_default, wrong_result
 
 BUGS = [
     wrong_default("550, 1000, 2000, 3000,", "550, 1500, 2500, 3500,"),

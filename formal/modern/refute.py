@@ -1,13 +1,19 @@
 """Injects bugs in a copy of src/sidestep/core/modern.h. Each makes one theorem false.
 
-usage: refute.py FOLDER
+usage: python3 -m formal.modern.refute FOLDER
 """
 import pathlib
 import sys
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
-from injection import GIVES_UP_EARLY, Bug, differs_in, one_send, refute_all  # noqa: E402
-from injection import wrong_default, wrong_result  # noqa: E402
+from formal.common.injection import (
+    GIVES_UP_EARLY,
+    Bug,
+    differs_in,
+    one_send,
+    refute_all,
+    wrong_default,
+    wrong_result,
+)
 
 
 def one_selection(history, last, contradiction):

@@ -1,10 +1,6 @@
 """Runs every check of this folder that needs no build."""
-import citations
-import dependencies
-import files
-import tree
-import vectors
-import version
+
+from . import citations, dependencies, files, tree, vectors, version
 
 if __name__ == "__main__":
     checks = (citations, dependencies, files, vectors, version)

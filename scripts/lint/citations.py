@@ -7,7 +7,7 @@ mean a requirement too.
 """
 import re
 
-import tree
+from . import tree
 
 PREFIXES = "ST|RT|QL|IX|SE|FT|DT|SL|VA|PR|DL|GU"
 ID = re.compile(rf"\b(?:{PREFIXES})-\d+\b")

@@ -7,7 +7,7 @@ vocabulary of the core. Under src, only the testing library includes the model.
 import os
 import re
 
-import tree
+from . import tree
 
 INCLUDE = re.compile(r'^\s*#\s*include\s+(?:"([^"]+)"|<([^>]+)>)', re.MULTILINE)
 

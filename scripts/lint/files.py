@@ -6,7 +6,7 @@
 import os
 import re
 
-import tree
+from . import tree
 
 BUILT = tuple("src/ spec/ model/ tests/ proptests/ fuzz/ bench/ tools/ util/ scripts/".split())
 

@@ -3,8 +3,7 @@ list of untested requirements."""
 import json
 import re
 
-import citations
-import tree
+from . import citations, tree
 
 PAGE = "spec/vectors/README.md"
 # modern.md takes requirements over from classic.md as in `- **As SE-3** and IX-7:`.

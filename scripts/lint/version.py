@@ -2,7 +2,7 @@
 import json
 import re
 
-import tree
+from . import tree
 
 MANIFEST = "scripts/packaging/vcpkg/sidestep/vcpkg.json"
 

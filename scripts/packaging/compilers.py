@@ -97,10 +97,7 @@ def build_here(log, folder, compiler):
     return (
         run(
             log,
-            "cmake",
-            "-G",
-            "Ninja",
-            "-S",
+            *"cmake -G Ninja -S".split(),
             f"{ROOT}/tests/consumer/project",
             "-B",
             build,
@@ -141,10 +138,7 @@ def try_debian(release, boost, package, compiler):
     )
     uri = subprocess.run(
         [
-            "apt-get",
-            "indextargets",
-            "--format",
-            "$(REPO_URI)",
+            *"apt-get indextargets --format $(REPO_URI)".split(),
             "Created-By: Packages",
             "Component: main",
         ],

@@ -4,8 +4,8 @@ import os
 import re
 import tempfile
 
-from plot import gnuplot, title_of
-from results import PAGE, ROOT
+from .plot import gnuplot, title_of
+from .results import PAGE, ROOT
 
 
 def main():

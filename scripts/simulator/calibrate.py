@@ -1,7 +1,7 @@
 """Runs scenarios over sockets, with published Java clients and with our producer, and prints the
 figures next to those of the simulator.
 
-    calibrate.py SIDESTEP [CASE…] [--write]
+    python3 -m scripts.simulator.calibrate SIDESTEP [CASE…] [--write]
 
 The exit code is 1 if our producer fails more messages than the best Java setting, by over 0.3
 points. All cases take 4 minutes. They run on this machine in real time, so a busy machine causes
@@ -19,7 +19,7 @@ import tempfile
 import time
 import typing
 
-import results
+from . import results
 
 # ms: as in the simulator, the figures count from the fault on, and not in the last seconds
 FROM, END, IGNORED = 5000, 25000, 3000
@@ -132,9 +132,7 @@ class Cluster:
     def __init__(self, sidestep, scenario, stack):
         command = [
             sidestep,
-            "serve",
-            "--control",
-            "--rate",
+            *"serve --control --rate".split(),
             str(scenario["rate"]),
             "--busy-after",
             str(scenario["busy_after"]),

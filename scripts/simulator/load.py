@@ -1,12 +1,14 @@
 """Checks the limits that `strict` must keep under load, and facts about other clients, with the
 simulator.
 
-    load.py SIDESTEP                    the named scenarios; the exit code is 1 if a limit is missed
-    load.py SIDESTEP --random FOLDER    also 900 random scenarios with all balancers, and 3,000 with
-                                        Java's default. FOLDER gets their results; results that it
-                                        has already are used again
-    load.py … --write                   also updates the tables of docs/simulator.md: with --random
-                                        those of the random scenarios, else that of the hard cases
+    python3 -m scripts.simulator.load SIDESTEP [--random FOLDER] [--write]
+
+It runs the named scenarios, and exits with 1 if a limit is missed.
+
+    --random FOLDER    also 900 random scenarios with all balancers, and 3,000 with Java's default.
+                       FOLDER gets their results; results that it has already are used again
+    --write            also updates the tables of docs/simulator.md: with --random those of the
+                       random scenarios, else that of the hard cases
 """
 import argparse
 import json
@@ -14,7 +16,7 @@ import os
 import statistics
 import sys
 
-from results import NOISE, markdown, named, output, read, simulate, verdict, write
+from .results import NOISE, markdown, named, output, read, simulate, verdict, write
 
 SEEDS, EACH = (101, 102, 103), 300  # never tune the rule with these seeds
 TAIL_SEED, TAIL, PIECE = 104, 3000, 100  # rare losses need many scenarios; nor tune with this seed

@@ -12,15 +12,13 @@ import logging
 import os
 import posixpath
 import re
-import sys
 
 from mkdocs.structure.files import File, Files
 
+from scripts.lint import tree
+from scripts.site import api, sources
+
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../.."))
-sys.path.append(os.path.join(ROOT, "scripts/lint"))
-import api
-import sources
-import tree
 
 LOG = logging.getLogger("mkdocs.hooks")
 LINKED_SOURCES = set()

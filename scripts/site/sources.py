@@ -6,7 +6,7 @@ import pygments
 from pygments.formatters import HtmlFormatter
 from pygments.lexers import CppLexer, TextLexer, find_lexer_class_for_filename
 
-import tree
+from scripts.lint import tree
 
 MAX_HIGHLIGHTED = 100_000  # characters; the markup would make a vector file ten times as large
 FORMATTER = HtmlFormatter(linenos="inline", linespans="L")

@@ -2,5 +2,5 @@
 add_executable(check_producer producer.cpp)
 target_link_libraries(check_producer PRIVATE sidestep_producer sidestep_warnings)
 add_test(NAME check.cases
-  COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/check_test.py $<TARGET_FILE:sidestep> $<TARGET_FILE:check_producer>)
+  COMMAND ${RUN_MODULE} tests.check.check_test $<TARGET_FILE:sidestep> $<TARGET_FILE:check_producer>)
 set_tests_properties(check.cases PROPERTIES LABELS check COST 300 TIMEOUT 1800)  # the longest test starts first

@@ -1,7 +1,7 @@
 """`sidestep check` accepts good clients, catches each injected bug in the right case, and blames no
 client for the machine.
 
-    check_test.py SIDESTEP PRODUCER [-k PATTERN]
+    python3 -m tests.check.check_test SIDESTEP PRODUCER [-k PATTERN]
 
 The tests mostly wait, so they all run at once. Those with the mark `long`, and the bugs without a
 star, run only if the variable SIDESTEP_LONG_TESTS is set.
@@ -22,9 +22,9 @@ import time
 import unittest
 import xml.etree.ElementTree as xml
 
+from tests.cli.running import ROOT, SIDESTEP, Scratch, content, eventually
+
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(HERE, "..", "cli"))
-from running import ROOT, SIDESTEP, Scratch, content, eventually  # noqa: E402
 
 PRODUCER = sys.argv.pop(1)
 CASES = json.loads(content(os.path.join(ROOT, "tools", "check", "cases.json")))
@@ -535,9 +535,7 @@ class Command(Checking):
     def test_texts_of_the_program_do_not_damage_a_report(self):
         self.check(
             1,
-            "--only",
-            "one-killed",
-            "--junit",
+            *"--only one-killed --junit".split(),
             self.path("junit.xml"),
             "--markdown",
             self.path("md"),
@@ -642,9 +640,7 @@ class Command(Checking):
     def random_cases(self, *known, jobs=4):
         """Four sequences, without the faults that take long."""
         return [
-            "--random",
-            "4",
-            "--jobs",
+            *"--random 4 --jobs".split(),
             str(jobs),
             "--known-failures",
             self.write(
@@ -757,16 +753,12 @@ class Command(Checking):
         self.assertIn("flush its output", self.err)
         self.expect_refused(
             "says ok, but no broker has the message",
-            "--",
-            "sh",
-            "-c",
+            *"-- sh -c".split(),
             "while read t b; do echo ok $b; done",
         )
         self.expect_refused(
             "wrong address",
-            "--",
-            "sh",
-            "-c",
+            *"-- sh -c".split(),
             "while read t b; do echo error $b wrong address; done",
         )
         self.assertIn("It looked up no route at NAMESRV_ADDR", self.err)

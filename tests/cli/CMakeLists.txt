@@ -1,6 +1,6 @@
 # The command `sidestep`, as a user runs it. tests/check has the tests of `sidestep check`.
 foreach(name IN ITEMS cli conform explain send simulate)
   add_test(NAME cli.${name}
-    COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py $<TARGET_FILE:sidestep>)
+    COMMAND ${RUN_MODULE} tests.cli.${name}_test $<TARGET_FILE:sidestep>)
   set_tests_properties(cli.${name} PROPERTIES LABELS cli)
 endforeach()

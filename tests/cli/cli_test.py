@@ -1,13 +1,13 @@
 """Tests what all commands have in common: help, and errors that name the remedy.
 
-    cli_test.py SIDESTEP
+    python3 -m tests.cli.cli_test SIDESTEP
 """
 import re
 import socket
 import subprocess
 import unittest
 
-from running import SIDESTEP, Scratch, run
+from .running import SIDESTEP, Scratch, run
 
 
 class CommandLine(Scratch):

@@ -1,6 +1,6 @@
 """Tests `sidestep conform` on the sample port of `modern`, and on changed copies of it.
 
-    conform_test.py SIDESTEP
+    python3 -m tests.cli.conform_test SIDESTEP
 """
 import os
 import pathlib
@@ -13,7 +13,7 @@ import unittest
 import unittest.mock
 import xml.etree.ElementTree
 
-from running import ROOT, SIDESTEP, Scratch, adapter, content, ended, eventually, run
+from .running import ROOT, SIDESTEP, Scratch, adapter, content, ended, eventually, run
 
 SAMPLE = pathlib.Path(ROOT, "examples/port")
 CHANGED_FILES = "port.py", "adapter.py", "send.py", "send_test.py"

@@ -1,13 +1,13 @@
 """Tests `sidestep explain` and `sidestep list`.
 
-    explain_test.py SIDESTEP
+    python3 -m tests.cli.explain_test SIDESTEP
 """
 import json
 import os
 import re
 import unittest
 
-from running import ROOT, Scratch, content, run
+from .running import ROOT, Scratch, content, run
 
 
 class Explain(Scratch):

@@ -1,6 +1,6 @@
 """Tests sidestep serve and send together on 127.0.0.1.
 
-    send_test.py SIDESTEP
+    python3 -m tests.cli.send_test SIDESTEP
 """
 import collections
 import itertools
@@ -18,7 +18,7 @@ import time
 import unittest
 from unittest import mock
 
-from running import SIDESTEP, Scratch, content, run
+from .running import SIDESTEP, Scratch, content, run
 
 ADDRESS = re.compile(r"127\.0\.0\.1:\d+")
 FAULT_ENABLE = "--send-latency-fault-enable"
@@ -173,13 +173,7 @@ class Sends(Scratch):
                 "send",
                 "--name-server",
                 self.server.address,
-                "--topic",
-                "T",
-                "--count",
-                "100000",
-                "--rate",
-                "200",
-                "--results",
+                *"--topic T --count 100000 --rate 200 --results".split(),
                 self.results,
             ],
             stdout=subprocess.PIPE,
@@ -207,14 +201,7 @@ class Sends(Scratch):
                     "send",
                     "--name-server",
                     self.server.address,
-                    "--topic",
-                    "T",
-                    "--count",
-                    "100000",
-                    "--rate",
-                    "200",
-                    "--timeout",
-                    "600000",
+                    *"--topic T --count 100000 --rate 200 --timeout 600000".split(),
                     *options,
                 ],
                 stdout=subprocess.PIPE,
@@ -241,14 +228,7 @@ class Sends(Scratch):
                 "send",
                 "--name-server",
                 self.server.address,
-                "--topic",
-                "T",
-                "--count",
-                "100000",
-                "--rate",
-                "200",
-                "--timeout",
-                "600000",
+                *"--topic T --count 100000 --rate 200 --timeout 600000".split(),
             ],
             stdout=subprocess.PIPE,
             stderr=subprocess.PIPE,
@@ -305,10 +285,7 @@ class Sends(Scratch):
                 "send",
                 "--name-server",
                 f"127.0.0.1:{server.server_address[1]}",
-                "--topic",
-                "T",
-                "--namespace",
-                "shop",
+                *"--topic T --namespace shop".split(),
             )
             server.shutdown()
         self.assertEqual(server.asked[0]["extFields"]["topic"], "shop%T")
@@ -337,13 +314,7 @@ class Sends(Scratch):
                 "send",
                 "--name-server",
                 self.server.address,
-                "--topic",
-                "T",
-                "--count",
-                "300",
-                "--rate",
-                "200",
-                "--results",
+                *"--topic T --count 300 --rate 200 --results".split(),
                 self.results,
             ],
             stdout=subprocess.PIPE,
@@ -428,13 +399,7 @@ class Sends(Scratch):
             "send",
             "--name-server",
             server.address,
-            "--topic",
-            "T",
-            "--async",
-            "--count",
-            "5",
-            "--timeout",
-            "2000",
+            *"--topic T --async --count 5 --timeout 2000".split(),
         )
         self.assertEqual(code, 1)
         self.assertIn("5 sent: 0 stored, 5 failed", out)
@@ -484,15 +449,7 @@ class Control(unittest.TestCase):
 
     def sends(self):
         return run(
-            "send",
-            "--name-server",
-            self.address,
-            "--topic",
-            "T",
-            "--count",
-            "2",
-            "--timeout",
-            "400",
+            "send", "--name-server", self.address, *"--topic T --count 2 --timeout 400".split()
         )[:2]
 
     def test_the_route_in_the_help_works(self):

@@ -1,13 +1,13 @@
 """sidestep simulate: what it prints and writes, and which errors it names.
 
-    simulate_test.py SIDESTEP
+    python3 -m tests.cli.simulate_test SIDESTEP
 """
 import csv
 import json
 import os
 import unittest
 
-import running
+from . import running
 
 SHORT = {
     "about": "a test",
@@ -39,11 +39,7 @@ class Simulate(running.Scratch):
         )
         code, out, _ = run(
             self.file("mine.json", SHORT),
-            "--rule",
-            "modern",
-            "--rule",
-            "modern-off",
-            "--csv",
+            *"--rule modern --rule modern-off --csv".split(),
             summary,
             "--timeline",
             seconds,

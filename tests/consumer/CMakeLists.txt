@@ -35,7 +35,7 @@ set_tests_properties(consumer.pkg_config_shared PROPERTIES FIXTURES_REQUIRED ins
 add_test(NAME consumer.example CONFIGURATIONS Long COMMAND ${CMAKE_CTEST_COMMAND}
   --build-and-test ${PROJECT_SOURCE_DIR}/examples ${work}/example --build-generator ${CMAKE_GENERATOR}
   --build-options -DCMAKE_PREFIX_PATH=${work}/prefix ${compiler}
-  --test-command ${CMAKE_COMMAND} -E env python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/run_example.py $<TARGET_FILE:sidestep> ${work}/example)
+  --test-command ${RUN_MODULE} tests.consumer.run_example $<TARGET_FILE:sidestep> ${work}/example)
 set_tests_properties(consumer.example PROPERTIES FIXTURES_REQUIRED installed LABELS consumer)
 
 # docs/use-the-core.md, as on a machine without Boost: the core is built alone and installed, or fetched. The page's commands then run.
@@ -46,7 +46,7 @@ add_test(NAME consumer.core_install CONFIGURATIONS Long COMMAND ${CMAKE_CTEST_CO
 add_test(NAME consumer.core_page CONFIGURATIONS Long COMMAND ${CMAKE_CTEST_COMMAND}
   --build-and-test ${PROJECT_SOURCE_DIR}/examples/core ${work}/core_page --build-generator ${CMAKE_GENERATOR}
   --build-options -DCMAKE_PREFIX_PATH=${work}/core_prefix ${compiler} -DCMAKE_DISABLE_FIND_PACKAGE_Boost=ON
-  --test-command ${CMAKE_COMMAND} -E env python3 -B ${PROJECT_SOURCE_DIR}/scripts/lint/readme.py ${PROJECT_SOURCE_DIR}
+  --test-command ${RUN_MODULE} scripts.lint.readme ${PROJECT_SOURCE_DIR}
     --page docs/use-the-core.md --cwd ${work}/core_page)
 # The public classes need no compiled library: these programs link without one.
 foreach(name first modern strict)

@@ -1,6 +1,6 @@
 """Runs the examples against the test cluster, and checks that they store all of their messages.
 
-    run_example.py SIDESTEP FOLDER
+    python3 -m tests.consumer.run_example SIDESTEP FOLDER
 
 FOLDER has the compiled examples.
 """
@@ -12,9 +12,9 @@ import subprocess
 import sys
 import tempfile
 
+from tests.external.real_servers import service
+
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.append(os.path.join(HERE, "../external/real_servers"))
-import service
 
 QUEUE = r"stored on [ab], queue \d\n"
 # its oneway send prints nothing

@@ -80,11 +80,7 @@ def measured(page, width, *options):
         )
         done = subprocess.run(
             [
-                "chromium",
-                "--headless",
-                "--no-sandbox",
-                "--disable-gpu",
-                "--disable-dev-shm-usage",
+                *"chromium --headless --no-sandbox --disable-gpu --disable-dev-shm-usage".split(),
                 *options,
                 "--dump-dom",
                 str(file),
@@ -176,10 +172,7 @@ class Report(unittest.TestCase):
                 *cases,
                 "--",
                 sys.executable,
-                "-B",
-                "tests/check/surroundings.py",
-                "hostile-texts",
-                "never-retries",
+                *"-B tests/check/surroundings.py hostile-texts never-retries".split(),
             )
         )
         self.assertIn("log: log <script>", found["text"])

@@ -21,8 +21,8 @@ import tempfile
 import threading
 import time
 
-import real_cluster
-from real_cluster import TOPICS, Failed, processes
+from . import real_cluster
+from .real_cluster import TOPICS, Failed, processes
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../../.."))
 CACHE = os.path.join(ROOT, "build", "clients", "confirmed.json")
@@ -538,7 +538,7 @@ def scenes_of(suspects):
 
 def run_scenes(waiting, lock):
     """Starts a cluster, and gives it scenes until `waiting` has no more."""
-    command = [*real_cluster.ISOLATED_PYTHON, os.path.abspath(__file__)]
+    command = [*real_cluster.ISOLATED_PYTHON, __spec__.name]
     with (
         tempfile.TemporaryDirectory() as folder,
         processes.start(

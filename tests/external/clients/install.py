@@ -8,6 +8,8 @@ import shlex
 import shutil
 import subprocess
 
+from scripts.maven import fetch
+
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
 OUT = ROOT / "build/clients"
@@ -51,12 +53,7 @@ def go(client, program, out):
 def npm(client, program, out):
     run(
         [
-            "npm",
-            "install",
-            "--no-audit",
-            "--no-fund",
-            "--prefix",
-            ".",
+            *"npm install --no-audit --no-fund --prefix .".split(),
             f"{client['package']}@{client['version']}",
         ],
         out,
@@ -85,24 +82,7 @@ def cargo(_client, program, out):
 
 
 def maven(client, program, out):
-    group, artifact = client["package"].split(":")
-    (out / "pom.xml").write_text(
-        "<project><modelVersion>4.0.0</modelVersion><groupId>sidestep</groupId>"
-        "<artifactId>program</artifactId><version>1</version><dependencies><dependency>"
-        f"<groupId>{group}</groupId><artifactId>{artifact}</artifactId><version>"
-        f"{client['version']}</version></dependency></dependencies></project>"
-    )
-    if not (out / "jars").exists():
-        run(
-            [
-                "mvn",
-                "-B",
-                "-q",
-                "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-dependencies",
-                "-DoutputDirectory=jars",
-            ],
-            out,
-        )
+    fetch(out / "jars", f"{client['package']}:{client['version']}")
     code = program.read_text(encoding="utf-8").replace(
         "org.apache.rocketmq", client.get("classes", "org.apache.rocketmq")
     )
@@ -125,10 +105,7 @@ def maven(client, program, out):
     # case has loaded.
     check_command = [
         SIDESTEP,
-        "check",
-        "--only",
-        "response-lost",
-        "--",
+        *"check --only response-lost --".split(),
         *java,
         "-XX:DumpLoadedClassList=classes.txt",
         program.stem,

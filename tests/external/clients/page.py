@@ -3,9 +3,9 @@ import collections
 import os
 import re
 
-from confirm import CASES
-from install import CLIENTS
-from real_cluster import VERSION
+from .confirm import CASES
+from .install import CLIENTS
+from .real_cluster import VERSION
 
 # The kinds of fault, and their requirements. The last kind has all others.
 KINDS = {

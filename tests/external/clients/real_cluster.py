@@ -8,7 +8,6 @@ but is in no route.
 import collections
 import glob
 import json
-import os
 import re
 import signal
 import socket
@@ -19,22 +18,16 @@ import threading
 import time
 import zlib
 
-sys.path.insert(
-    0, os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), "real_servers")
-)
-import guard
-import processes
-import release as releases
-import servers
-from admin import until
-from processes import Failed
+from tests.external.real_servers import guard, processes, release as releases, servers
+from tests.external.real_servers.admin import until
+from tests.external.real_servers.processes import Failed
 
 VERSION = "5.4.0"
-# Starts Python in the namespaces that a Cluster needs.
+# Runs a Python module in the namespaces that a Cluster needs.
 ISOLATED_PYTHON = [
     *"unshare --map-root-user --net --pid --kill-child --mount-proc".split(),
     sys.executable,
-    "-B",
+    "-Bm",
 ]
 # The name server and the entry listen on all addresses, so each also acts as a second server.
 NAME_SERVER_HOSTS = {"name-server": "127.0.0.1", "name-server-2": "127.0.2.1"}
@@ -76,23 +69,10 @@ PROOF = {
 }
 
 
-def published(pom, *folder):
-    """The jars of a pom in tests/external/real_servers. Fetches them if they are missing."""
-    release = releases.Release(VERSION)
-    release.jars = os.path.join(release.folder, *folder, "lib")
-    os.makedirs(os.path.dirname(release.jars), exist_ok=True)
-    releases.fetch(
-        os.path.join(releases.HERE, pom),
-        f"-Dserver.version={VERSION}",
-        release.jars,
-        f"the jars of {pom}",
-    )
-    return release
-
-
 def jars():
     """Those of the name server, and those of the proxy."""
-    return published("pom.xml"), published("proxy.xml", "proxy")
+    release = releases.Release(VERSION)
+    return release.fetch(), release.proxy()
 
 
 def decompressed(body):

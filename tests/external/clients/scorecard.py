@@ -8,9 +8,9 @@ import os
 import subprocess
 import sys
 
-from confirm import confirm
-from install import CLIENTS, HERE, OUT, ROOT, SIDESTEP, install
-from page import page
+from .confirm import confirm
+from .install import CLIENTS, HERE, OUT, ROOT, SIDESTEP, install
+from .page import page
 
 RECORD = HERE / "scorecard.tsv"
 # A violated requirement, or a case that is not judged. Good cases have no row.

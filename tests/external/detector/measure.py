@@ -9,11 +9,11 @@ import sys
 import tempfile
 import time
 
+from tests.external.clients import real_cluster
+from tests.external.real_servers import processes
+from .relay import Relay
+
 EXTERNAL = pathlib.Path(__file__).resolve().parents[1]
-sys.path += [str(EXTERNAL / "clients"), str(EXTERNAL / "real_servers")]
-import processes
-import real_cluster
-from relay import Relay
 
 # The settings of Producers.java, for each value of closeSocketIfTimeout.
 SETTINGS = {
@@ -82,7 +82,7 @@ def measure(folder):
 def main():
     real_cluster.jars()  # before the network is out of reach
     with tempfile.TemporaryDirectory() as folder:
-        return subprocess.call([*real_cluster.ISOLATED_PYTHON, __file__, folder])
+        return subprocess.call([*real_cluster.ISOLATED_PYTHON, __spec__.name, folder])
 
 
 if __name__ == "__main__":

@@ -4,7 +4,7 @@ import asyncio
 import functools
 import threading
 
-import real_cluster
+from tests.external.clients import real_cluster
 
 
 class Relay:

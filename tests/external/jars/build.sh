@@ -3,71 +3,39 @@
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-out=$(cd "$here/../../.." && pwd)/build/java
+cd "$here/../../.."
+out=$PWD/build/java
 versions=${*:?usage: build.sh VERSION…}
 
-die() { printf '%s\n' "$0: $*" >&2; exit 1; }
-
-# ---- the jars, as lines of GROUP ARTIFACT VERSION FOLDER ----
+# The jars are listed as lines of GROUP:ARTIFACT:VERSION FOLDER.
 
 # The libraries of the adapter and of the client. They do not affect a selection, so all releases can share one version.
 shared_jars() {
   cat <<JARS
-org.ow2.asm asm 9.7 lib
-io.netty netty-all 4.1.65.Final jars/shared
-org.apache.commons commons-lang3 3.12.0 jars/shared
-commons-validator commons-validator 1.7 jars/shared
-com.alibaba fastjson 1.2.83 jars/shared
-com.alibaba.fastjson2 fastjson2 2.0.43 jars/shared
-com.google.guava guava 32.0.1-jre jars/shared
-org.slf4j slf4j-api 1.7.36 jars/shared
+org.ow2.asm:asm:9.7 lib
+io.netty:netty-all:4.1.65.Final jars/shared
+org.apache.commons:commons-lang3:3.12.0 jars/shared
+commons-validator:commons-validator:1.7 jars/shared
+com.alibaba:fastjson:1.2.83 jars/shared
+com.alibaba.fastjson2:fastjson2:2.0.43 jars/shared
+com.google.guava:guava:32.0.1-jre jars/shared
+org.slf4j:slf4j-api:1.7.36 jars/shared
 JARS
 }
 
 jars_of() {
   local version=$1 part published=$1
   case $version in 4.[01].0) published=$version-incubating ;; esac
-  for part in client common remoting; do echo "org.apache.rocketmq rocketmq-$part $published jars/$version"; done
-  case $version in 5.[5-9].*) echo "com.alibaba.fastjson2 fastjson2 2.0.59 jars/$version" ;; esac  # sending needs a newer one than the shared jar
+  for part in client common remoting; do echo "org.apache.rocketmq:rocketmq-$part:$published jars/$version"; done
+  case $version in 5.[5-9].*) echo "com.alibaba.fastjson2:fastjson2:2.0.59 jars/$version" ;; esac  # sending needs a newer one than the shared jar
   case $version in
-    4.[012].0) ;;                                                                                # uses slf4j directly
-    4.* | 5.0.*) echo "org.apache.rocketmq rocketmq-logging $version jars/$version" ;;
-    *) echo "io.github.aliyunmq rocketmq-slf4j-api 1.0.1 jars/$version" ;;                       # without a backend: logs nothing
+    4.[012].0) ;;  # uses slf4j directly
+    4.* | 5.0.*) echo "org.apache.rocketmq:rocketmq-logging:$version jars/$version" ;;
+    *) echo "io.github.aliyunmq:rocketmq-slf4j-api:1.0.1 jars/$version" ;;  # without a backend: logs nothing
   esac
 }
 
 jars_of_all() { local version; shared_jars; for version in $versions; do jars_of "$version"; done; }
-
-# Copies the lines of stdin whose jar is missing.
-missing() {
-  local group artifact version folder
-  while read -r group artifact version folder; do
-    [ -s "$out/$folder/$artifact-$version.jar" ] || echo "$group $artifact $version $folder"
-  done
-}
-
-# ---- fetching ----
-
-# fetch [OPTION…]: fetches the jars on stdin in one Maven run. Transitive dependencies are left out: the client has over a hundred,
-# and a selection needs about seven. The time-outs end the build if the repository cannot be reached.
-fetch() {
-  local items="" pom="$out/fetch/pom.xml" log="$out/fetch/log" group artifact version folder
-  while read -r group artifact version folder; do
-    items+="<artifactItem><groupId>$group</groupId><artifactId>$artifact</artifactId><version>$version</version><outputDirectory>$out/$folder</outputDirectory></artifactItem>"
-  done
-  [ -n "$items" ] || return 0
-  cat >"$pom" <<POM
-<project xmlns="http://maven.apache.org/POM/4.0.0"><modelVersion>4.0.0</modelVersion>
-<groupId>sidestep</groupId><artifactId>fetch</artifactId><version>1</version><packaging>pom</packaging>
-<build><plugins><plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.6.1</version>
-<configuration><artifactItems>$items</artifactItems></configuration></plugin></plugins></build></project>
-POM
-  timeout --kill-after=10 280 mvn -B -q "$@" -f "$pom" \
-    -Daether.connector.connectTimeout=10000 -Daether.connector.requestTimeout=30000 -Dmaven.wagon.http.retryHandler.count=1 \
-    -Dmaven.wagon.rto=30000 -Dmaven.artifact.threads=8 dependency:copy >"$log" 2>&1 </dev/null && return 0
-  grep -m 3 ERROR "$log" >&2 || true
-  return 1
-}
 
 # The rewritten classes of the client come first in the adapter's class path.
 build_adapter() {
@@ -78,8 +46,7 @@ build_adapter() {
   touch "$folder/ready"
 }
 
-mkdir -p "$out/home" "$out/fetch"
-# -U makes Maven retry the downloads that have failed.
-jars_of_all | missing | fetch || jars_of_all | missing | fetch -U \
-  || die "Maven could not fetch all jars. See build/java/fetch/log; check the versions, the network and Maven's settings"
+mkdir -p "$out/home"
+# Transitive dependencies are left out: the client has over a hundred, and a selection needs seven.
+jars_of_all | python3 -Bm scripts.maven copy "$out"
 for version in $versions; do build_adapter "$version"; done

@@ -3,8 +3,8 @@ import dataclasses
 import os
 import subprocess
 
-import guard
-from processes import Failed
+from . import guard
+from .processes import Failed
 
 HEAD = ["`sidestep send` with", "result"]
 STORED = "1 sent: 1 stored, 0 failed"

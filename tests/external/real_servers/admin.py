@@ -4,8 +4,8 @@ import json
 import os
 import time
 
-import processes
-from processes import Failed
+from . import processes
+from .processes import Failed
 
 
 class Admin:

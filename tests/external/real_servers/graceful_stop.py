@@ -2,7 +2,7 @@
 import subprocess
 import time
 
-import processes
+from . import processes
 
 RATE = 100  # messages per second
 SECONDS = 40  # a broker 5.x waits about 15 s before it stops

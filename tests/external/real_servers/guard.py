@@ -2,7 +2,7 @@
 import copy
 import os
 
-import release as releases
+from . import release as releases
 
 CERTIFICATES = os.path.join(releases.HERE, "../../certificates.sh")
 ACCESS_KEY, SECRET_KEY = "interop-producer", "interop-secret"

@@ -8,17 +8,19 @@ import sys
 import tempfile
 import time
 
-import access
-import admin as administration
-import compare
-import graceful_stop
-import guard
-import processes
-import proxy
-import release as releases
-import servers as cluster
-import service
-import tables
+from . import (
+    access,
+    admin as administration,
+    compare,
+    graceful_stop,
+    guard,
+    processes,
+    proxy,
+    release as releases,
+    servers as cluster,
+    service,
+    tables,
+)
 
 HEAD = """# Results with real servers
 

@@ -1,11 +1,7 @@
 """Sends through the remoting port of a published proxy, which exists from release 5.0 on."""
-import copy
 import json
-import os
 
-import guard
-import release as releases
-import servers as cluster
+from . import guard, servers as cluster
 
 TYPES = ("NORMAL", "FIFO")  # of topics; a proxy refuses messages of another type
 REMEDY = {"NORMAL": "send without by_key()", "FIFO": "send with by_key()"}  # a part of each refusal
@@ -18,15 +14,7 @@ class Proxy(cluster.Server):
     started = "startup successfully"
 
     def __init__(self, release, folder, name_server):
-        own = copy.copy(release)
-        own.jars = os.path.join(release.folder, "proxy", "lib")
-        os.makedirs(os.path.dirname(own.jars), exist_ok=True)
-        releases.fetch(
-            os.path.join(releases.HERE, "proxy.xml"),
-            f"-Dserver.version={release.version}",
-            own.jars,
-            f"the proxy {release.version}",
-        )
+        own = release.proxy()
         port = cluster.free_ports()
         super().__init__(
             own, folder, "proxy", "org.apache.rocketmq.proxy.ProxyStartup", port, lambda home: {}

@@ -1,11 +1,13 @@
 """Fetches the published jars of one release of the servers, and compiles the Java programs of this
 folder with them."""
+import copy
 import glob
 import os
 import subprocess
 import sys
 
-import processes
+from scripts import maven
+from . import processes
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 BUILD = os.path.join(os.path.abspath(os.path.join(HERE, "../../..")), "build", "interop")
@@ -27,25 +29,30 @@ class Release:
         # by default, the creation of two certificates would double the time of a start
         self.tls = ["-Dtls.server.mode=disabled"]
 
+    def fetch(self, parts=("namesrv", "broker", "tools")):
+        """Fetches the jars if they are missing. The admin tools include the Java client."""
+        artifacts = [f"org.apache.rocketmq:rocketmq-{part}:{self.version}" for part in parts]
+        try:
+            maven.fetch(self.jars, *artifacts)
+        except maven.Failed as error:
+            raise processes.Failed(str(error)) from error
+        return self
+
+    def proxy(self):
+        """This release with the jars of the proxy, which exists from 5.0 on."""
+        other = copy.copy(self)
+        other.jars = os.path.join(self.folder, "proxy", "lib")
+        return other.fetch(["proxy"])
+
     def prepare(self):
         """Fetches the jars if they are missing, and compiles. Raises Failed."""
-        os.makedirs(self.folder, exist_ok=True)
-        fetch(
-            os.path.join(HERE, "pom.xml"),
-            f"-Dserver.version={self.version}",
-            self.jars,
-            f"the servers {self.version}",
-        )
+        self.fetch()
         sources = sorted(
             glob.glob(os.path.join(HERE, "java", "src", "sidestep", "interop", "*.java"))
         )
         run(
             [
-                "javac",
-                "--release",
-                "17",
-                "-nowarn",
-                "-d",
+                *"javac --release 17 -nowarn -d".split(),
                 self.classes,
                 "-cp",
                 f"{self.jars}/*",
@@ -62,9 +69,7 @@ class Release:
             "java",
             "-Xms64m",
             f"-Xmx{heap}",
-            "-XX:MaxDirectMemorySize=256m",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
+            *"-XX:MaxDirectMemorySize=256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1".split(),
             *MODULES,
             f"-Duser.home={home}",
             f"-Drocketmq.home.dir={home}",
@@ -76,31 +81,6 @@ class Release:
             main,
             *arguments,
         ]
-
-
-def fetch(pom, version, jars, what):
-    """Fetches the dependencies of a pom into the folder `jars`, unless this was done before. Raises
-    Failed."""
-    done = os.path.join(os.path.dirname(jars), "fetched")
-    if os.path.exists(done):
-        return
-    print(f"interop: fetching {what}", file=sys.stderr, flush=True)
-    command = [
-        "mvn",
-        "-B",
-        "-q",
-        "-f",
-        pom,
-        version,
-        "-Daether.connector.connectTimeout=10000",
-        "-Daether.connector.requestTimeout=30000",
-        "dependency:copy-dependencies",
-        "-DincludeScope=runtime",
-        f"-DoutputDirectory={jars}",
-    ]
-    run(command, 300, f"Maven could not fetch {what}")
-    with open(done, "w", encoding="utf-8"):
-        pass
 
 
 def run(command, seconds, complaint):

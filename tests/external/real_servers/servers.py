@@ -5,8 +5,7 @@ import signal
 import socket
 import time
 
-import guard
-import processes
+from . import guard, processes
 
 BROKERS = ("broker-a", "broker-b")
 START = 90  # s to wait for the start of a server; a busy machine is slow

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Runs the tests of docs/java-bugs.md on a published release of RocketMQ, and says for each defect
 whether it is still there.
 
@@ -10,9 +9,10 @@ import collections
 import pathlib
 import re
 import shutil
-import subprocess
 import sys
 from xml.etree import ElementTree
+
+from scripts import maven
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
@@ -46,30 +46,10 @@ def read_reports():
 
 def run_tests(release, out):
     """Returns the element of each test in Maven's results, by the name Class.method."""
-    results, log = out / "surefire-reports", out / "mvn.log"
+    results = out / "surefire-reports"
     shutil.rmtree(results, ignore_errors=True)
-    out.mkdir(parents=True, exist_ok=True)
-    command = [
-        "mvn",
-        "-B",
-        "-f",
-        HERE / "pom.xml",
-        f"-Drocketmq.version={release}",
-        f"-Dout={out}",
-        "-Dmaven.test.failure.ignore",
-        "test",
-    ]
-    with log.open("w", encoding="utf-8") as stream:
-        if (
-            subprocess.run(
-                command, stdin=subprocess.DEVNULL, stdout=stream, stderr=stream, check=False
-            ).returncode
-            != 0
-        ):
-            sys.exit(
-                f"Maven could not fetch {release}, or could not compile the tests with it; see"
-                f" {log}"
-            )
+    options = f"-Drocketmq.version={release}", f"-Dout={out}", "-Dmaven.test.failure.ignore"
+    maven.run(out, HERE / "pom.xml", *options, "test")
     return {
         f"{case.get('classname').rpartition('.')[2]}.{case.get('name')}": case
         for file in results.glob("TEST-*.xml")
