@@ -1,21 +1,25 @@
 #!/bin/bash -eu
-# Builds the fuzzers as OSS-Fuzz and ClusterFuzzLite ask for it. The caller sets $CXX, $CXXFLAGS, $LIB_FUZZING_ENGINE, $WORK and $OUT, and runs
-# this script in the folder with the sources. ./dev fuzz uses it, too. Arguments: the harnesses to build, all if there are none.
+# Builds the fuzzers as OSS-Fuzz and ClusterFuzzLite ask for it. The caller sets $CXX, $CXXFLAGS,
+# $LIB_FUZZING_ENGINE, $WORK and $OUT, and runs this script in the folder with the sources. ./dev
+# fuzz uses it, too. Arguments: the harnesses to build, all if there are none.
 #
-# Afterwards $OUT has all that a fuzzer needs: the program, its libraries, options and dictionary, and its corpus.
+# Afterwards $OUT has all that a fuzzer needs: the program, its libraries, options and dictionary,
+# and its corpus.
 
 CXXFLAGS=${CXXFLAGS//-stdlib=libc++/}  # the Debian packages of Boost are built for libstdc++
 export CXXFLAGS
 
 [ $# -gt 0 ] || set -- $(ls fuzz/corpus)
-cmake -G Ninja -S . -B "$WORK" -DSIDESTEP_TESTS="${SIDESTEP_TESTS:-OFF}" "-DSIDESTEP_FUZZING_ENGINE=$LIB_FUZZING_ENGINE" '-DCMAKE_BUILD_RPATH=$ORIGIN/lib'
+cmake -G Ninja -S . -B "$WORK" -DSIDESTEP_TESTS="${SIDESTEP_TESTS:-OFF}" \
+  "-DSIDESTEP_FUZZING_ENGINE=$LIB_FUZZING_ENGINE" '-DCMAKE_BUILD_RPATH=$ORIGIN/lib'
 cmake --build "$WORK" ${JOBS:+-j "$JOBS"} --target $(printf '%s_fuzz ' "$@")
 
 mkdir -p "$OUT/lib"
 for name in "$@"; do
   program=$WORK/bin/${name}_fuzz
   cp "$program" "$OUT/"
-  ldd "$program" | awk '$3 ~ /lib(boost|pugixml|z\.|ssl|crypto)/ { print $3 }' | xargs -r cp -t "$OUT/lib"
+  ldd "$program" | awk '$3 ~ /lib(boost|pugixml|z\.|ssl|crypto)/ { print $3 }' \
+    | xargs -r cp -t "$OUT/lib"
   for extra in options dict; do
     if [ -f "fuzz/$name.$extra" ]; then cp "fuzz/$name.$extra" "$OUT/${name}_fuzz.$extra"; fi
   done

@@ -2,12 +2,14 @@
 find_package(benchmark QUIET)  # only ./dev bench needs it
 if(benchmark_FOUND)
   add_executable(sidestep_bench EXCLUDE_FROM_ALL allocations.cpp bench.cpp protocol.cpp world.cpp)
-  target_link_libraries(sidestep_bench PRIVATE sidestep::core sidestep::protocol sidestep_warnings benchmark::benchmark)
+  target_link_libraries(sidestep_bench
+    PRIVATE sidestep::core sidestep::protocol sidestep_warnings benchmark::benchmark)
 endif()
 
 # Two of the clients that bench/clients/run.py measures.
 add_executable(sidestep_bench_client EXCLUDE_FROM_ALL clients/sidestep_client.cpp)
-target_link_libraries(sidestep_bench_client PRIVATE sidestep::producer CLI11::CLI11 sidestep_warnings)
+target_link_libraries(sidestep_bench_client
+  PRIVATE sidestep::producer CLI11::CLI11 sidestep_warnings)
 
 add_executable(sidestep_bench_bare EXCLUDE_FROM_ALL clients/bare_client.cpp)
 target_link_libraries(sidestep_bench_bare PRIVATE sidestep::producer CLI11::CLI11 sidestep_warnings)

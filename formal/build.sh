@@ -1,8 +1,11 @@
 #!/usr/bin/env bash
 # Translates the C++ source of a RULE (classic, modern or strict) to Coq, in FOLDER. Then:
-#   build.sh RULE prove FOLDER                     checks the proofs, and fails if a theorem rests on an axiom
-#   build.sh RULE compare FOLDER CALLS SEQUENCES   repeats the calls of the program CALLS (RULE/compare/calls.cpp) with the translation
-#   build.sh strict wording FOLDER MUTANTS     compares the verdicts of the properties in Coq with those that the program prints
+#   build.sh RULE prove FOLDER
+#       checks the proofs, and fails if a theorem rests on an axiom
+#   build.sh RULE compare FOLDER CALLS SEQUENCES
+#       repeats the calls of the program CALLS (RULE/compare/calls.cpp) with the translation
+#   build.sh strict wording FOLDER MUTANTS
+#       compares the verdicts of the properties in Coq with those that the program prints
 set -euo pipefail
 formal=$(dirname "$(readlink -f "$0")")
 root=$formal/..
@@ -14,18 +17,24 @@ compile() { coqc -q -w -all -Q . Sidestep "$1"; }
 # fresh_copy FILE…: no theorem may rest on a file that was deleted.
 fresh_copy() { rm -f ./*.v ./*.vo; cp "$@" .; }
 
-compile_all() { local file; for file in $(coqdep -Q . Sidestep -sort "$@"); do compile "$file"; done; }
+compile_all() {
+  local file
+  for file in $(coqdep -Q . Sidestep -sort "$@"); do compile "$file"; done
+}
 
 # theorems FILE…: name and file of every theorem in these files.
 theorems() {
   local file
-  for file; do sed -n "s/^ *\(Theorem\|Example\) \([A-Za-z0-9_]*\).*/\2\t$(basename "$file" .v)/p" "$file"; done
+  for file; do
+    sed -n "s/^ *\(Theorem\|Example\) \([A-Za-z0-9_]*\).*/\2\t$(basename "$file" .v)/p" "$file"
+  done
 }
 
 # closed LIST: succeeds if nothing in a list like that of `theorems` rests on an axiom.
 closed() {
   cut -f2 <<<"$1" | sort -u | sed "s/.*/From Sidestep Require &./" >Assumptions.v
-  echo "Definition everything := (tt$(awk '{ printf ", @%s.%s", $2, $1 }' <<<"$1")). Print Assumptions everything." >>Assumptions.v
+  echo "Definition everything := (tt$(awk '{ printf ", @%s.%s", $2, $1 }' <<<"$1"))." \
+    "Print Assumptions everything." >>Assumptions.v
   compile Assumptions.v >assumptions.txt || die "Assumptions.v does not compile"
   [ "$(cat assumptions.txt)" = "Closed under the global context" ]
 }
@@ -33,7 +42,10 @@ closed() {
 # check_assumptions LIST
 check_assumptions() {
   local injected name
-  closed "$1" || { cat assumptions.txt >&2; die "a theorem rests on an axiom or on an unfinished proof"; }
+  closed "$1" || {
+    cat assumptions.txt >&2
+    die "a theorem rests on an axiom or on an unfinished proof"
+  }
   for injected in "$formal"/injected/*.v; do  # the check itself must work
     cp "$injected" .
     name=$(basename "$injected")
@@ -47,14 +59,21 @@ check_assumptions() {
 # The names of the properties that the tests check. Each must be a theorem, too.
 tested() {
   case $rule in
-    strict) sed -n '/but not proved/,$d; s/^Finding \([a-z_]*\)(.*/\1/p' "$root/proptests/strict/properties.h" ;;
+    strict)
+      sed -n '/but not proved/,$d; s/^Finding \([a-z_]*\)(.*/\1/p' \
+        "$root/proptests/strict/properties.h"
+      ;;
     classic) sed -n 's/^inline Holds \([a-z_]*\)(.*/\1/p' "$root/proptests/classic_statements.h" ;;
-    modern) echo isolated_broker_is_never_chosen answers exists_ avoids moves_on last_resort returns shares ;;
+    modern)
+      echo isolated_broker_is_never_chosen answers exists_ avoids moves_on last_resort returns \
+        shares
+      ;;
   esac
 }
 
 [[ "${1:-} ${2:-} $#" =~ ^(strict|classic|modern)\ (prove\ 3|compare\ 5)$|^strict\ wording\ 4$ ]] \
-  || die "usage: build.sh RULE prove FOLDER, or build.sh RULE compare FOLDER CALLS SEQUENCES, or build.sh strict wording FOLDER MUTANTS"
+  || die "usage: build.sh RULE prove FOLDER, or build.sh RULE compare FOLDER CALLS SEQUENCES," \
+    "or build.sh strict wording FOLDER MUTANTS"
 command -v coqc >/dev/null || die "coqc is not installed; the Debian package is coq"
 # shellcheck source=/dev/null
 . "$root/scripts/tools.sh"
@@ -86,6 +105,7 @@ else
   cp "$formal/$rule/compare/functions.ml" "$formal/common/compare.ml" .
   ocamlfind ocamlopt -w -a rule.mli rule.ml functions.ml compare.ml -o compare
   seed=${SIDESTEP_SEED:-$RANDOM}
-  say "running the translated $rule against the compiled one: $5 random sequences with SIDESTEP_SEED=$seed"
+  say "running the translated $rule against the compiled one:" \
+    "$5 random sequences with SIDESTEP_SEED=$seed"
   "$calls" "$5" "$seed" | ./compare
 fi

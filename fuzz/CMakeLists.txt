@@ -1,13 +1,14 @@
-# Fuzz harnesses. Every build makes a program of each that replays inputs. If SIDESTEP_FUZZING_ENGINE is set, each also becomes a fuzzer:
-# .clusterfuzzlite/build.sh does this.
+# Fuzz harnesses. Every build makes a program of each that replays inputs. If
+# SIDESTEP_FUZZING_ENGINE is set, each also becomes a fuzzer: .clusterfuzzlite/build.sh does this.
 sidestep_optimize_for_tests(1)
 set(CMAKE_UNITY_BUILD OFF)
 add_library(sidestep_replay_main OBJECT replay_main.cpp)
 target_include_directories(sidestep_replay_main PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(sidestep_replay_main PRIVATE sidestep_warnings)
 
-# sidestep_fuzz(SUBJECT BUGS LIBRARY SOURCE… [INPUTS FOLDER] [ENVIRONMENT NAME=VALUE]): a harness that can inject BUGS bugs. The tests
-# replay its corpus, or only this folder of the corpus. These inputs must reveal each bug.
+# sidestep_fuzz(SUBJECT BUGS LIBRARY SOURCE… [INPUTS FOLDER] [ENVIRONMENT NAME=VALUE]): a harness
+# that can inject BUGS bugs. The tests replay its corpus, or only this folder of the corpus. These
+# inputs must reveal each bug.
 function(sidestep_fuzz subject bugs library)
   cmake_parse_arguments(PARSE_ARGV 3 test "" "INPUTS;ENVIRONMENT" "")
   set(corpus ${PROJECT_SOURCE_DIR}/fuzz/corpus/${subject}/${test_INPUTS})
@@ -16,7 +17,8 @@ function(sidestep_fuzz subject bugs library)
   target_link_libraries(sidestep_${subject}_harness PUBLIC ${library} PRIVATE sidestep_warnings)
 
   add_executable(sidestep_${subject}_replay)
-  target_link_libraries(sidestep_${subject}_replay PRIVATE sidestep_replay_main sidestep_${subject}_harness)
+  target_link_libraries(sidestep_${subject}_replay
+    PRIVATE sidestep_replay_main sidestep_${subject}_harness)
   add_test(NAME fuzz.${subject} COMMAND sidestep_${subject}_replay ${corpus})
   set_property(TEST fuzz.${subject} PROPERTY ENVIRONMENT ${test_ENVIRONMENT})
   foreach(bug RANGE 1 ${bugs})
@@ -31,9 +33,11 @@ function(sidestep_fuzz subject bugs library)
     add_executable(${subject}_fuzz)
     set_target_properties(${subject}_fuzz PROPERTIES LINKER_LANGUAGE CXX)
     target_include_directories(${subject}_fuzz PRIVATE ${PROJECT_SOURCE_DIR})
-    target_link_libraries(${subject}_fuzz PRIVATE sidestep_${subject}_harness ${SIDESTEP_FUZZING_ENGINE})
+    target_link_libraries(${subject}_fuzz
+      PRIVATE sidestep_${subject}_harness ${SIDESTEP_FUZZING_ENGINE})
     if(NOT CMAKE_CXX_FLAGS MATCHES "-fcoverage-mapping")  # llvm-cov needs all functions
-      target_link_options(${subject}_fuzz PRIVATE -Wl,--gc-sections,-z,start-stop-gc)  # libFuzzer looks at every counter after each run
+      # libFuzzer looks at every counter after each run.
+      target_link_options(${subject}_fuzz PRIVATE -Wl,--gc-sections,-z,start-stop-gc)
     endif()
     add_dependencies(${subject}_fuzz sidestep_${subject}_replay)
   endif()
@@ -61,7 +65,8 @@ if(SIDESTEP_FUZZING_ENGINE)
   foreach(subject IN LISTS subjects)
     add_executable(sidestep_${subject}_shrink EXCLUDE_FROM_ALL)
     set_target_properties(sidestep_${subject}_shrink PROPERTIES LINKER_LANGUAGE CXX)
-    target_link_libraries(sidestep_${subject}_shrink PRIVATE sidestep_shrink_main sidestep_${subject}_harness)
+    target_link_libraries(sidestep_${subject}_shrink
+      PRIVATE sidestep_shrink_main sidestep_${subject}_harness)
     add_dependencies(${subject}_fuzz sidestep_${subject}_shrink)
   endforeach()
 endif()
@@ -83,10 +88,12 @@ endfunction()
 # The caller of build.sh may have set it for the whole build.
 if(SIDESTEP_SANITIZE AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
   sidestep_fuzz_options("-fsanitize=fuzzer-no-link;-ffunction-sections"
-    protocol server_protocol support producer properties testing public_classes strict_model_harness classic_harness guarantees_harness properties_harness model_harness
+    protocol server_protocol support producer properties testing public_classes strict_model_harness
+    classic_harness guarantees_harness properties_harness model_harness
       protocol_harness session_harness sockets_harness)
 endif()
-if(CMAKE_CXX_COMPILER_ID MATCHES Clang AND (SIDESTEP_SANITIZE OR CMAKE_CXX_FLAGS MATCHES "fuzzer-no-link"))
+if(CMAKE_CXX_COMPILER_ID MATCHES Clang
+  AND (SIDESTEP_SANITIZE OR CMAKE_CXX_FLAGS MATCHES "fuzzer-no-link"))
   sidestep_fuzz_options("-fsanitize-coverage-ignorelist=${CMAKE_CURRENT_SOURCE_DIR}/not_covered.txt"
     support producer properties model_harness session_harness sockets_harness)
   sidestep_fuzz_options("-O2"

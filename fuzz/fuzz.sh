@@ -3,7 +3,8 @@
 
 is_harness() { [ -f "fuzz/$1.options" ]; }
 
-# prepare_harnesses NAME…: installs what they need, and sets `preset`. Only those of fuzz/outer need the producer.
+# prepare_harnesses NAME…: installs what they need, and sets `preset`. Only those of fuzz/outer need
+# the producer.
 prepare_harnesses() {
   local name groups=(reference python sanitizers)
   preset=core-asan
@@ -14,29 +15,35 @@ prepare_harnesses() {
   find_clang
 }
 
-# fuzzers FOLDER [NAME…]: runs the build script of OSS-Fuzz, with the variables that OSS-Fuzz sets, and puts the fuzzers into build/fuzz/FOLDER.
+# fuzzers FOLDER [NAME…]: runs the build script of OSS-Fuzz, with the variables that OSS-Fuzz sets,
+# and puts the fuzzers into build/fuzz/FOLDER.
 # The caller sets WORK and CXXFLAGS.
 fuzzers() {
   local out=$PWD/build/fuzz/$1; shift
   mkdir -p "$out"
-  CXX="$SIDESTEP_CLANG" LIB_FUZZING_ENGINE=-fsanitize=fuzzer SRC=${PWD%/*} OUT=$out JOBS=$JOBS .clusterfuzzlite/build.sh "$@" >&2
+  CXX="$SIDESTEP_CLANG" LIB_FUZZING_ENGINE=-fsanitize=fuzzer SRC=${PWD%/*} OUT=$out JOBS=$JOBS \
+    .clusterfuzzlite/build.sh "$@" >&2
 }
 
 fuzz_coverage() {
   need build python sanitizers
   find_clang
   say "building the fuzzers for coverage"
-  WORK=$PWD/build/fuzz/cover-work CXXFLAGS="-O0 -fprofile-instr-generate -fcoverage-mapping -stdlib=libc++" fuzzers cover
+  WORK=$PWD/build/fuzz/cover-work \
+    CXXFLAGS="-O0 -fprofile-instr-generate -fcoverage-mapping -stdlib=libc++" fuzzers cover
   local out=build/fuzz/cover name folder objects=()
   for name in $(ls fuzz/corpus); do
-    LLVM_PROFILE_FILE=$out/$name.profraw "$out/${name}_fuzz" -runs=0 "fuzz/corpus/$name" >"$out/$name.log" 2>&1 \
+    LLVM_PROFILE_FILE=$out/$name.profraw "$out/${name}_fuzz" \
+      -runs=0 "fuzz/corpus/$name" >"$out/$name.log" 2>&1 \
       || die "an input of fuzz/corpus/$name breaks a property; see $out/$name.log"
     objects+=(-object "$out/${name}_fuzz")
   done
   "$(llvm_tool llvm-profdata)" merge -o $out/all.profdata $out/*.profraw
   for folder in src/sidestep/*/; do
-    "$(llvm_tool llvm-cov)" report -instr-profile=$out/all.profdata "${objects[@]:1}" -sources "$folder" 2>/dev/null \
-      | awk -v folder="$folder" '/^TOTAL/ { print folder, "the corpora reach", $10, "of the lines and", $13, "of the branches" }'
+    "$(llvm_tool llvm-cov)" report -instr-profile=$out/all.profdata "${objects[@]:1}" \
+      -sources "$folder" 2>/dev/null \
+      | awk -v folder="$folder" '/^TOTAL/ { print folder, "the corpora reach", $10,
+          "of the lines and", $13, "of the branches" }'
   done
 }
 
@@ -61,6 +68,7 @@ cmd_fuzz() {
   prepare_harnesses "${names[@]}"
   say "building the fuzzers: ${names[*]}"
   configure "$preset"
-  SIDESTEP_TESTS=ON WORK=$PWD/build/$preset CXXFLAGS="" fuzzers out "${names[@]}"  # shares the libraries with ./dev test --asan
+  # Shares the libraries with ./dev test --asan.
+  SIDESTEP_TESTS=ON WORK=$PWD/build/$preset CXXFLAGS="" fuzzers out "${names[@]}"
   JOBS=$JOBS python3 -B fuzz/fuzz.py $merge "build/$preset/bin" "$seconds" "${names[@]}"
 }

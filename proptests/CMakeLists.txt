@@ -18,7 +18,8 @@ endif()
 
 add_executable(sidestep_classic_proptests classic_test.cpp)
 target_include_directories(sidestep_classic_proptests PRIVATE ${PROJECT_SOURCE_DIR})
-target_link_libraries(sidestep_classic_proptests PRIVATE rapidcheck GTest::gtest_main sidestep_warnings)
+target_link_libraries(sidestep_classic_proptests
+  PRIVATE rapidcheck GTest::gtest_main sidestep_warnings)
 sidestep_proptest(classic 10000 sidestep_classic_proptests)
 
 if(NOT SIDESTEP_SANITIZE)

@@ -16,7 +16,11 @@ packages() {
   case $1 in
     compiler) echo cmake make ninja-build g++ ;;
     reference) packages compiler; echo libboost{,-json}$boost-dev libgtest-dev librapidcheck-dev ;;
-    build) packages compiler; echo git ccache libboost{,-json}$boost-dev libcli11-dev libpugixml-dev libnghttp2-dev libprotozero-dev zlib1g-dev libssl-dev ;;
+    build)
+      packages compiler
+      echo git ccache libboost{,-json}$boost-dev libcli11-dev libpugixml-dev libnghttp2-dev \
+        libprotozero-dev zlib1g-dev libssl-dev
+      ;;
     test) packages reference; echo pkg-config python3 python3-h2 openssl ;;
     java) echo python3 maven default-jdk-headless bsdextrautils openssl ;;
     go) echo golang-go ;;
@@ -48,7 +52,9 @@ packages() {
 # The program that we run from a package, if any. CMake reports missing compilers and libraries.
 program_of() {
   case $1 in
-    cmake | git | python3 | gcovr | npm | chromium | strace | mmdebstrap | promtool | doxygen) echo "$1" ;;
+    cmake | git | python3 | gcovr | npm | chromium | strace | mmdebstrap | promtool | doxygen)
+      echo "$1"
+      ;;
     ninja-build | cargo-web | gnuplot-nox) echo "${1%-*}" ;;
     maven) echo mvn ;;
     default-jdk-headless) echo javac ;;
@@ -78,15 +84,18 @@ can_install() {
 install_packages() {
   local answer
   if [ -t 0 ]; then
-    read -r -p "This command uses these Debian packages: $*"$'\n'"Install them? [y/N] " answer || true
+    read -r -p "This command uses these Debian packages: $*"$'\n'"Install them? [y/N] " answer \
+      || true
     [[ $answer == [yY]* ]] || return 1
   fi
   say "installing $*"
   as_root apt-get -qq -o Acquire::Retries=3 update \
-    && as_root env DEBIAN_FRONTEND=noninteractive apt-get -qq -y -o Acquire::Retries=3 -o Dpkg::Use-Pty=0 install --no-install-recommends "$@" >/dev/null
+    && as_root env DEBIAN_FRONTEND=noninteractive apt-get -qq -y -o Acquire::Retries=3 \
+    -o Dpkg::Use-Pty=0 install --no-install-recommends "$@" >/dev/null
 }
 
-# need GROUP…: installs the missing packages of these groups. If that is not possible, their programs must be in the PATH.
+# need GROUP…: installs the missing packages of these groups. If that is not possible, their
+# programs must be in the PATH.
 need() {
   local wanted package program missing=() not_found=""
   wanted=$(for group; do packages "$group"; done | tr ' ' '\n' | sort -u)
@@ -98,19 +107,23 @@ need() {
     program=$(program_of "$package")
     [ -z "$program" ] || has "$program" || not_found+=" $program"
   done
-  [ -z "$not_found" ] || die "these programs are missing:$not_found. See \"Tools\" in CONTRIBUTING.md"
+  [ -z "$not_found" ] \
+    || die "these programs are missing:$not_found. See \"Tools\" in CONTRIBUTING.md"
 }
 
-# need_programs PROGRAM…: for compilers and interpreters, which may come from anywhere. Each has a group of its name.
+# need_programs PROGRAM…: for compilers and interpreters, which may come from anywhere. Each has a
+# group of its name.
 need_programs() { local program; for program; do has "$program" || need "$program"; done; }
 
-# Debian 12 has promtool only in the package of the server. Installing that would start a daemon, so it is only unpacked.
+# Debian 12 has promtool only in the package of the server. Installing that would start a daemon, so
+# it is only unpacked.
 find_promtool() {
   export PATH=$PATH:$PWD/build/promtool/usr/bin
   if ! has promtool && is_debian_12 && can_install; then
     as_root apt-get -qq -o Acquire::Retries=3 update
     mkdir -p build/promtool
-    (cd build/promtool && apt-get -qq -o Acquire::Retries=3 download prometheus && dpkg-deb -x prometheus_*.deb .)
+    (cd build/promtool && apt-get -qq -o Acquire::Retries=3 download prometheus \
+      && dpkg-deb -x prometheus_*.deb .)
   fi
   need_programs promtool
 }
@@ -118,10 +131,15 @@ find_promtool() {
 # The major version of a program of Clang, or 0 if it is none.
 clang_version() {
   local pattern='clang(-format)? version ([0-9]+)'
-  if [[ $("$1" --version 2>/dev/null) =~ $pattern ]]; then echo "${BASH_REMATCH[2]}"; else echo 0; fi
+  if [[ $("$1" --version 2>/dev/null) =~ $pattern ]]; then
+    echo "${BASH_REMATCH[2]}"
+  else
+    echo 0
+  fi
 }
 
-# Exports SIDESTEP_CLANG, the Clang of all commands: the user's choice, or the first one that is new enough.
+# Exports SIDESTEP_CLANG, the Clang of all commands: the user's choice, or the first one that is new
+# enough.
 find_clang() {
   local name
   for name in ${SIDESTEP_CLANG:-clang++ $(compgen -c clang++- | sort -u)}; do
@@ -131,7 +149,8 @@ find_clang() {
       return
     fi
   done
-  die "${SIDESTEP_CLANG:-clang++} is missing, or is not Clang $OLDEST_CLANG or newer. Install it, or set SIDESTEP_CLANG to its path"
+  die "${SIDESTEP_CLANG:-clang++} is missing, or is not Clang $OLDEST_CLANG or newer." \
+    "Install it, or set SIDESTEP_CLANG to its path"
 }
 
 # llvm_tool NAME: the path of a program that belongs to this Clang, such as llvm-cov.
@@ -146,7 +165,8 @@ llvm_tool() {
 find_formatters() {
   need format venv
   CLANG_FORMAT=$(command -v clang-format-$CLANG_FORMAT_VERSION || echo clang-format)
-  [ "$(clang_version "$CLANG_FORMAT")" = $CLANG_FORMAT_VERSION ] || die "clang-format $CLANG_FORMAT_VERSION is missing"
+  [ "$(clang_version "$CLANG_FORMAT")" = $CLANG_FORMAT_VERSION ] \
+    || die "clang-format $CLANG_FORMAT_VERSION is missing"
   for BLACK in black build/black/bin/black; do
     [[ $($BLACK --version 2>/dev/null) != *" $BLACK_VERSION "* ]] || return 0
   done

@@ -1,5 +1,6 @@
 #!/bin/sh
-# Writes certificates for tests to a folder: an authority, and what it has signed. All keys are PEM files without a password, except locked.key.
+# Writes certificates for tests to a folder: an authority, and what it has signed. All keys are PEM
+# files without a password, except locked.key.
 #   tests/certificates.sh FOLDER
 set -eu
 mkdir -p "$1"
@@ -11,8 +12,10 @@ key() { openssl genpkey -quiet -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -o
 signed() {
   name=$1; shift
   key "$name"
-  openssl req -new -key "$name.key" -subj "/CN=$name" -addext subjectAltName=IP:127.0.0.1 -out "$name.csr"
-  openssl x509 -req -in "$name.csr" -CA ca.pem -CAkey ca.key -copy_extensions copy "$@" -out "$name.pem" 2>/dev/null
+  openssl req -new -key "$name.key" -subj "/CN=$name" -addext subjectAltName=IP:127.0.0.1 \
+    -out "$name.csr"
+  openssl x509 -req -in "$name.csr" -CA ca.pem -CAkey ca.key -copy_extensions copy "$@" \
+    -out "$name.pem" 2>/dev/null
 }
 
 key ca

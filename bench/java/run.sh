@@ -27,4 +27,5 @@ python3 -Bm scripts.maven run "$out" bench/java/pom.xml compile dependency:build
   -Dmdep.outputFile="$out/classpath" -Dclient.version="$version" -Dclient.api="$api" -Dout="$out"
 # The client writes its logs to the user's home folder.
 java -Duser.home="$out/home" -cp "$out/classes:$(cat "$out/classpath")" org.openjdk.jmh.Main \
-  -f 1 -wi "${WARMUPS:-3}" -w 1 -i "${ITERATIONS:-5}" -r 1 -foe true -rf json -rff "$output" >"$out/jmh.log" 2>&1 || { tail -n 20 "$out/jmh.log" >&2; exit 1; }
+  -f 1 -wi "${WARMUPS:-3}" -w 1 -i "${ITERATIONS:-5}" -r 1 -foe true -rf json \
+  -rff "$output" >"$out/jmh.log" 2>&1 || { tail -n 20 "$out/jmh.log" >&2; exit 1; }

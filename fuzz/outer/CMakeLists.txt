@@ -1,9 +1,13 @@
 # The harnesses of the protocol and the producer.
-sidestep_fuzz(protocol 3 sidestep_server_protocol protocol_fuzz.cpp protocol_parts.cpp ${PROJECT_SOURCE_DIR}/tests/protocol/largest_allocation.cpp)
-if(NOT TARGET sidestep_sim)  # the simulated network belongs to the tests, which are not part of every build
-  add_library(sidestep_sim STATIC ${PROJECT_SOURCE_DIR}/tests/producer/sim_environment.cpp ${PROJECT_SOURCE_DIR}/tests/producer/sim_stream.cpp)
+sidestep_fuzz(protocol 3 sidestep_server_protocol protocol_fuzz.cpp protocol_parts.cpp
+  ${PROJECT_SOURCE_DIR}/tests/protocol/largest_allocation.cpp)
+# The simulated network belongs to the tests, which are not part of every build.
+if(NOT TARGET sidestep_sim)
+  add_library(sidestep_sim STATIC ${PROJECT_SOURCE_DIR}/tests/producer/sim_environment.cpp
+    ${PROJECT_SOURCE_DIR}/tests/producer/sim_stream.cpp)
   target_include_directories(sidestep_sim PUBLIC ${PROJECT_SOURCE_DIR})
   target_link_libraries(sidestep_sim PUBLIC sidestep_test_cluster)
 endif()
 sidestep_fuzz(session 4 sidestep_sim session_fuzz.cpp)
-sidestep_fuzz(sockets 2 sidestep_test_cluster sockets_fuzz.cpp INPUTS no-timeouts ENVIRONMENT SIDESTEP_NO_TIMEOUTS=1)
+sidestep_fuzz(sockets 2 sidestep_test_cluster sockets_fuzz.cpp INPUTS no-timeouts
+  ENVIRONMENT SIDESTEP_NO_TIMEOUTS=1)

@@ -1,5 +1,7 @@
-# The driver, the properties and the scenarios. The fuzzers use them, too, so they need no RapidCheck.
-add_library(sidestep_properties STATIC describe.cpp driver.cpp observer.cpp properties.cpp scenario.cpp)
+# The driver, the properties and the scenarios. The fuzzers use them, too, so they need no
+# RapidCheck.
+add_library(sidestep_properties
+  STATIC describe.cpp driver.cpp observer.cpp properties.cpp scenario.cpp)
 # A program with its own variant of driver.cpp must be able to link the rest, and the fuzzers
 # leave out scenario.cpp by its name.
 set_source_files_properties(driver.cpp scenario.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
@@ -13,7 +15,8 @@ if(NOT SIDESTEP_TESTS)
   return()
 endif()
 add_library(sidestep_search STATIC search.cpp)
-target_link_libraries(sidestep_search PUBLIC sidestep_properties rapidcheck PRIVATE sidestep_warnings)
+target_link_libraries(sidestep_search
+  PUBLIC sidestep_properties rapidcheck PRIVATE sidestep_warnings)
 
 add_executable(sidestep_strict_proptests model_test.cpp properties_test.cpp)
 target_link_libraries(sidestep_strict_proptests

@@ -2,8 +2,8 @@
 # paths, so that they never find a user's header of the same name.
 set(SIDESTEP_INCLUDE ${PROJECT_SOURCE_DIR}/src)
 
-# sidestep_optimize_for_tests(LEVEL): the later targets of this folder are tests or their tools. They
-# take longer to optimize than to run, and link the libraries that are released.
+# sidestep_optimize_for_tests(LEVEL): the later targets of this folder are tests or their tools.
+# They take longer to optimize than to run, and link the libraries that are released.
 function(sidestep_optimize_for_tests level)
   if(NOT MSVC AND (level EQUAL 0 OR CMAKE_BUILD_TYPE STREQUAL Release))
     add_compile_options(-O${level})

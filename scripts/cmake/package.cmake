@@ -1,8 +1,10 @@
-# What cpack packs: the program alone, as tar.gz and as .deb. scripts/packaging/package.sh makes the wheel.
+# What cpack packs: the program alone, as tar.gz and as .deb. scripts/packaging/package.sh makes the
+# wheel.
 # The licences of what is part of the program. Boost's licence does not ask for this.
 set(copyright ${PROJECT_BINARY_DIR}/copyright)
 file(COPY_FILE LICENSE ${copyright})
-foreach(package libcli11-dev libnghttp2-dev libprotozero-dev libpugixml-dev libssl-dev zlib1g-dev libc6-dev libstdc++6)
+foreach(package libcli11-dev libnghttp2-dev libprotozero-dev libpugixml-dev libssl-dev zlib1g-dev
+  libc6-dev libstdc++6)
   file(READ /usr/share/doc/${package}/copyright text)
   file(APPEND ${copyright} "\n\n==== Debian's package ${package}\n\n${text}")
 endforeach()

@@ -2,6 +2,7 @@
 
 - A CMakeLists.txt of the folder or above lists each .cpp file. Some file includes each .h file.
 - No file has a path of a particular machine, or a host that serves packages.
+- The lines of shell and CMake files, which have no formatter, fit 100 columns.
 """
 import os
 import re
@@ -22,6 +23,7 @@ FOREIGN = {
         r"(?:org|com|io|net)\b"
     ),
 }
+SHELL_OR_CMAKE = re.compile(r"dev|\.ci/run|.*(?:\.sh|\.cmake|\.cmake\.in|CMakeLists\.txt)")
 UPWARDS = re.compile(r"(?:\.\./)+[\w./-]*\w\.md\b")
 POM_NAMES = re.compile(r"https?://maven\.apache\.org/(?:POM|xsd)\S*")
 
@@ -40,6 +42,11 @@ def check_foreign(file, content):
         if os.path.normpath(os.path.join(os.path.dirname(file), path)).startswith("..")
     ]
     return complaints + [f"{file}: a path outside the repository: {path}" for path in outside]
+
+
+def check_width(file, content):
+    lines = enumerate(content.splitlines(), 1)
+    return [f"{file}:{number}: over 100 columns" for number, line in lines if len(line) > 100]
 
 
 def lists_above(root, file):
@@ -88,4 +95,6 @@ def check(root):
         content = tree.text(root, file)
         if content is not None:
             complaints += check_foreign(file, content)
+        if SHELL_OR_CMAKE.fullmatch(file):
+            complaints += check_width(file, content)
     return complaints + check_orphans(root, tree.sources(root))

@@ -1,13 +1,17 @@
-# ./dev package: builds `sidestep` as one static program for Linux, packs it, and tries the packages. Sourced by ./dev.
+# ./dev package: builds `sidestep` as one static program for Linux, packs it, and tries the
+# packages. Sourced by ./dev.
 # shellcheck shell=bash
 
 PACKAGES=build/packages  # the finished files
 ARM64=build/arm64-libraries
 
 # debian_uri: the address from which this machine installs Debian's packages.
-debian_uri() { apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Component: main' | head -n 1; }
+debian_uri() {
+  apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Component: main' | head -n 1
+}
 
-# Unpacks Debian's libraries for arm64. They are not installed, so the machine's own packages stay as they are.
+# Unpacks Debian's libraries for arm64. They are not installed, so the machine's own packages stay
+# as they are.
 fetch_arm64_libraries() (
   [ ! -e "$ARM64/complete" ] || return 0
   say "fetching the libraries for arm64"
@@ -15,9 +19,11 @@ fetch_arm64_libraries() (
   cd "$ARM64"
   echo "deb [arch=arm64] $(debian_uri) bookworm main" >sources.list
   apt=(apt-get -qq -o Acquire::Retries=3 -o APT::Architecture=arm64 -o APT::Architectures::=arm64
-    -o "Dir::Etc::SourceList=$PWD/sources.list" -o Dir::Etc::SourceParts=/dev/null -o "Dir::State::Lists=$PWD/lists")
+    -o "Dir::Etc::SourceList=$PWD/sources.list" -o Dir::Etc::SourceParts=/dev/null
+    -o "Dir::State::Lists=$PWD/lists")
   "${apt[@]}" update
-  "${apt[@]}" download lib{boost,boost-json,boost-container,boost-system}1.81-dev libpugixml{-dev,1v5} libnghttp2-dev libprotozero-dev libssl-dev zlib1g-dev libcli11-dev
+  "${apt[@]}" download lib{boost,boost-json,boost-container,boost-system}1.81-dev \
+    libpugixml{-dev,1v5} libnghttp2-dev libprotozero-dev libssl-dev zlib1g-dev libcli11-dev
   for package in *.deb; do dpkg-deb -x "$package" .; done
   touch complete
 )
@@ -31,7 +37,8 @@ make_wheel() {
   mkdir -p "$info" "$wheel/sidestep-$version.data/scripts"
   cp "$1/bin/sidestep" "$wheel/sidestep-$version.data/scripts/"
   cp "$1/copyright" "$info/LICENSE"
-  printf 'Metadata-Version: 2.1\nName: sidestep\nVersion: %s\nLicense: Apache-2.0\n' "$version" >"$info/METADATA"
+  printf 'Metadata-Version: 2.1\nName: sidestep\nVersion: %s\nLicense: Apache-2.0\n' "$version" \
+    >"$info/METADATA"
   printf 'Wheel-Version: 1.0\nGenerator: sidestep\nRoot-Is-Purelib: false\n' >"$info/WHEEL"
   printf 'Tag: py3-none-%s\n' {manylinux2014,musllinux_1_1}_"$2" >>"$info/WHEEL"
   /usr/bin/python3 -m wheel pack --dest-dir "$PACKAGES" "$wheel" >&2

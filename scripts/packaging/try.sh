@@ -3,7 +3,8 @@
 
 TRIALS=build/trials
 
-# debian_root RELEASE: makes a folder with the essential packages of this Debian release, and prints its name.
+# debian_root RELEASE: makes a folder with the essential packages of this Debian release, and prints
+# its name.
 debian_root() {
   local root=$TRIALS/$1
   if [ ! -e "$root.complete" ]; then
@@ -20,10 +21,12 @@ inside() { as_root unshare --net chroot --userspec=65534:65534 "$@"; }
 
 CONFORM=(conform --rule modern --clock --part vectors)
 
-# A bare Debian has no Python. So its adapter replays the answers of the sample port. $1: the program
+# A bare Debian has no Python. So its adapter replays the answers of the sample port. $1: the
+# program
 record_answers() {
   rm -f "$TRIALS/answers"
-  "$1" "${CONFORM[@]}" -- sh -c "python3 -B examples/port/adapter.py | tee -a $TRIALS/answers" >/dev/null
+  "$1" "${CONFORM[@]}" \
+    -- sh -c "python3 -B examples/port/adapter.py | tee -a $TRIALS/answers" >/dev/null
   sed 's,/1$,/99,' "$TRIALS/answers" >"$TRIALS/wrong_answers"
   cat >"$TRIALS/adapter" <<'SH'
 while read -r verb rest; do
@@ -56,12 +59,19 @@ try_packages() {
     for release in empty bookworm trixie; do as_root cp "$3" "$TRIALS/$release/emulator"; done
   fi
   cp /bin/true "$empty/bin/"  # needs a shared library
-  ! inside "$empty" /bin/true 2>/dev/null || die "$empty is not empty: a program with shared libraries runs there"
-  inside "$empty" "${emulator[@]}" /bin/sidestep list scenarios >/dev/null || die "sidestep needs more than its own file"
-  [[ $(inside "$empty" "${emulator[@]}" /bin/sidestep send --name-server 127.0.0.1:1 --topic T --tls --ca /bin/true 2>&1) == *"as a PEM file"* ]] \
+  ! inside "$empty" /bin/true 2>/dev/null \
+    || die "$empty is not empty: a program with shared libraries runs there"
+  inside "$empty" "${emulator[@]}" /bin/sidestep list scenarios >/dev/null \
+    || die "sidestep needs more than its own file"
+  [[ $(inside "$empty" "${emulator[@]}" /bin/sidestep send --name-server 127.0.0.1:1 --topic T \
+    --tls --ca /bin/true 2>&1) == *"as a PEM file"* ]] \
     || die "the packaged sidestep has no TLS; build it with SIDESTEP_TLS=ON"
-  for release in bookworm trixie; do try_in_debian "$release" "$PACKAGES"/sidestep_*_"$2".deb "${emulator[@]}" /usr/bin/sidestep; done
-  /usr/bin/python3 -m pip install --quiet --disable-pip-version-check --root-user-action ignore --no-index --only-binary :all: --platform "manylinux2014_$1" --target "$pip" "$PACKAGES"/sidestep-*_"$1".whl
+  for release in bookworm trixie; do
+    try_in_debian "$release" "$PACKAGES"/sidestep_*_"$2".deb "${emulator[@]}" /usr/bin/sidestep
+  done
+  /usr/bin/python3 -m pip install --quiet --disable-pip-version-check --root-user-action ignore \
+    --no-index --only-binary :all: --platform "manylinux2014_$1" \
+    --target "$pip" "$PACKAGES"/sidestep-*_"$1".whl
   # All packages contain the same program, so each root has tried it for all of them.
   for program in "$pip/bin/sidestep" "$TRIALS"/{bookworm,trixie}/usr/bin/sidestep; do
     cmp "$empty/bin/sidestep" "$program" || die "$program is not the program of the tar.gz"

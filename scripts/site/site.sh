@@ -18,15 +18,19 @@ build_wasm() {
   mkdir -p $SITE/include
   ln -sfn /usr/include/boost $SITE/include/boost
   printf '#include "%s"\n' "$@" >"$module.cpp"
-  $(command -v ccache) "$SIDESTEP_CLANG" --target=wasm32-wasi -std=c++20 -O2 -isystem "$(dirname "$(llvm_tool clang)")/../include/wasm32-wasi/c++/v1" -isystem $SITE/include -I. -Isrc/sidestep -Itools \
+  $(command -v ccache) "$SIDESTEP_CLANG" --target=wasm32-wasi -std=c++20 -O2 \
+    -isystem "$(dirname "$(llvm_tool clang)")/../include/wasm32-wasi/c++/v1" \
+    -isystem $SITE/include -I. -Isrc/sidestep -Itools \
     -DBOOST_DISABLE_THREADS -DBOOST_SYSTEM_DISABLE_THREADS -c "$module.cpp" -o "$module.o"
-  "$SIDESTEP_CLANG" --target=wasm32-wasi -mexec-model=reactor -Wl,--strip-all,-z,stack-size=1048576,--max-memory=1073741824 "$module.o" -o "$module.wasm"
+  "$SIDESTEP_CLANG" --target=wasm32-wasi -mexec-model=reactor \
+    -Wl,--strip-all,-z,stack-size=1048576,--max-memory=1073741824 "$module.o" -o "$module.wasm"
 }
 
 build_playground() {
   local source sources=()
   build_wasm stepper tools/playground/stepper.cpp src/sidestep/testing/{calls,judge}.cpp
-  for source in tools/playground/playground.cpp src/sidestep/support/json/*.cpp util/{json_document,text_layout}.cpp tools/simulator/*.cpp; do
+  for source in tools/playground/playground.cpp src/sidestep/support/json/*.cpp \
+    util/{json_document,text_layout}.cpp tools/simulator/*.cpp; do
     [ "$source" = tools/simulator/runner.cpp ] || sources+=("$source")  # that file needs threads
   done
   build_wasm simulator "${sources[@]}"

@@ -35,7 +35,9 @@ endif()
 
 if(NOT CMAKE_CXX_FLAGS_DEBUG MATCHES --coverage)  # a process that aborts writes no coverage data
   add_executable(core_portability_test portability_test.cpp)
-  target_compile_options(core_portability_test PRIVATE $<IF:$<BOOL:${MSVC}>,/EHs-c-,-fno-exceptions>)
-  target_link_libraries(core_portability_test PRIVATE sidestep::core GTest::gtest_main sidestep_warnings)
+  target_compile_options(core_portability_test
+    PRIVATE $<IF:$<BOOL:${MSVC}>,/EHs-c-,-fno-exceptions>)
+  target_link_libraries(core_portability_test
+    PRIVATE sidestep::core GTest::gtest_main sidestep_warnings)
   gtest_discover_tests(core_portability_test)
 endif()

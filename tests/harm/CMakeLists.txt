@@ -10,7 +10,8 @@ add_test(NAME harm.whole_grid CONFIGURATIONS Long COMMAND harm_test --gtest_filt
 set_tests_properties(harm.whole_grid PROPERTIES COST 100 TIMEOUT 1800)
 
 add_executable(producer_grid producer_grid.cpp)
-target_compile_definitions(producer_grid PRIVATE KNOWN_FAILURES="${CMAKE_CURRENT_SOURCE_DIR}/known_failures.txt")
+target_compile_definitions(producer_grid
+  PRIVATE KNOWN_FAILURES="${CMAKE_CURRENT_SOURCE_DIR}/known_failures.txt")
 target_link_libraries(producer_grid PRIVATE sidestep_sim sidestep_warnings)
 add_test(NAME harm.producer_sample COMMAND producer_grid --sample)
 add_test(NAME harm.producer_whole_grid CONFIGURATIONS Long COMMAND producer_grid)

@@ -1,8 +1,11 @@
 # The simulator: each of its parts alone, then whole runs.
 
-add_executable(simulator_test broker_test.cpp comparison_test.cpp balancers_test.cpp scenario_test.cpp simulate_test.cpp statistics_test.cpp)
-target_compile_definitions(simulator_test PRIVATE SCENARIOS="${PROJECT_SOURCE_DIR}/tools/simulator/scenarios")
-target_link_libraries(simulator_test PRIVATE sidestep::simulator GTest::gtest_main sidestep_warnings)
+add_executable(simulator_test broker_test.cpp comparison_test.cpp balancers_test.cpp
+  scenario_test.cpp simulate_test.cpp statistics_test.cpp)
+target_compile_definitions(simulator_test
+  PRIVATE SCENARIOS="${PROJECT_SOURCE_DIR}/tools/simulator/scenarios")
+target_link_libraries(simulator_test
+  PRIVATE sidestep::simulator GTest::gtest_main sidestep_warnings)
 gtest_discover_tests(simulator_test PROPERTIES LABELS simulator)
 
 add_test(NAME simulator.load COMMAND ${RUN_MODULE} scripts.simulator.load $<TARGET_FILE:sidestep>)

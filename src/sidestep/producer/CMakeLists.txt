@@ -38,19 +38,24 @@ sidestep_library(producer
   settings.cpp)
 if(SIDESTEP_TLS)
   target_sources(sidestep_producer PRIVATE secure/hmac.cpp secure/tls.cpp)
-  set_source_files_properties(secure/hmac.cpp secure/tls.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  set_source_files_properties(secure/hmac.cpp secure/tls.cpp
+    PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   target_link_libraries(sidestep_producer PRIVATE OpenSSL::SSL OpenSSL::Crypto)
 else()
   target_sources(sidestep_producer PRIVATE secure/without_openssl.cpp)
 endif()
-target_link_libraries(sidestep_producer PUBLIC sidestep_core sidestep_protocol Boost::headers Threads::Threads)
+target_link_libraries(sidestep_producer
+  PUBLIC sidestep_core sidestep_protocol Boost::headers Threads::Threads)
 sidestep_public_headers(producer
   call.h completion.h counters.h durations.h message.h message_ref.h producer.h result.h settings.h
   io/address.h io/asio_environment.h io/environment.h io/log.h secure/credentials.h secure/tls.h)
 
-# Lets GCC inline the small steps of a send into each other, although the code is position-independent.
-target_compile_options(sidestep_producer PRIVATE $<$<CXX_COMPILER_ID:GNU>:-fno-semantic-interposition>)
-set_target_properties(sidestep_producer PROPERTIES UNITY_BUILD_BATCH_SIZE 0)  # one unit, for the same reason
+# Lets GCC inline the small steps of a send into each other, although the code is
+# position-independent.
+target_compile_options(sidestep_producer
+  PRIVATE $<$<CXX_COMPILER_ID:GNU>:-fno-semantic-interposition>)
+# One unit, for the same reason.
+set_target_properties(sidestep_producer PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
 
 if(SIDESTEP_ASSERTIONS OR SIDESTEP_SANITIZE OR SIDESTEP_FUZZING_ENGINE)
   target_compile_options(sidestep_producer PRIVATE -UNDEBUG)  # turns the assertions on

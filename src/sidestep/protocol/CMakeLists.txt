@@ -1,4 +1,5 @@
-# Reads and writes RocketMQ's wire format: frames, headers, requests, responses, route documents. No sockets, no clock.
+# Reads and writes RocketMQ's wire format: frames, headers, requests, responses, route documents. No
+# sockets, no clock.
 
 sidestep_library(protocol
   responses.cpp

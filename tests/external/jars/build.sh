@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Fetches the published jars of these releases into build/java, and compiles the adapter for each: build.sh VERSION…
+# Fetches the published jars of these releases into build/java, and compiles the adapter for each:
+# build.sh VERSION…
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -9,7 +10,8 @@ versions=${*:?usage: build.sh VERSION…}
 
 # The jars are listed as lines of GROUP:ARTIFACT:VERSION FOLDER.
 
-# The libraries of the adapter and of the client. They do not affect a selection, so all releases can share one version.
+# The libraries of the adapter and of the client. They do not affect a selection, so all releases
+# can share one version.
 shared_jars() {
   cat <<JARS
 org.ow2.asm:asm:9.7 lib
@@ -26,12 +28,16 @@ JARS
 jars_of() {
   local version=$1 part published=$1
   case $version in 4.[01].0) published=$version-incubating ;; esac
-  for part in client common remoting; do echo "org.apache.rocketmq:rocketmq-$part:$published jars/$version"; done
-  case $version in 5.[5-9].*) echo "com.alibaba.fastjson2:fastjson2:2.0.59 jars/$version" ;; esac  # sending needs a newer one than the shared jar
+  for part in client common remoting; do
+    echo "org.apache.rocketmq:rocketmq-$part:$published jars/$version"
+  done
+  # Sending needs a newer one than the shared jar.
+  case $version in 5.[5-9].*) echo "com.alibaba.fastjson2:fastjson2:2.0.59 jars/$version" ;; esac
   case $version in
     4.[012].0) ;;  # uses slf4j directly
     4.* | 5.0.*) echo "org.apache.rocketmq:rocketmq-logging:$version jars/$version" ;;
-    *) echo "io.github.aliyunmq:rocketmq-slf4j-api:1.0.1 jars/$version" ;;  # without a backend: logs nothing
+    # Without a backend: logs nothing.
+    *) echo "io.github.aliyunmq:rocketmq-slf4j-api:1.0.1 jars/$version" ;;
   esac
 }
 
@@ -40,8 +46,10 @@ jars_of_all() { local version; shared_jars; for version in $versions; do jars_of
 # The rewritten classes of the client come first in the adapter's class path.
 build_adapter() {
   local folder=$out/adapter/$1
-  [ ! -f "$folder/ready" ] || [ -n "$(find "$here" -name '*.java' -newer "$folder/ready")" ] || return 0
-  javac -J-XX:TieredStopAtLevel=1 --release 11 -proc:none -d "$folder" -cp "$out/lib/*:$out/jars/$1/*:$out/jars/shared/*" "$here"/*.java
+  [ ! -f "$folder/ready" ] || [ -n "$(find "$here" -name '*.java' -newer "$folder/ready")" ] \
+    || return 0
+  javac -J-XX:TieredStopAtLevel=1 --release 11 -proc:none -d "$folder" \
+    -cp "$out/lib/*:$out/jars/$1/*:$out/jars/shared/*" "$here"/*.java
   java -cp "$folder:$out/lib/*" Rewrite "$out/jars/$1"/rocketmq-client-*.jar "$folder"
   touch "$folder/ready"
 }

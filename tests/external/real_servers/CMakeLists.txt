@@ -1,4 +1,5 @@
-# sidestep_interop sends messages to real servers. ./dev slow interop runs it and checks what the servers have stored.
+# sidestep_interop sends messages to real servers. ./dev slow interop runs it and checks what the
+# servers have stored.
 
 add_executable(sidestep_interop EXCLUDE_FROM_ALL
   ${PROJECT_SOURCE_DIR}/tools/cli/access_options.cpp
@@ -7,14 +8,17 @@ add_executable(sidestep_interop EXCLUDE_FROM_ALL
   main.cpp
   result_log.cpp
   ways.cpp)
-target_include_directories(sidestep_interop PRIVATE ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/tools)
-target_link_libraries(sidestep_interop PRIVATE sidestep::producer Boost::json CLI11::CLI11 sidestep_warnings)
+target_include_directories(sidestep_interop
+  PRIVATE ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/tools)
+target_link_libraries(sidestep_interop
+  PRIVATE sidestep::producer Boost::json CLI11::CLI11 sidestep_warnings)
 
 # The service of docs/producer.md, which ./dev slow interop runs with access control and TLS.
 add_executable(sidestep_service EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/examples/service.cpp)
 target_link_libraries(sidestep_service PRIVATE sidestep::producer sidestep_warnings)
 
-# A false alarm of GCC 12 about the memory of Asio's coroutines, which depends on what the compiler inlines.
+# A false alarm of GCC 12 about the memory of Asio's coroutines, which depends on what the compiler
+# inlines.
 foreach(program sidestep_interop sidestep_service)
   target_compile_options(${program} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-mismatched-new-delete>)
 endforeach()

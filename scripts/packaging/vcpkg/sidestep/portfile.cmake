@@ -1,4 +1,5 @@
-# The library for vcpkg, from this checkout: vcpkg install sidestep --overlay-ports=scripts/packaging/vcpkg
+# The library for vcpkg, from this checkout:
+#   vcpkg install sidestep --overlay-ports=scripts/packaging/vcpkg
 # Untested: nobody has built this port yet.
 get_filename_component(SOURCE_PATH "${CMAKE_CURRENT_LIST_DIR}/../../../.." ABSOLUTE)
 vcpkg_cmake_configure(SOURCE_PATH "${SOURCE_PATH}" OPTIONS -DSIDESTEP_TOOLS=OFF -DSIDESTEP_TLS=ON)
