@@ -58,6 +58,7 @@ nav:
           - api/route_data.md
           - api/validation.md
           - api/thread_key.md
+          - api/version.md
       - Producer:
           - api/producer/producer.md
           - api/producer/settings.md
@@ -71,6 +72,7 @@ nav:
           - api/producer/secure/tls.md
       - Testing:
           - api/testing.md
+      - api/supporting-types.md
   - Specification:
       - spec/README.md
       - spec/vocabulary.md

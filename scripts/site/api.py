@@ -2,6 +2,8 @@
 
 A public class, enum, concept or function without a `///` comment fails the build. Defaulted and
 deleted functions need none, and an overload may share the comment of the one before it.
+
+Types that these pages name, but that other headers declare, go to api/supporting-types.md.
 """
 import html
 import itertools
@@ -12,31 +14,50 @@ import re
 import subprocess
 import tempfile
 import textwrap
+from os.path import commonprefix
 from xml.etree import ElementTree
 
 LOG = logging.getLogger("mkdocs.api")
 LIBRARY = "src/sidestep/"
 CLASSES = ("class", "struct")
 NEED_COMMENT = (*CLASSES, "enum", "concept", "function", "friend")
+TYPES = (*CLASSES, "enum", "concept", "typedef")
+SUPPORTING = LIBRARY + "supporting-types.h"  # no such header exists; it only names the page
+# Each page begins with its main class. That is its first class, unless it is listed here.
+MAIN_CLASSES = "MQFaultStrategy Strategy MessageQueue Step RouteData Settings SendResult"
+MAIN_CLASSES += " Counters Checker"
 MAX_LINE = 80  # a longer signature gets one line for each parameter
 
 
+def with_includes(root, headers):
+    """The headers, and all of ours that they include."""
+    found = list(headers)
+    for header in found:
+        for name in re.findall(r'#include "(.+)"', (root / header).read_text("utf-8")):
+            path = posixpath.normpath(f"{header}/../{name}")
+            if path not in found:
+                found.append(path)
+    return found
+
+
 def parse(root, headers):
-    """Runs Doxygen. Returns the elements of all declarations at namespace scope, and all classes."""
+    """Runs Doxygen. Returns all classes and all declarations at namespace scope, each with its
+    qualified name in the attribute `path`."""
     settings = pathlib.Path(__file__).with_name("Doxyfile").read_text("utf-8")
     with tempfile.TemporaryDirectory() as folder:
         settings += f'INPUT = {" ".join(headers)}\nXML_OUTPUT = "{folder}"\n'
         subprocess.run(["doxygen", "-"], input=settings, text=True, cwd=root, check=True)
-        queries = dict.fromkeys((*CLASSES, "concept"), "compounddef") | {
-            "namespace": ".//memberdef"
-        }
-        return in_source_order(
-            node
-            for kind, query in queries.items()
-            for file in pathlib.Path(folder).glob(kind + "sidestep*.xml")
-            if "_1_1detail" not in file.name  # EXCLUDE_SYMBOLS would drop fields of such types, too
-            for node in ElementTree.parse(file).iterfind(query)
-        )
+        queries = {f"{kind}sidestep*": "compounddef" for kind in (*CLASSES, "concept")}
+        queries |= {"namespacesidestep*": ".//memberdef", "*_8h": ".//memberdef[@kind='define']"}
+        nodes = []
+        for files, query in queries.items():
+            for file in pathlib.Path(folder).glob(files + ".xml"):
+                tree = ElementTree.parse(file)
+                for node in tree.iterfind(query):
+                    names = tree.findtext(".//compoundname"), code(node, "name")
+                    node.set("path", "::".join(filter(None, names)))
+                    nodes.append(node)
+        return in_source_order(nodes)
 
 
 def location(node):
@@ -78,6 +99,8 @@ def declaration(node):
     kind, name, value = node.get("kind"), name_of(node), code(node, "initializer")
     if kind == "concept":
         return value
+    if kind == "define":
+        return f"#define {name} {value}"
     if kind == "typedef":
         return f"using {name} = {code(node, 'type')}"
     if kind == "enum":
@@ -97,6 +120,30 @@ def declaration(node):
     return (template and f"template <{template}>\n") + text
 
 
+def members_of(node):
+    return in_source_order(node.iterfind("sectiondef/memberdef"))
+
+
+def supporting_types(public, nodes):
+    """The types among `nodes` that the public declarations name, directly or through each other."""
+    types = [node for node in (*public, *nodes) if node.get("kind") in TYPES]
+    found = list(public)
+    for node in found:
+        text = " ".join(map(declaration, [node, *members_of(node)]))
+        for name in re.findall(r"(?:\w+::)*\b[A-Z]\w+", text):
+            matches = [each for each in types if each.get("path").endswith("::" + name)]
+            # Of types with the same name, the one in the nearest namespace is meant.
+            matches.sort(key=lambda each: -len(commonprefix([each.get("path"), node.get("path")])))
+            found += [each for each in matches[:1] if each not in found]
+    return sorted(found[len(public) :], key=lambda node: node.get("path"))
+
+
+def main_class_first(nodes):
+    classes = [node for node in nodes if node.get("kind") in CLASSES]
+    listed = [node for name in MAIN_CLASSES.split() for node in classes if name_of(node) == name]
+    return sorted(nodes, key=lambda node: node not in (listed + classes)[:1])
+
+
 def has_comment(node):
     return bool(code(node, "briefdescription") or code(node, "detaileddescription"))
 
@@ -112,7 +159,6 @@ def overloads(nodes):
     groups = []
     for node in nodes:
         if not groups or has_comment(node) or not has_comment(groups[-1][0]):
-            check_comment(node)
             groups.append([])
         groups[-1].append(node)
     return groups
@@ -168,18 +214,21 @@ class Page:
             for node in nodes
         )
 
-    def sections(self, nodes, level):
-        for name, same_name in itertools.groupby(nodes, name_of):
+    def sections(self, nodes, level, title=name_of):
+        for name, same_name in itertools.groupby(nodes, title):
             yield f"{'#' * level} {html.escape(name)}"
             for group in overloads(same_name):
-                text = "\n".join(declaration(node) + ";" for node in group)
+                if self.header != SUPPORTING:
+                    check_comment(group[0])
+                end = "" if group[0].get("kind") == "define" else ";"
+                text = "\n".join(declaration(node) + end for node in group)
                 yield f'<div class="declaration" markdown>\n\n```cpp\n{text}\n```\n\n</div>'
                 source = self.link("Source", "%s#L%d" % location(group[0]))
                 yield "\n\n".join(self.comment(group[0])) + f" <small>{source}</small>"
                 yield from self.members(group[0], level + 1)
 
     def members(self, node, level):
-        members = in_source_order(node.iterfind("sectiondef/memberdef"))
+        members = members_of(node)
         fields = [member for member in members if member.get("kind") not in NEED_COMMENT]
         yield self.items(fields + node.findall("enumvalue"))
         yield from self.sections([member for member in members if member not in fields], level)
@@ -196,7 +245,8 @@ def pages(root, nav):
     for file in root.glob(LIBRARY + "*.h"):
         if LIBRARY + file.name not in headers:
             LOG.warning("add %s to nav in mkdocs.yml", page_of(file.name))
-    nodes = parse(root, headers)
+    parsed = parse(root, with_includes(root, headers))
+    nodes = [n for n in parsed if location(n)[0] in headers and "::detail::" not in n.get("path")]
     targets = {
         requirement: file.relative_to(root).as_posix()
         for file in root.glob("spec/**/*.md")
@@ -204,11 +254,15 @@ def pages(root, nav):
     }
     for node in nodes:
         targets[node.get("id")] = f"{page_of(location(node)[0])}#{name_of(node).lower()}"
-    result = {}
+    sections = Page(SUPPORTING, targets).sections(
+        supporting_types(nodes, parsed), 2, lambda node: node.get("path").removeprefix("sidestep::")
+    )
+    note = "Public signatures name these types. Include the public header rather than their own."
+    result = {page_of(SUPPORTING): "\n\n".join(["# Supporting types", note, *sections])}
     for header in headers:
         page, own = Page(header, targets), [node for node in nodes if location(node)[0] == header]
         if not own:
             LOG.warning("Doxygen found no declaration in %s", header)
-        parts = [*page.introduction((root / header).read_text("utf-8")), *page.sections(own, 2)]
+        parts = [*page.introduction((root / header).read_text("utf-8")), *page.sections(main_class_first(own), 2)]
         result[page_of(header)] = "\n\n".join(parts)
     return result

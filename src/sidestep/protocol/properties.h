@@ -38,7 +38,7 @@ inline constexpr std::string_view kUniqueKey = "UNIQ_KEY";
 
 inline constexpr char kNameEnd = '\x01', kValueEnd = '\x02';
 
-/// Errors: `illegal`, naming the property, if a name or value contains \x01 or \x02 or is empty.
+/// Errors: `illegal`, naming the property, if a name or value contains a separator or is empty.
 /// Servers drop empty ones.
 Result<std::string> write_properties(const Properties& properties);
 
