@@ -13,7 +13,9 @@
 //   sidestep::Send send(strategy, orders, {.timeout = 3s, .retries = 2});
 //
 // These classes validate arguments, and own the memory and the counters. Every selection, update
-// and retry is made by the proved functions in core/, which reproduce Java's defects.
+// and retry is made by the proved functions in core/, which reproduce Java's defects. One addition
+// is only tested: when sends overlap on one counter, a retry first moves that counter past the
+// brokers that its send has tried.
 // Spec: spec/classic.md, spec/modern.md, spec/send.md.
 //
 // Errors: an invalid argument throws FaultStrategyError and leaves the state unchanged.

@@ -1,5 +1,6 @@
 // The memory behind <sidestep/fault_strategy.h>. The pure functions of classic.h and modern.h work
-// on numbered brokers and on arrays, which these classes own. They make no decision of the rules.
+// on numbered brokers and on arrays, which these classes own. Their only decision is
+// skip_brokers(), for the retries of overlapping sends.
 #pragma once
 
 #include <algorithm>
