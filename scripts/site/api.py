@@ -23,6 +23,7 @@ CLASSES = ("class", "struct")
 NEED_COMMENT = (*CLASSES, "enum", "concept", "function", "friend")
 TYPES = (*CLASSES, "enum", "concept", "typedef")
 SUPPORTING = LIBRARY + "supporting-types.h"  # no such header exists; it only names the page
+FORWARD_DECLARED = [LIBRARY + "producer/io/environment.h"]  # no public header includes it
 # Each page begins with its main class. That is its first class, unless it is listed here.
 MAIN_CLASSES = "MQFaultStrategy Strategy MessageQueue Step RouteData Settings SendResult"
 MAIN_CLASSES += " Counters Checker"
@@ -245,7 +246,7 @@ def pages(root, nav):
     for file in root.glob(LIBRARY + "*.h"):
         if LIBRARY + file.name not in headers:
             LOG.warning("add %s to nav in mkdocs.yml", page_of(file.name))
-    parsed = parse(root, with_includes(root, headers))
+    parsed = parse(root, with_includes(root, headers + FORWARD_DECLARED))
     nodes = [n for n in parsed if location(n)[0] in headers and "::detail::" not in n.get("path")]
     targets = {
         requirement: file.relative_to(root).as_posix()
@@ -263,6 +264,9 @@ def pages(root, nav):
         page, own = Page(header, targets), [node for node in nodes if location(node)[0] == header]
         if not own:
             LOG.warning("Doxygen found no declaration in %s", header)
-        parts = [*page.introduction((root / header).read_text("utf-8")), *page.sections(main_class_first(own), 2)]
+        parts = [
+            *page.introduction((root / header).read_text("utf-8")),
+            *page.sections(main_class_first(own), 2),
+        ]
         result[page_of(header)] = "\n\n".join(parts)
     return result

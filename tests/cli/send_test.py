@@ -392,6 +392,21 @@ class Sends(Scratch):
             for _ in range(300):
                 peer.sendall(frame({"code": 105, "extFields": {"topic": "T"}}) * 1000)
 
+    def test_sends_avoid_the_brokers_with_a_fault(self):
+        server = Server("--fault", "a=killed", "--fault", "b=frozen", "--fault", "c=slow:50")
+        self.addCleanup(server.end)
+        out = run("send", "--name-server", server.address, *"--topic T --async --count 6".split())[
+            1
+        ]
+        self.assertGreaterEqual(int(re.search(r"0 failed; p50 (\d+)", out)[1]), 50)
+        self.assertRegex(server.end()[1], r"a +0\nb +0\nc +6\n")
+
+    def test_an_invalid_fault_is_named(self):
+        for fault in "frozen", "d=frozen", "b=tired", "b=slow", "b=slow:-1", "b=busy:1":
+            code, _, err = run("serve", "--topic", "T", "--fault", fault)
+            self.assertEqual(code, 2)
+            self.assertIn(f"--fault {fault}: ", err)
+
     def test_a_broker_with_too_much_to_do_is_busy(self):
         server = Server("--brokers", "1", "--rate", "0.01")
         self.addCleanup(server.end)
@@ -503,7 +518,7 @@ class Control(unittest.TestCase):
         for event, words in (
             ({"do": "dance"}, "there is no event 'dance'"),
             ({"do": "down", "brokers": ["a"], "how": "paused"}, "'paused' is not killed, silent"),
-            ({"do": "down", "brokers": ["a"], "how": "slow"}, "needs the member delay"),
+            ({"do": "down", "brokers": ["a"], "how": "slow"}, "needs a delay"),
             ({"do": "route", "topic": "T", "route": {"queueDatas": 1}}, "queueDatas"),
         ):
             self.assertIn(words, self.tell(event)["error"])

@@ -85,7 +85,6 @@ def main():
         description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
     )
     parser.add_argument("what", choices=("tour", "all"))
-    parser.add_argument("--fetch-only", action="store_true", help="only download the software")
     args = parser.parse_args()
     os.chdir(ROOT)
     REPORT.mkdir(parents=True, exist_ok=True)
@@ -93,10 +92,6 @@ def main():
     if args.what == "tour":
         jars = [row for row in rows if row[0].startswith("Java")]
         rows = [jars[0], jars[-1]]
-    if args.fetch_only:
-        for row in rows:
-            adapter_of(row[0])
-        return
 
     print(LINE.format("software", "rule", "own findings", "inherited findings"), flush=True)
     reports, differing = [], []

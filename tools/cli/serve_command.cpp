@@ -12,6 +12,7 @@
 #include "cli/options.h"
 #include "cli/serve_control.h"
 #include "cli/terminal.h"
+#include "protocol/text.h"
 #include "test_cluster/cluster.h"
 #include "util/text_layout.h"
 #include "validation.h"
@@ -27,6 +28,7 @@ struct ServeArguments {
   double rate = 0;
   producer::Millis busy_after = test_cluster::kMaxQueueWait;
   bool control = false;
+  std::vector<std::string> faults;
 };
 
 /// Accepts a topic that passes validation.
@@ -52,6 +54,19 @@ std::unique_ptr<test_cluster::Cluster> start_cluster(const ServeArguments& argum
   }
 }
 
+/// `fault`: BROKER=FAULT, or BROKER=slow:MS.
+void apply_fault(test_cluster::Cluster& servers, const std::string& fault) {
+  if (fault.find('=') != 1) throw std::invalid_argument("write BROKER=FAULT, such as b=frozen");
+  const auto broker = static_cast<std::size_t>(fault[0] - 'a');
+  if (broker >= servers.size())
+    throw std::invalid_argument("the brokers are a to " +
+                                servers.broker(servers.size() - 1).name());
+  const std::string how = fault.substr(2), slow = "slow:";
+  if (!how.starts_with(slow)) return bring_down(servers.broker(broker), how, std::nullopt);
+  const auto delay = protocol::to_integer<std::int32_t>(how.substr(slow.size()));
+  bring_down(servers.broker(broker), "slow", delay > 0 ? delay : std::nullopt);
+}
+
 int run_controlled(ServeArguments arguments) {
   arguments.brokers = 0;  // each starts when an event names it
   const std::unique_ptr<test_cluster::Cluster> servers = start_cluster(arguments);
@@ -69,6 +84,13 @@ int run_serve(const ServeArguments& arguments) {
     s.publish(arguments.topic, arguments.queues);
     for (std::size_t i = 0; i < s.size(); ++i) s.broker(i).discard_messages(true);
   });
+  for (const std::string& fault : arguments.faults) {
+    try {
+      servers.with([&](test_cluster::Cluster& s) { apply_fault(s, fault); });
+    } catch (const std::invalid_argument& error) {
+      throw std::invalid_argument("--fault " + fault + ": " + error.what());
+    }
+  }
   std::cout << servers.name_servers() << "\n" << std::flush;
   while (!interrupted()) std::this_thread::sleep_for(std::chrono::milliseconds(50));
   std::vector<std::vector<std::string>> rows{{"broker", "stored"}};
@@ -88,8 +110,14 @@ void add_serve(CLI::App& app, int& exit_code) {
   const auto arguments = std::make_shared<ServeArguments>();
   CLI::App* what = command->add_option_group("what to serve")->require_option(1);
   what->add_option("--topic", arguments->topic, "the topic")->check(topic())->type_name("TOPIC");
-  what->add_flag("--control", arguments->control,
-                 "start without topics; read one JSON event per line from stdin");
+  CLI::Option* control =
+      what->add_flag("--control", arguments->control,
+                     "start without topics; read one JSON event per line from stdin");
+  command
+      ->add_option("--fault", arguments->faults,
+                   "start a broker with a fault: b=frozen, c=slow:600")
+      ->excludes(control)
+      ->type_name("BROKER=HOW");
   command->add_option("--brokers", arguments->brokers, "number of brokers, from 1 to 26")
       ->capture_default_str()
       ->check(within(1, 26, "a number of brokers"))
@@ -134,7 +162,7 @@ HOW is one of:
   "busy"     it rejects sends as busy
   "frozen"   it stops reading, and processes the backlog after "up"
   "grey"     it responds to everything except sends
-  "slow"     it confirms each message late; add "delay", in ms, to the event)");
+  "slow"     it confirms each message late; write slow:MS, or add "delay" to the event)");
   command->callback([arguments, &exit_code] { exit_code = run_serve(*arguments); });
 }
 

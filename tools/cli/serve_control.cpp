@@ -23,28 +23,6 @@ Reaction is_grey(const protocol::Command& request) {
   return test_cluster::is_send(request) ? stays_silent(request) : Reaction{};
 }
 
-void bring_down(test_cluster::Broker& broker, const boost::json::object& event) {
-  const std::string how(event.at("how").as_string());
-  if (how == "killed") {
-    broker.stop();
-  } else if (how == "silent") {
-    broker.react(stays_silent);
-  } else if (how == "busy") {
-    broker.react(is_busy);
-  } else if (how == "frozen") {
-    broker.freeze(true);
-  } else if (how == "grey") {
-    broker.react(is_grey);
-  } else if (how == "slow") {
-    if (!event.contains("delay"))
-      throw std::invalid_argument("how: 'slow' needs the member delay, in ms");
-    broker.slow_down(event.at("delay").to_number<std::int32_t>());
-  } else {
-    throw std::invalid_argument("how: '" + how +
-                                "' is not killed, silent, busy, frozen, grey or slow");
-  }
-}
-
 void bring_up(test_cluster::Broker& broker) {
   broker.react({});
   broker.slow_down(0);
@@ -69,10 +47,12 @@ boost::json::object execute_control_event(test_cluster::Cluster& cluster,
   if (kind == "route") return publish(cluster, event);
   if (kind != "down" && kind != "up")
     throw std::invalid_argument("do: there is no event '" + kind + "'; use route, down or up");
+  std::optional<std::int32_t> delay;
+  if (event.contains("delay")) delay = event.at("delay").to_number<std::int32_t>();
   for (const boost::json::value& name : event.at("brokers").as_array()) {
     test_cluster::Broker& broker = cluster.broker(std::string(name.as_string()));
     bring_up(broker);
-    if (kind == "down") bring_down(broker, event);
+    if (kind == "down") bring_down(broker, std::string(event.at("how").as_string()), delay);
   }
   return {};
 }
@@ -90,6 +70,27 @@ boost::json::object respond(test_cluster::Cluster& cluster, const std::string& l
 }
 
 }  // namespace
+
+void bring_down(test_cluster::Broker& broker, const std::string& how,
+                std::optional<std::int32_t> delay) {
+  if (how == "killed") {
+    broker.stop();
+  } else if (how == "silent") {
+    broker.react(stays_silent);
+  } else if (how == "busy") {
+    broker.react(is_busy);
+  } else if (how == "frozen") {
+    broker.freeze(true);
+  } else if (how == "grey") {
+    broker.react(is_grey);
+  } else if (how == "slow") {
+    if (!delay) throw std::invalid_argument("the fault 'slow' needs a delay, in ms");
+    broker.slow_down(*delay);
+  } else {
+    throw std::invalid_argument("the fault '" + how +
+                                "' is not killed, silent, busy, frozen, grey or slow");
+  }
+}
 
 void run_control_loop(test_cluster::Cluster& cluster) {
   for (std::string line; std::getline(std::cin, line);)

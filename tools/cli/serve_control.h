@@ -1,9 +1,14 @@
-// sidestep serve --control: test servers controlled through stdin.
+// The faults of sidestep serve, and their control through stdin.
 #pragma once
 
 #include "test_cluster/cluster.h"
 
 namespace sidestep::cli {
+
+/// Gives the broker a fault of spec/vocabulary.md. `slow` needs `delay`, in ms. Throws
+/// std::invalid_argument for any other name.
+void bring_down(test_cluster::Broker& broker, const std::string& how,
+                std::optional<std::int32_t> delay);
 
 /// Reads the events `route`, `down` and `up` from stdin, one JSON object a line, until stdin ends.
 /// Responds to each line.

@@ -39,12 +39,10 @@ void Cluster::close_idle() {
 }
 
 void Cluster::with(const std::function<void(Cluster&)>& work) {
-  std::promise<void> done;
-  environment_.post([&] {
-    work(*this);
-    done.set_value();
-  });
-  done.get_future().wait();
+  const auto task = std::make_shared<std::packaged_task<void(Cluster&)>>(work);
+  std::future<void> done = task->get_future();
+  environment_.post([this, task] { (*task)(*this); });
+  done.get();  // passes on an exception
 }
 
 void Cluster::publish(const std::string& topic, std::int32_t queues) {

@@ -1,4 +1,4 @@
-// UTF-8 validation and integer parsing. Private to this library.
+// UTF-8 validation and integer parsing. Not installed.
 #pragma once
 
 #include <charconv>
