@@ -19,11 +19,11 @@ add_executable(core_tests
 target_compile_definitions(core_tests PRIVATE SPEC_PAGES="${PROJECT_SOURCE_DIR}/spec"
   PROJECT_VERSION="${PROJECT_VERSION}")
 target_link_libraries(core_tests PRIVATE sidestep::core GTest::gtest_main sidestep_warnings)
-gtest_discover_tests(core_tests)
+gtest_discover_tests(core_tests NO_PRETTY_TYPES NO_PRETTY_VALUES)
 
 add_executable(core_threads_test threads_test.cpp)
 target_link_libraries(core_threads_test PRIVATE sidestep::core GTest::gtest_main sidestep_warnings)
-gtest_discover_tests(core_threads_test)
+gtest_discover_tests(core_threads_test NO_PRETTY_TYPES)
 
 # `./dev test --tsan` builds only the second program. Otherwise only the first one may use `strict`,
 # because gcov marks an exception branch as such only in a program that reaches its line.

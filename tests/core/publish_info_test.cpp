@@ -48,8 +48,8 @@ std::string list_of(const RouteData& route) {
   return text;
 }
 
-// [RT-5] apache/rocketmq#2423
-TEST(PublishInfo, TheTemplateGivesTheSmallerOfTheDefaultAndItsReadQueues) {
+// [RT-5]
+TEST(PublishInfo, Report_2423_TheDefaultLimitsTheTemplatesReadQueues) {
   RouteData route = route_of({{"a", 3}});
   route.queue_datas->front().write_queue_nums = 1;
   EXPECT_EQ(list_of(from_template(route, 4)), "a0 a1 a2");
@@ -83,8 +83,8 @@ TEST(PublishInfo, IgnoresPartsThatTheListDoesNotNeed) {
   EXPECT_EQ(list_of(route), "z0");
 }
 
-// [QL-1] [QL-2] [QL-3] [QL-4] apache/rocketmq-client-go#1187
-TEST(PublishInfo, FollowsAnOrderConfiguration) {
+// [QL-1] [QL-2] [QL-3] [QL-4]
+TEST(PublishInfo, Report_ClientGo1187_FollowsAnOrderConfiguration) {
   EXPECT_EQ(list_of(ordered("b:1;a:2;b:1")), "b0 a0 a1 b0");
   for (const char* conf : {"a:2;;", "a:+2", "a:02", "a:2:9"})
     EXPECT_EQ(list_of(ordered(conf)), "a0 a1") << conf;
@@ -133,8 +133,8 @@ TEST(PublishInfo, RefusesAnIncompleteMapping) {
   EXPECT_EQ(list_of(mapped({{"a", {"", "s", 1, 1, Ids{}}}})), error + "bname");
 }
 
-// [QL-9] apache/rocketmq#1999
-TEST(PublishInfo, SortsBrokersAsJavaDoes) {
+// [QL-9]
+TEST(PublishInfo, Report_1999_SortsBrokersAsJavaDoes) {
   EXPECT_EQ(list_of(route_of({{"a2-"}, {"a10-"}, {"B"}})), "B0 a10-0 a2-0");
   EXPECT_EQ(list_of(route_of({{"a", 2}, {"b"}, {"a", 1}})), "a0 a1 a0 b0");
   EXPECT_EQ(list_of(route_of({{"\uFF41"}, {"\U0001F419"}, {"\u00e9"}})),
@@ -142,8 +142,8 @@ TEST(PublishInfo, SortsBrokersAsJavaDoes) {
   EXPECT_EQ(detail::to_utf16("\xE2\x82"), u"\x82") << "a truncated sequence is no error";
 }
 
-// [QL-10] [QL-13] apache/rocketmq#1377
-TEST(PublishInfo, HasOnlyWritableQueues) {
+// [QL-10] [QL-13]
+TEST(PublishInfo, Report_1377_HasOnlyWritableQueues) {
   for (const int perm : {0, 1, 4, 5}) EXPECT_EQ(list_of(route_of({{"a", 1, perm}, {"b"}})), "b0");
   for (const int perm : {2, 3, 6, 7}) EXPECT_EQ(list_of(route_of({{"a", 1, perm}})), "a0");
   RouteData route = route_of({{"a", -1}, {"b", 0}, {"c", 2}});
@@ -151,8 +151,8 @@ TEST(PublishInfo, HasOnlyWritableQueues) {
   EXPECT_EQ(list_of(route), "c0 c1");
 }
 
-// [QL-11] [QL-12] apache/rocketmq#3003
-TEST(PublishInfo, HasOnlyBrokersWithAMaster) {
+// [QL-11] [QL-12]
+TEST(PublishInfo, Report_3003_HasOnlyBrokersWithAMaster) {
   EXPECT_EQ(list_of(route_of({{.name = "a", .id = 1}, {"b"}})), "b0");
   EXPECT_EQ(list_of(route_of({{.name = "a", .id = 1}, {"a"}})), "");
   RouteData route = route_of({{"a"}, {"b"}});

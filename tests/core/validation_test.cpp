@@ -18,8 +18,8 @@ TEST(Validation, ChecksTheTopicBeforeTheBody) {
   EXPECT_EQ(verdict_on("", 0), "topic must not be blank");
 }
 
-// [VA-5] apache/rocketmq#1843: a retry topic is valid.
-TEST(Validation, AllowsOnlyLettersDigitsAndFourSigns) {
+// [VA-5] A retry topic is valid.
+TEST(Validation, Report_1843_AllowsOnlyLettersDigitsAndFourSigns) {
   EXPECT_EQ(verdict_on("%RETRY%group"), "valid");
   for (int c = 0; c < 256; ++c) {
     const bool is_legal = std::isalnum(c) != 0 || c == '%' || c == '|' || c == '_' || c == '-';
@@ -29,14 +29,14 @@ TEST(Validation, AllowsOnlyLettersDigitsAndFourSigns) {
     EXPECT_EQ(verdict_on(topic), "topic contains a character that topic names may not have");
 }
 
-// [VA-4] apache/rocketmq#1110
-TEST(Validation, RefusesALongTopic) {
+// [VA-4]
+TEST(Validation, Report_1110_RefusesALongTopic) {
   EXPECT_EQ(verdict_on(std::string(127, 't')), "valid");
   EXPECT_EQ(verdict_on(std::string(128, 't')), "topic must have at most 127 characters");
 }
 
-// [VA-7] [VA-8] apache/rocketmq#1976
-TEST(Validation, RefusesTheTemplateAndSystemTopics) {
+// [VA-7] [VA-8]
+TEST(Validation, Report_1976_RefusesTheTemplateAndSystemTopics) {
   EXPECT_EQ(verdict_on("TBW102"), "topic is the template topic, which takes no messages");
   for (const char* topic :
        {"SCHEDULE_TOPIC_XXXX", "RMQ_SYS_TRANS_HALF_TOPIC", "RMQ_SYS_TRANS_OP_HALF_TOPIC",
@@ -49,8 +49,8 @@ TEST(Validation, RefusesTheTemplateAndSystemTopics) {
     EXPECT_EQ(verdict_on(similar), "valid") << similar;
 }
 
-// [VA-11] [VA-12] apache/rocketmq-clients#858
-TEST(Validation, RefusesEmptyAndLargeBodies) {
+// [VA-11] [VA-12]
+TEST(Validation, Report_Clients858_RefusesEmptyAndLargeBodies) {
   EXPECT_EQ(verdict_on("T", -1), "body must not be empty");
   EXPECT_EQ(verdict_on("T", 0), "body must not be empty");
   EXPECT_EQ(verdict_on("T", 4194304), "valid");

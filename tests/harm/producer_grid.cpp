@@ -105,13 +105,13 @@ std::vector<std::size_t> messages_in(const protocol::Command& request) {
   return numbers;
 }
 
-/// Responds to requests as a broker of this kind does, and counts the copies of each message.
+/// Adds the faults of its kind to a broker, and counts the copies of each message.
 struct Responder {
   const BrokerKind& kind;
+  test_cluster::Broker& broker;
   const test::SimEnvironment& clock;
   std::mt19937& random;
   std::vector<int>& copies;
-  Millis idle_at = 0;
 
   bool is_faulty(Millis at) const { return at >= kFaultStart && at < kFaultStart + kind.lasts; }
 
@@ -122,16 +122,17 @@ struct Responder {
     const Millis awake = faulty && kind.frozen ? kFaultStart + kind.lasts : now;
     if (!test_cluster::is_send(request)) return {.delay = awake - now};
     if (faulty && random() % 100 < kind.busy_percent) return test_cluster::busy(5);
-    if (idle_at - now > kind.max_wait) return test_cluster::busy(kind.max_wait);
-    idle_at = std::max(idle_at, awake);
+    if (broker.is_overloaded()) return test_cluster::busy(kind.max_wait);
+    broker.stall(std::max<Millis>(0, awake - now - broker.backlog()));
     for (const std::size_t number : messages_in(request)) {
       ++copies[number];
-      idle_at += kind.cost + (is_faulty(idle_at) ? kind.extra_cost : 0);
+      if (is_faulty(now + broker.backlog())) broker.stall(kind.extra_cost);
+      broker.enqueue();
     }
     if (faulty && random() % 100 < kind.lost_percent) return {.kind = Reaction::Kind::silence};
     // A broker's threads reorder the responses.
     const Millis jitter = 1 + static_cast<Millis>(random()) % (5 + 2 * kind.cost);
-    return {.delay = idle_at - now + jitter + (faulty ? kind.delay : 0)};
+    return {.delay = broker.backlog() + jitter + (faulty ? kind.delay : 0)};
   }
 };
 
@@ -158,7 +159,8 @@ Figures run(const Configuration& configuration) {
   for (std::size_t i = 0; const BrokerKind& kind : configuration.brokers) {
     test_cluster::Broker& broker = sim.broker(i++);
     broker.discard_messages(true);
-    broker.react(Responder{kind, sim.environment, random, copies});
+    broker.limit(kind.cost > 0 ? 1000 / static_cast<double>(kind.cost) : 0, kind.max_wait);
+    broker.react(Responder{kind, broker, sim.environment, random, copies});
     if (!kind.killed) continue;
     sim.environment.at(kFaultStart, [&broker] { broker.stop(); });
     sim.environment.at(kFaultStart + kind.lasts, [&broker] { broker.start(); });

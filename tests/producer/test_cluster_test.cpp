@@ -10,8 +10,6 @@
 namespace sidestep::test {
 namespace {
 
-using producer::SendResult;
-
 /// A broker that stores 10 messages per second, and a producer that makes one attempt for each
 /// message.
 struct RateLimitedBroker {
@@ -19,9 +17,7 @@ struct RateLimitedBroker {
   std::vector<std::optional<SendResult>> results;
 
   RateLimitedBroker() {
-    producer::Settings settings;
-    settings.async_retries = 0;
-    sim.start(settings);
+    sim.start({.async_retries = 0});
     EXPECT_TRUE(sim.send().ok());
     sim.broker(0).limit(10);
   }

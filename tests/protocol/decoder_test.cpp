@@ -133,7 +133,7 @@ TEST(Decoder, EnforcesTheGivenLimit) {
   EXPECT_EQ(kind_of(good, good.size() - 1), ErrorKind::frame_too_long);
 }
 
-TEST(Decoder, Report_3474_10832_RejectsABadHeaderLengthOrTypeBeforeTheRestArrives) {
+TEST(Decoder, Report_3474_10832_RejectsABadHeaderEarly) {
   EXPECT_EQ(kind_of(frame(8, 0xFF, "{}{}")), ErrorKind::header_too_long);
   EXPECT_EQ(kind_of(frame(8, 5, "")), ErrorKind::header_too_long);
   EXPECT_EQ(kind_of(frame(6, 0x07000002, "")), ErrorKind::serialize_type);

@@ -85,7 +85,7 @@ TEST(Responses, ErrorsNameTheMissingOrInvalidField) {
             "wrong_type extFields.queueOffset");
 }
 
-TEST(Responses, Report_ClientCpp222_DistinguishesARouteAnUnknownTopicAndAMissingBody) {
+TEST(Responses, Report_ClientCpp222_AMissingBodyIsNoUnknownTopic) {
   EXPECT_EQ(
       read_route_response(recorded_response("4.9.7", "java/json/route-T4"))->queue_datas->size(),
       2U);

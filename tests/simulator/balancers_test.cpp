@@ -97,7 +97,7 @@ TEST(Balancers, EnvoyTakesTheFewerRequestsAndEjectsOneBroker) {
   EXPECT_EQ(envoy.choices_of_a(30 * kSecond), 1000);
 }
 
-TEST(Balancers, PeakEwmaAvoidsABrokerFromItsFirstSlowResponseUntilThePeakHasFaded) {
+TEST(Balancers, PeakEwmaAvoidsASlowBrokerUntilThePeakFades) {
   BalancerFixture ewma("peak-ewma");
   ewma.end_attempts(10, 0, 0, true, kMillisecond);
   ewma.end_attempts(10, 0, 1, true, 2 * kMillisecond);

@@ -27,12 +27,24 @@ Reaction busy(Millis delay) {
 Reaction Broker::default_reaction(const protocol::Command& request) {
   if (!is_send(request)) return {};
   if (rate_ <= 0) return {.delay = delay_};
-  const auto arrived = static_cast<double>(now());
-  const double start = std::max(idle_at_, arrived);
-  if (start - arrived > static_cast<double>(max_wait_)) return busy(max_wait_);
-  idle_at_ = start + 1000 / rate_;
-  return {.delay = static_cast<Millis>(idle_at_ - arrived) + delay_};
+  if (is_overloaded()) return busy(max_wait_);
+  enqueue();
+  return {.delay = backlog() + delay_};
 }
+
+double Broker::next_start() const { return std::max(idle_at_, static_cast<double>(now())); }
+
+bool Broker::is_overloaded() const {
+  return next_start() - static_cast<double>(now()) > static_cast<double>(max_wait_);
+}
+
+Millis Broker::backlog() const { return static_cast<Millis>(next_start()) - now(); }
+
+void Broker::enqueue() {
+  if (rate_ > 0) idle_at_ = next_start() + 1000 / rate_;
+}
+
+void Broker::stall(Millis duration) { idle_at_ = next_start() + static_cast<double>(duration); }
 
 std::optional<protocol::Command> Broker::serve(const protocol::Command& request) {
   if (is_send(request)) {

@@ -43,10 +43,23 @@ class Broker final : public Server {
   /// The broker stores and confirms each message after this delay in ms.
   void slow_down(Millis delay) { delay_ = delay; }
 
+  // The queue of limit(). A function given to react() bypasses it, unless it calls these.
+
+  /// Whether a new message would wait longer than `max_wait`.
+  bool is_overloaded() const;
+  /// The time in ms until the queue is empty.
+  Millis backlog() const;
+  /// Adds the work for one message to the queue.
+  void enqueue();
+  /// Adds a pause of `duration` ms to the queue.
+  void stall(Millis duration);
+
  private:
   std::optional<protocol::Command> serve(const protocol::Command& request) override;
   Reaction default_reaction(const protocol::Command& request) override;
   protocol::Command store(const protocol::Command& request);
+  /// When the work on a new message would begin, in ms.
+  double next_start() const;
 
   std::string name_;
   std::vector<protocol::SendRequest> stored_;

@@ -222,7 +222,7 @@ TEST_F(StrictFaultTable, TheEighthDeclinedMessageInARowIsolates) {
 }
 
 // [ST-5]
-TEST_F(StrictFaultTable, AnUnansweredAttemptCountsOnlyIfTheBrokerWasSilentThroughout) {
+TEST_F(StrictFaultTable, ATimeoutCountsOnlyIfTheBrokerWasSilentThroughout) {
   for (const auto& [silence, cost] : {std::pair{199, "249"}, {200, "200"}, {201, "201"}}) {
     restart();
     waits("a", silence);
@@ -401,7 +401,7 @@ TEST_F(StrictFaultTable, AnErrorIsAlwaysWorseThanTheThreshold) {
 }
 
 // [ST-9]
-TEST_F(StrictFaultTable, ARefusedConnectionIsolatesFor2SecondsUnlessSilenceFollows) {
+TEST_F(StrictFaultTable, ARefusedConnectIsolatesFor2sUnlessSilenceFollows) {
   is_down("a");
   EXPECT_EQ(isolation(), 2000);
   waits("a", 0);
