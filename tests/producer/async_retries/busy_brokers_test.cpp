@@ -40,15 +40,14 @@ TEST(BusyBrokers, AnAsyncSendLeavesAnUnresponsiveBrokerAfterASecond) {
 
 // [PR-70] [PR-71]
 TEST(BusyBrokers, ABurstToBusyBrokersIsStoredOnce) {
-  for (const auto& [rate, latency, count] : {std::tuple(500, 0, 4000), {300, 1, 10000}}) {
+  for (const auto& [rate, latency, count] : {std::tuple(500, 0, 4000U), {300, 1, 10000U}}) {
     Flood flood(0);
     for (const auto& broker : flood.sim.brokers) broker->limit(rate, 200);
     flood.sim.environment.set_latency(latency);
     flood.send(count);
     flood.sim.environment.run_for(30000);
-    EXPECT_EQ(flood.stored, static_cast<std::size_t>(count));
-    EXPECT_EQ(flood.sim.broker(0).count() + flood.sim.broker(1).count(),
-              static_cast<std::size_t>(count));
+    EXPECT_EQ(flood.stored, count);
+    EXPECT_EQ(flood.sim.broker(0).count() + flood.sim.broker(1).count(), count);
   }
 }
 

@@ -4,6 +4,7 @@
 #include <boost/asio/bind_executor.hpp>
 #include <boost/asio/io_context.hpp>
 
+#include "strict.h"
 #include "tests/producer/flood.h"
 
 namespace sidestep::test {
