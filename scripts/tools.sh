@@ -41,7 +41,8 @@ packages() {
     arm64) echo g++-aarch64-linux-gnu qemu-user-static ;;
     format) echo clang-format-$CLANG_FORMAT_VERSION git ;;
     wasm) echo {clang,lld}$llvm {libc++,libclang-rt}$llvm-dev-wasm32 wasi-libc ;;
-    portable) echo g++-mingw-w64-x86-64-posix clang$llvm {libc++,libc++abi}$llvm-dev ;;
+    windows) echo g++-mingw-w64-x86-64-posix {clang,lld,llvm}$llvm wine wine64 ;;
+    libcxx) echo clang$llvm {libc++,libc++abi}$llvm-dev ;;
     plot) echo gnuplot-nox ;;
     sanitizers) echo {clang,llvm}$llvm libclang-rt$llvm-dev ;;
     tidy) echo {clang,clang-tidy}$llvm ;;

@@ -20,7 +20,7 @@ jobs:
       - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git
       - uses: actions/checkout@v4
       - uses: mamba-org/setup-micromamba@v2
-        if: matrix.check == 'compilers'
+        if: matrix.check == 'compilers' || matrix.check == 'portable'
         with: {micromamba-binary-path: /usr/local/bin/micromamba}
       - shell: bash  # sets pipefail
         run: |

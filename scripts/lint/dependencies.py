@@ -62,7 +62,9 @@ ALLOWED = {
         LIBRARY,
         (
             "boost/",
+            "fcntl.h",
             "ifaddrs.h",
+            "iphlpapi.h",
             "linux/sockios.h",
             "netinet/in.h",
             "openssl/",

@@ -10,6 +10,12 @@ debian_uri() {
   apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Component: main' | head -n 1
 }
 
+# apt-get with the sources.list and the folder lists of the current directory.
+local_apt() {
+  apt-get -qq -o Acquire::Retries=3 -o "Dir::Etc::SourceList=$PWD/sources.list" \
+    -o Dir::Etc::SourceParts=/dev/null -o "Dir::State::Lists=$PWD/lists" "$@"
+}
+
 # Unpacks Debian's libraries for arm64. They are not installed, so the machine's own packages stay
 # as they are.
 fetch_arm64_libraries() (
@@ -18,9 +24,7 @@ fetch_arm64_libraries() (
   mkdir -p "$ARM64/lists/partial"
   cd "$ARM64"
   echo "deb [arch=arm64] $(debian_uri) bookworm main" >sources.list
-  apt=(apt-get -qq -o Acquire::Retries=3 -o APT::Architecture=arm64 -o APT::Architectures::=arm64
-    -o "Dir::Etc::SourceList=$PWD/sources.list" -o Dir::Etc::SourceParts=/dev/null
-    -o "Dir::State::Lists=$PWD/lists")
+  apt=(local_apt -o APT::Architecture=arm64 -o APT::Architectures::=arm64)
   "${apt[@]}" update
   "${apt[@]}" download lib{boost,boost-json,boost-container,boost-system}1.81-dev \
     libpugixml{-dev,1v5} libnghttp2-dev libprotozero-dev libssl-dev zlib1g-dev libcli11-dev

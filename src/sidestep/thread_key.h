@@ -30,7 +30,7 @@ class ThreadKey {
   friend class detail::ThreadCounters;
   std::shared_ptr<const char> identity_ = std::make_shared<char>();
 };
-
+#if !defined(__MINGW32__) || !defined(__GLIBCXX__)  // for MinGW, see the end of this file
 inline const ThreadKey& ThreadKey::current() {
   // A destructor may send while its thread exits, when the thread's own key is already destroyed.
   // Such calls share a key that is never destroyed.
@@ -45,7 +45,7 @@ inline const ThreadKey& ThreadKey::current() {
   }
   return *key;
 }
-
+#endif
 namespace detail {
 
 /// One counter for each ThreadKey. Not thread-safe: the owner must hold its mutex.
@@ -81,3 +81,18 @@ class ThreadCounters {
 
 }  // namespace detail
 }  // namespace sidestep
+
+#if defined(__MINGW32__) && defined(__GLIBCXX__)
+// MinGW's GCC frees a thread_local object before it runs the destructor. So the key is on the heap,
+// and belongs to a thread-specific slot of libstdc++.
+inline const sidestep::ThreadKey& sidestep::ThreadKey::current() {
+  static const __gthread_key_t slot = [] {
+    __gthread_key_t created{};
+    const auto destroy = [](void* key) { delete static_cast<ThreadKey*>(key); };
+    if (__gthread_key_create(&created, destroy) != 0) std::abort();
+    return created;
+  }();
+  if (__gthread_getspecific(slot) == nullptr) __gthread_setspecific(slot, new ThreadKey);
+  return *static_cast<const ThreadKey*>(__gthread_getspecific(slot));
+}
+#endif

@@ -92,10 +92,13 @@ TEST(Threads, ADestructorMaySendWhileItsThreadExits) {
   MQFaultStrategy<Modern> strategy;
   TopicPublishInfo topic(strategy, {{"c", 1}});
   int stored = 0;
-  const auto send = [&](void*) { stored += is_stored(strategy, topic, now()) ? 1 : 0; };
+  static std::function<void()> send;
+  send = [&] { stored += is_stored(strategy, topic, now()) ? 1 : 0; };
   std::thread([&] {
-    thread_local const std::shared_ptr<void> at_exit(nullptr, send);
-    send(nullptr);
+    thread_local const struct AtExit {  // without members, which MinGW would free too early
+      ~AtExit() { send(); }
+    } at_exit;
+    send();
   }).join();
   EXPECT_EQ(stored, 2);
 }

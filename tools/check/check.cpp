@@ -7,6 +7,7 @@
 #include <mutex>
 #include <numeric>
 
+#include "check/servers/sockets.h"
 #include "support/json/printable.h"
 #include "support/text.h"
 
@@ -90,6 +91,10 @@ Check::Check(CheckOptions options) : options_(std::move(options)) {
 Verdict Check::decide(const Case& c) const {
   if (c.remoting_only && is_grpc_)
     return {c, {}, {Grade::not_judged, "only for remoting: with gRPC, the proxy does this"}};
+  for (const Step& step : c.steps)
+    if (const auto* set = std::get_if<SetState>(&step); set && !is_available(set->state))
+      return {
+          c, {}, {Grade::not_judged, "not available: `" + enum_name(set->state) + "` needs Linux"}};
   std::vector<Verdict> failures;
   std::size_t good = 0;
   std::unique_ptr<BackgroundRun> next;

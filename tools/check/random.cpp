@@ -5,6 +5,7 @@
 #include <mutex>
 
 #include "check/check.h"
+#include "check/servers/sockets.h"
 #include "check/workload.h"
 #include "support/text.h"
 #include "util/shrink.h"
@@ -97,6 +98,10 @@ Verdict check_at_random(const Check& check, const RandomOptions& options,
                             State::slow,   State::busy, State::unavailable, State::resets};
   std::erase_if(faults,
                 [&](State state) { return known_failures.contains("one-" + enum_name(state)); });
+  for (const State state : faults)
+    if (!is_available(state))
+      check.options().progress("not available on this system: " + enum_name(state));
+  std::erase_if(faults, std::not_fn(is_available));
   faults.push_back(State::healthy);
   const std::uint64_t seed = options.seed;
   const auto begin = std::chrono::steady_clock::now();

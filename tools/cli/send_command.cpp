@@ -4,12 +4,12 @@
 #include <chrono>
 #include <csignal>
 #include <fstream>
+#include <future>
 #include <iostream>
 #include <memory>
 #include <mutex>
 #include <optional>
 #include <stdexcept>
-#include <stop_token>
 #include <thread>
 
 #include "cli/access_options.h"
@@ -108,16 +108,13 @@ bool wait_until_due(const SendArguments& arguments, steady_clock::time_point beg
 
 /// After Ctrl-C, sends in progress have 3 s to end, whatever their timeout is. Then the producer
 /// shuts down and ends them.
-void shut_down_after_interrupt(const std::stop_token& all_have_ended,
-                               producer::Producer& producer) {
-  const auto wait_until = [&all_have_ended](auto condition) {
-    while (!all_have_ended.stop_requested() && !condition())
-      std::this_thread::sleep_for(milliseconds(50));
+void shut_down_after_interrupt(std::future<void> all_have_ended, producer::Producer& producer) {
+  const auto end_within = [&all_have_ended](milliseconds time) {
+    return all_have_ended.wait_for(time) == std::future_status::ready;
   };
-  wait_until(interrupted);
-  const auto begin = steady_clock::now();
-  wait_until([begin] { return steady_clock::now() - begin > std::chrono::seconds(3); });
-  if (!all_have_ended.stop_requested()) producer.shutdown(Duration::zero());
+  while (!interrupted())
+    if (end_within(milliseconds(50))) return;
+  if (!end_within(std::chrono::seconds(3))) producer.shutdown(Duration::zero());
 }
 
 void send_one_by_one(producer::Producer& producer, const SendArguments& arguments,
@@ -160,8 +157,11 @@ int run_send(SendArguments& arguments) {
   {
     producer::Producer producer(arguments.settings);
     producer.start();
-    const std::jthread interrupt_watcher(
-        [&producer](const std::stop_token& stop) { shut_down_after_interrupt(stop, producer); });
+    // Not std::jthread, which libc++ has only since version 20.
+    std::future<void> interrupt_watcher;
+    std::promise<void> all_have_ended;  // its destructor tells the watcher
+    interrupt_watcher = std::async(std::launch::async, shut_down_after_interrupt,
+                                   all_have_ended.get_future(), std::ref(producer));
     arguments.async ? send_async(producer, arguments, results)
                     : send_one_by_one(producer, arguments, results);
   }

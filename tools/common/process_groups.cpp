@@ -68,7 +68,7 @@ void kill_adapters_on_signal() {
     if (before.sa_handler == SIG_IGN) continue;
     struct sigaction action{};
     action.sa_handler = kill_all;
-    ::sigfillset(&action.sa_mask);
+    sigfillset(&action.sa_mask);
     ::sigaction(signal, &action, nullptr);
   }
 }
@@ -93,8 +93,8 @@ void start_adapter_watchdog() {
 
 BlockedSignals::BlockedSignals() : parent_(::getpid()) {
   sigset_t held;
-  ::sigemptyset(&held);
-  for (const int signal : kTerminationSignals) ::sigaddset(&held, signal);
+  sigemptyset(&held);
+  for (const int signal : kTerminationSignals) sigaddset(&held, signal);
   ::pthread_sigmask(SIG_BLOCK, &held, &before_);
 }
 

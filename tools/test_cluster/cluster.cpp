@@ -12,8 +12,12 @@ constexpr const char* kHost = "127.0.0.1";
 
 /// A random loopback address, so that other programs are unlikely to take a stopped broker's port.
 std::string random_loopback_host() {
+#ifdef __linux__
   std::random_device random;
   return "127." + std::to_string(1 + random() % 254) + "." + std::to_string(random() % 256) + ".1";
+#else
+  return kHost;  // the only one that macOS has
+#endif
 }
 
 }  // namespace

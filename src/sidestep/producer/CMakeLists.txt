@@ -9,7 +9,6 @@ sidestep_library(producer
   io/connection_probes.cpp
   io/connections.cpp
   io/host_resolver.cpp
-  io/process.cpp
   io/request.cpp
   message.cpp
   monitor/broker_monitor.cpp
@@ -36,6 +35,13 @@ sidestep_library(producer
   sends/sender.cpp
   sends/window.cpp
   settings.cpp)
+if(WIN32)
+  target_sources(sidestep_producer PRIVATE platform/windows.cpp)
+  target_compile_definitions(sidestep_producer PRIVATE NOMINMAX)
+  target_link_libraries(sidestep_producer PUBLIC ws2_32 mswsock PRIVATE iphlpapi)
+else()
+  target_sources(sidestep_producer PRIVATE platform/posix.cpp)
+endif()
 if(SIDESTEP_TLS)
   target_sources(sidestep_producer PRIVATE secure/hmac.cpp secure/tls.cpp)
   set_source_files_properties(secure/hmac.cpp secure/tls.cpp

@@ -6,7 +6,7 @@
 
 #include "producer/client_instance.h"
 #include "producer/io/asio_environment.h"
-#include "producer/io/process.h"
+#include "producer/platform/platform.h"
 #include "producer/producer.h"
 #include "producer/sends/outcome.h"
 

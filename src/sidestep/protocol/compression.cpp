@@ -18,9 +18,11 @@ Bytef* bytes_of(const char* text) {
 std::string deflated(std::string_view body, int level) {
   if (level < Z_BEST_SPEED || level > Z_BEST_COMPRESSION)
     fail(ErrorKind::out_of_range, "level", std::to_string(level) + " is not from 1 to 9");
-  uLongf size = compressBound(body.size());
+  const auto length = static_cast<uLong>(body.size());
+  if (length != body.size()) throw std::bad_alloc();  // on Windows, zlib counts in 32 bits
+  uLongf size = compressBound(length);
   std::string out(size, '\0');
-  if (compress2(bytes_of(out.data()), &size, bytes_of(body.data()), body.size(), level) != Z_OK)
+  if (compress2(bytes_of(out.data()), &size, bytes_of(body.data()), length, level) != Z_OK)
     throw std::bad_alloc();
   out.resize(size);
   return out;

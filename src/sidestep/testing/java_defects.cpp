@@ -1,6 +1,7 @@
 #include "testing/java_defects.h"
 
 #include <algorithm>
+#include <mutex>
 
 #include "testing/java_release.h"
 #include "testing/scenario.h"
@@ -83,7 +84,9 @@ Defects defects_of(model::Behaviour behaviour) {
 
 bool is_inherited(model::Behaviour behaviour, const IsolationRule& rule, const Script& script,
                   const GuaranteeViolation& violation) {
-  thread_local std::map<model::Behaviour, Defects> known;
+  static std::map<model::Behaviour, Defects> known;
+  static std::mutex mutex;
+  const std::lock_guard lock(mutex);
   if (!known.contains(behaviour)) known[behaviour] = defects_of(behaviour);
   return known[behaviour].contains(
       {violation.guarantee, situation_of(behaviour, rule, script, violation)});

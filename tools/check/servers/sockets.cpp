@@ -1,6 +1,8 @@
 #include "check/servers/sockets.h"
 
+#ifdef __linux__
 #include <linux/filter.h>
+#endif
 
 #include <array>
 #include <boost/asio/steady_timer.hpp>
@@ -18,21 +20,35 @@ using boost::system::error_code;
 
 namespace {
 
+#ifdef __linux__
+constexpr bool kIsLinux = true;
+#else
+constexpr bool kIsLinux = false;
+#endif
+
 constexpr int kVipOffset = 2;  ///< clients with the VIP channel send to a lower port
-/// With host names, each run has a block of ports.
+/// If the servers share a host, each run has a block of ports.
 constexpr int kFirstBlock = 20000, kBlocks = 99, kPortsOfBlock = 128, kPortsOfServer = 4;
 
 /// The kernel discards each packet for this socket, and so acknowledges none. A socket that listens
 /// ignores connects. Unlike a firewall, such a filter needs no root.
-void discard_packets(int socket) {
+void discard_packets([[maybe_unused]] int socket) {
+#ifdef __linux__
   sock_filter discard{BPF_RET | BPF_K, 0, 0, 0};
   const sock_fprog program{1, &discard};
   if (::setsockopt(socket, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program) != 0)
     throw boost::system::system_error(errno, boost::system::system_category(),
                                       "a test server cannot discard packets");
+#else
+  throw std::logic_error("only Linux can discard packets");  // see is_available()
+#endif
 }
 
+bool loses_packets(State state) { return state == State::gone || state == State::dropped; }
+
 }  // namespace
+
+bool is_available(State state) { return kIsLinux || !loses_packets(state); }
 
 class Sockets::Connection final : public Link, public std::enable_shared_from_this<Connection> {
  public:
@@ -139,7 +155,10 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
 };
 
 Sockets::Sockets(asio::io_context& io, Cluster& cluster, bool has_host_names)
-    : io_(io), cluster_(cluster), has_host_names_(has_host_names) {
+    : io_(io),
+      cluster_(cluster),
+      has_host_names_(has_host_names),
+      shares_host_(has_host_names || !kIsLinux) {
   std::vector<std::string> servers = kNameServers;
   for (const std::string& broker : kBrokers)
     servers.insert(servers.end(), {broker, slave_of(broker)});
@@ -162,7 +181,7 @@ Sockets::Sockets(asio::io_context& io, Cluster& cluster, bool has_host_names)
 /// ports are below those of clients.
 void Sockets::choose_addresses() {
   std::random_device random;
-  if (has_host_names_) {
+  if (shares_host_) {
     port_ = static_cast<std::uint16_t>(kFirstBlock + random() % kBlocks * kPortsOfBlock);
     port_lock_ = {io_, asio::ip::udp::endpoint(asio::ip::address_v4::loopback(), port_)};
   } else {
@@ -172,9 +191,9 @@ void Sockets::choose_addresses() {
 }
 
 producer::Address Sockets::next_address() {
-  if (!has_host_names_) return {network_ + "." + std::to_string(1 + hosts_++ % 254), port_};
+  if (!shares_host_) return {network_ + "." + std::to_string(1 + hosts_++ % 254), port_};
   const int offset = hosts_++ * kPortsOfServer % kPortsOfBlock + kVipOffset;
-  return {kHostName, static_cast<std::uint16_t>(port_ + offset)};
+  return {has_host_names_ ? kHostName : "127.0.0.1", static_cast<std::uint16_t>(port_ + offset)};
 }
 
 void Sockets::listen(const std::string& server) {
@@ -231,7 +250,7 @@ void Sockets::follow_state(const std::string& server) {
   const State state = cluster_.state(server);
   if (state == State::killed) {
     close(server);
-    if (has_host_names_) return;  // other programs connect to that host, too
+    if (shares_host_) return;  // other programs connect to that host, too
     const auto host = asio::ip::make_address_v4(cluster_.addresses.at(server).host);
     refusal_counters_.try_emplace(server, io_, host, refused_);
     return;
@@ -244,9 +263,8 @@ void Sockets::follow_state(const std::string& server) {
     gone_.insert(server);
     for (const Acceptor& acceptor : acceptors_[server]) discard_packets(acceptor->native_handle());
   }
-  const bool loses_packets = state == State::gone || state == State::dropped;
   for (const auto& connection : connections_[server]) {
-    if (loses_packets)
+    if (loses_packets(state))
       connection->drop();
     else if (connection->is_dropped() && state == State::healthy)
       connection->abort();

@@ -13,10 +13,14 @@
 
 namespace sidestep::check {
 
+/// Whether a server can be in this state on this system. Losing packets needs Linux.
+bool is_available(State state);
+
 class Sockets {
  public:
-  /// Gives each server a loopback address of its own, and listens there. With host names,
-  /// each server gets a port of kHostName instead. Throws boost::system::system_error.
+  /// Gives each server a loopback address of its own, and listens there. With host names, and on
+  /// systems with only one such address, each server gets a port of kHostName instead. Throws
+  /// boost::system::system_error.
   Sockets(boost::asio::io_context& io, Cluster& cluster, bool has_host_names);
   /// Call it after a server's state has changed.
   void follow_state(const std::string& server);
@@ -44,6 +48,7 @@ class Sockets {
   boost::asio::io_context& io_;
   Cluster& cluster_;
   const bool has_host_names_;
+  const bool shares_host_;  ///< the servers differ only in their ports
   /// keeps other runs away from our ports of kHostName, also while a server is killed
   boost::asio::ip::udp::socket port_lock_{io_};
   std::string network_;  ///< the first three numbers of all addresses

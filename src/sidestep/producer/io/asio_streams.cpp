@@ -1,12 +1,8 @@
 #include "producer/io/asio_streams.h"
 
 #include "producer/io/host_resolver.h"
+#include "producer/platform/platform.h"
 #include "producer/secure/tls_stream.h"
-
-#ifdef __linux__
-#include <linux/sockios.h>
-#include <sys/ioctl.h>
-#endif
 
 namespace sidestep::producer {
 
@@ -36,6 +32,15 @@ class AsioStream final : public Stream {
 
   void read(std::span<char> into,
             std::function<void(std::optional<IoError>, std::size_t)> done) override {
+    if constexpr (kReadsOutliveClose) {
+      // The caller may free `into` together with the stream, so the read owns its buffer.
+      const auto buffer = std::make_shared<std::vector<char>>(into.size());
+      done = [buffer, into, report = std::move(done)](std::optional<IoError> error, std::size_t n) {
+        std::copy_n(buffer->data(), n, into.data());
+        report(error, n);
+      };
+      into = *buffer;
+    }
     socket_->async_read_some(
         asio::buffer(into.data(), into.size()),
         [alive = alive_.watch(), done = std::move(done)](error_code error, std::size_t n) {
@@ -110,13 +115,8 @@ class AsioConnecting final : public Connecting {
     const asio::ip::tcp::endpoint endpoint(remaining_.back(), to_.port);
     limit_step(remaining_.size());
     remaining_.pop_back();
-    // Asio would open a socket that child programs inherit [PR-69].
-    const int descriptor = ::socket(endpoint.protocol().family(), SOCK_STREAM | SOCK_CLOEXEC, 0);
-    if (descriptor >= 0) {
-      error_code ignored;  // after any failure, async_connect() tries again and reports the error
-      socket_.assign(endpoint.protocol(), descriptor, ignored);
-      if (!socket_.is_open()) ::close(descriptor);
-    }
+    // If this fails, async_connect() tries again and reports the error.
+    open_uninherited(socket_, endpoint.protocol());
     socket_.async_connect(endpoint, [this, alive = alive_.watch(), attempt = attempt_,
                                      endpoint](error_code error) {
       if (alive.expired() || attempt != attempt_) return;
@@ -173,15 +173,6 @@ class AsioConnecting final : public Connecting {
 };
 
 }  // namespace
-
-SocketQueue socket_queue_of([[maybe_unused]] Socket& socket, std::size_t rest) {
-  int unsent = 0, unacknowledged = 0;  // a call that fails leaves its number alone
-#ifdef __linux__
-  ioctl(socket.native_handle(), SIOCOUTQNSD, &unsent);
-  ioctl(socket.native_handle(), SIOCOUTQ, &unacknowledged);
-#endif
-  return {rest + static_cast<std::size_t>(unsent), rest + static_cast<std::size_t>(unacknowledged)};
-}
 
 bool is_local_resource_error(error_code error) {
   return error == asio::error::no_descriptors || error == asio::error::no_buffer_space ||

@@ -37,9 +37,6 @@ void write_pieces(AsyncStream& stream, std::vector<Bytes> pieces, std::size_t& r
                            });
 }
 
-/// The send queue of the system for a socket, plus `rest` bytes that the socket has not taken yet.
-SocketQueue socket_queue_of(Socket& socket, std::size_t rest);
-
 class HostResolver;
 
 /// Whether the error means that this machine lacks resources, such as file descriptors. It says

@@ -4,7 +4,7 @@
 #include <boost/asio/ip/udp.hpp>
 #include <boost/asio/post.hpp>
 
-#include "producer/io/process.h"
+#include "producer/platform/platform.h"
 
 namespace sidestep::producer {
 

@@ -7,6 +7,7 @@
 #include <boost/asio/ip/address.hpp>
 #include <boost/asio/ssl/stream.hpp>
 
+#include "producer/platform/platform.h"
 #include "producer/secure/openssl.h"
 #include "producer/secure/tls_stream.h"
 #include "producer/settings.h"

@@ -1,9 +1,14 @@
-#include "producer/io/process.h"
+#include "producer/platform/platform.h"
 
+#include <fcntl.h>
 #include <ifaddrs.h>
 #include <netinet/in.h>
 #include <pthread.h>
 #include <unistd.h>
+#ifdef __linux__
+#include <linux/sockios.h>
+#include <sys/ioctl.h>
+#endif
 
 #include <atomic>
 #include <csignal>
@@ -55,6 +60,29 @@ std::thread start_thread(std::function<void()> work) {
 
 protocol::ClientOrigin local_origin(std::uint32_t instance) {
   return {local_address(), getpid(), instance};
+}
+
+void open_uninherited(Socket& socket, const boost::asio::ip::tcp& protocol) {
+  boost::system::error_code error;
+#ifdef __APPLE__
+  // macOS cannot set the flag atomically. It also needs SO_NOSIGPIPE, which open() sets.
+  socket.open(protocol, error);
+  if (!error) ::fcntl(socket.native_handle(), F_SETFD, FD_CLOEXEC);
+#else
+  const int descriptor = ::socket(protocol.family(), SOCK_STREAM | SOCK_CLOEXEC, 0);
+  if (descriptor < 0) return;
+  socket.assign(protocol, descriptor, error);
+  if (error) ::close(descriptor);
+#endif
+}
+
+SocketQueue socket_queue_of([[maybe_unused]] Socket& socket, std::size_t rest) {
+  int unsent = 0, unacknowledged = 0;  // a call that fails leaves its number alone
+#ifdef __linux__
+  ioctl(socket.native_handle(), SIOCOUTQNSD, &unsent);
+  ioctl(socket.native_handle(), SIOCOUTQ, &unacknowledged);
+#endif
+  return {rest + static_cast<std::size_t>(unsent), rest + static_cast<std::size_t>(unacknowledged)};
 }
 
 }  // namespace sidestep::producer

@@ -1,0 +1,68 @@
+// What the producer needs of the operating system, and real sends to the servers of sends.sh.
+#include <gtest/gtest.h>
+#include <sidestep/producer/producer.h>
+
+#include <boost/asio/use_future.hpp>
+#include <cstdlib>
+
+#include "producer/platform/platform.h"
+
+namespace sidestep::producer {
+namespace {
+
+namespace asio = boost::asio;
+
+struct Platform : testing::Test {
+  void SetUp() override {
+    open_uninherited(socket, asio::ip::tcp::v4());
+    ASSERT_TRUE(socket.is_open());
+  }
+
+  asio::io_context context;
+  Socket socket{asio::make_strand(context)};
+};
+
+// [PR-69]
+TEST_F(Platform, ASocketIsNotInheritable) {
+#ifdef _WIN32
+  const SOCKET handle = socket.native_handle();
+  DWORD flags = 0;
+  ASSERT_TRUE(GetHandleInformation(reinterpret_cast<HANDLE>(handle), &flags));
+  EXPECT_FALSE(flags & HANDLE_FLAG_INHERIT);
+#else
+  EXPECT_EQ(fcntl(socket.native_handle(), F_GETFD), FD_CLOEXEC);
+#endif
+}
+
+// The machine needs an IPv4 address besides loopback.
+TEST_F(Platform, MessageIdsGetAnAddressOfThisMachine) {
+  const auto bytes = local_origin(0).address;
+  ASSERT_EQ(bytes.size(), 4U);
+  const asio::ip::address_v4 address({bytes[0], bytes[1], bytes[2], bytes[3]});
+  EXPECT_FALSE(address.is_loopback() || address.is_unspecified()) << address;
+  EXPECT_NO_THROW(socket.bind({address, 0})) << address;
+}
+
+TEST(Sends, AllAreStoredWhileBrokerBFails) {
+  const char* name_server = std::getenv("NAMESRV_ADDR");
+  ASSERT_NE(name_server, nullptr) << "run this test with sends.sh";
+  Producer producer({.name_servers = name_server});
+  producer.start();
+  const Message message{.topic = "T", .body = std::string(8192, 'x')};  // gets compressed
+  std::vector<SendResult> results(50);
+  for (SendResult& result : results) result = producer.send(message);
+  std::vector<std::future<SendResult>> futures(500);
+  for (auto& future : futures) future = producer.async_send(message, asio::use_future);
+  for (auto& future : futures) results.push_back(future.get());
+
+  int began_at_b = 0;
+  for (const SendResult& result : results) {
+    ASSERT_TRUE(result.ok()) << result.error->text;
+    EXPECT_NE(result.queue.broker_name, "b");
+    began_at_b += result.attempts.at(0).queue.broker_name == "b";
+  }
+  EXPECT_GT(began_at_b, 0);
+}
+
+}  // namespace
+}  // namespace sidestep::producer
