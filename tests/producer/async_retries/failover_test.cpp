@@ -100,6 +100,17 @@ TEST(NameServerOutage, AnUnknownTopicWaitsOnlyForAMinute) {
   }
 }
 
+TEST(NameServerOutage, SendsToANamedQueueKeepTheirOrder) {
+  SimCluster sim;
+  sim.name_server.stop();
+  sim.publish("U", 1);
+  sim.start({.linger = 5ms});
+  sim.stream(1, 2000, {.topic = "T", .body = "first"}, {.queue = {{"b", 1}}});
+  sim.name_server.start();
+  ASSERT_TRUE(sim.send({.topic = "U", .body = "x"}).ok());  // its route has the master of b
+  EXPECT_EQ(sim.send(kMessage, {.queue = {{"b", 1}}}).queue_offset, 1);
+}
+
 // ---- A broker that leaves the route [PR-25] ----
 
 /// The brokers a and b have one queue each. The keys "1" and "3" belong to b.
@@ -196,6 +207,41 @@ TEST(LostQueue, ASendThatMayBeStoredEndsInsteadOfMoving) {
     }
     EXPECT_EQ(sim.broker(0).count(), 1U);
   }
+}
+
+TEST(LostQueue, TheOldConnectDoesNotReachTheNewAttempt) {
+  SimCluster sim(2, 1);
+  sim.environment.inject([](IoStep step, std::size_t, const Address& to) {
+    return step == IoStep::connect && to.host == "host-b" ? IoFault{IoFault::Kind::late, 1500}
+                                                          : IoFault{};
+  });
+  sim.broker(0).slow_down(900);
+  sim.start();
+  const auto results = sim.stream(1, 10, kMessage, {.selector = producer::by_key("1")});
+  sim.name_server.set_route("T", sim.route_on({0}));
+  sim.environment.run_for(3000);
+  EXPECT_EQ(results->at(0).queue.broker_name, "a");
+  EXPECT_EQ(sim.broker(1).count(), 0U);
+}
+
+TEST(LostQueue, ASendDoesNotFollowALaterOneOfItsKey) {
+  TwoQueues sim(5ms);
+  sim.crash();
+  sim.publish("T", 2);  // the key moves to a, although its queue on b remains for 2 s
+  const auto overtaken = sim.stream(1, 1500, kMessage, sim.keyed);
+  EXPECT_EQ(sim.send(kMessage, sim.keyed).queue.broker_name, "a");
+  sim.environment.run_for(3000);
+  EXPECT_EQ(overtaken->at(0).error.value().kind, SendErrorKind::no_route);
+}
+
+TEST(LostQueue, ASplitBatchDoesNotReturnToIt) {
+  TwoQueues sim(5ms);
+  sim.broker(1).react(always(delayed(2500, refusal(kMessageIllegal))));
+  sim.drop_after(0);
+  const auto results = sim.stream(2, 0, kMessage, sim.keyed);
+  sim.environment.run_for(3000);
+  EXPECT_EQ(results->at(1).error.value().kind, SendErrorKind::no_route);
+  EXPECT_NE(results->at(1).error->text.find("has left the route"), std::string::npos);
 }
 
 TEST(LostQueue, ARequestInFlightGetsItsResponseFirst) {

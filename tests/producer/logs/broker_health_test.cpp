@@ -199,7 +199,7 @@ TEST(BrokerHealth, ACrashedBrokerIsAbsentForTenMinutes) {
     ASSERT_EQ(run.metrics('b').health, BrokerHealth::absent);
     run.sim.stream(1, 1000);
   }
-  EXPECT_EQ(run.last_line('c'), "broker c at host-c:10911 has recovered");
+  EXPECT_EQ(run.last_line('c'), "broker c at host-c:10911 is back in a route");
   run.sim.environment.run_for(10000);
   EXPECT_FALSE(run.sim.producer->counters().brokers.contains("b"));
   EXPECT_EQ(run.log.size(), 5U);

@@ -83,6 +83,11 @@ void HealthTracker::on_attempt_end(const AttemptRecord& attempt, std::string_vie
 
 std::optional<LogRecord> HealthTracker::update(bool isolated, const std::string& absence,
                                                Millis now) {
+  if (absence.empty() && health_ == BrokerHealth::absent) {
+    health_ = BrokerHealth::healthy;  // like a new broker, until an attempt shows otherwise
+    reported_.clear();
+    return LogRecord{LogLevel::info, "is back in a route"};
+  }
   if (absence.empty())
     update_health(isolated, now);
   else
@@ -99,8 +104,7 @@ void HealthTracker::set_problem(BrokerHealth health, std::string reason, Millis 
 
 void HealthTracker::update_health(bool isolated, Millis now) {
   using enum BrokerHealth;
-  if (health_ == absent || (has_succeeded_ && now - problem_at_ >= kRecoveryTime))
-    health_ = healthy;
+  if (has_succeeded_ && now - problem_at_ >= kRecoveryTime) health_ = healthy;
   const Millis wait = in_flight_ > 0 ? now - waiting_since_ : 0;
   const Millis latency = std::max(latency_, wait);
   // The attempts at an unreachable broker wait for a connection, not for a response.

@@ -346,6 +346,7 @@ void Routes::on_route_response(const std::string& topic, const NameServerResult&
   if (!failure && !is_applied && has_queues(topic)) found = RouteQueryFailure::bad_response;
   notify_if_changed(topic, old_queues);
   for (const auto& done : waiting) done(found);
+  if (std::exchange(has_moved_, false) && moved_) moved_();
   // the send that needed the template may have ended in the meantime
   if (is_template) drop_template();
 }
@@ -359,7 +360,7 @@ bool Routes::apply(TopicState& entry, const RouteResult& found) {
     if (!publish(entry.topic, *route)) return false;
     entry.polled = true;
   }
-  if (brokers_.update(entry.topic, *route) && moved_) moved_();
+  has_moved_ = brokers_.update(entry.topic, *route);
   if (!entry.is_template()) log_.on_route(entry.topic, *route, brokers_);
   if (std::exchange(entry.uses_template, false)) drop_template();
   return true;

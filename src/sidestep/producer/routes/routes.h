@@ -174,6 +174,7 @@ class Routes {
   /// By topic: the callers of queues() that wait.
   std::map<std::string, std::vector<QueuesCallback>> queue_waiters_;
   bool stopped_ = false;
+  bool has_moved_ = false;  ///< `moved_` is due, once the topic's state is consistent again
   QueryLimiter limiter_;
   RouteLog log_;
   std::function<void()> moved_;

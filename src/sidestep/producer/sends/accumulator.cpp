@@ -80,8 +80,7 @@ std::vector<SharedSend> Accumulator::sends_to(const std::string& topic) {
 void Accumulator::on_timer(PendingSend& send) {
   if (deps_.routes.is_unwritable(send.topic()))
     return listener_.fail(send, no_writable_queue_error());
-  // In an ordered window, the send may have waited only for its key.
-  if (!send.window()->is_ordered() || send.window()->is_full())
+  if (send.window()->is_full())
     return listener_.fail(send, {SendErrorKind::expired_unsent, 0, "window",
                                  "the send timed out in the queue, because the window of " +
                                      std::to_string(deps_.settings.window) +

@@ -31,6 +31,7 @@ Attempt::Attempt(const Dependencies& deps, Listener& listener, PendingSend& send
       listener_(listener),
       send_(send),
       index_(send.result.attempts.size()),
+      id_(++send.last_attempt_id),
       broker_(step.broker),
       address_(deps.brokers.master(broker_)),
       metrics_(deps.monitor.on_attempt_start(broker_, !send.open_attempts.empty(), now)),
@@ -42,11 +43,10 @@ Attempt::Attempt(const Dependencies& deps, Listener& listener, PendingSend& send
 /// Wraps a callback that cannot be cancelled, so that it is ignored once the attempt has ended.
 template <class Handler>
 auto Attempt::bind_while_open(Handler handler) {
-  return [weak = send_.weak_from_this(), id = index_,
+  return [weak = send_.weak_from_this(), id = id_,
           handler = std::move(handler)](const auto&... result) {
     const SharedSend held = weak.lock();
-    if (held && std::ranges::count(held->open_attempts, id, &Attempt::index) > 0)
-      handler(result...);
+    if (held && std::ranges::count(held->open_attempts, id, &Attempt::id_) > 0) handler(result...);
   };
 }
 

@@ -79,6 +79,7 @@ class Attempt {
   Listener& listener_;
   PendingSend& send_;
   const std::size_t index_;
+  const std::uint32_t id_;    ///< unlike the index, it is not reused when the send is rerouted
   const std::string broker_;  ///< for a static topic, the queue's owner, not its placeholder name
   const std::optional<Address> address_;
   BrokerMonitor::Entry& metrics_;

@@ -9,6 +9,17 @@
 
 namespace sidestep::producer {
 
+namespace {
+
+/// For a send or a batch that keeps its queue although the topic has these new ones.
+void mark_if_overtaken(PendingSend& send, std::span<const MessageQueue> queues) {
+  for (const SharedSend& member : Batch::members_of(send)) mark_if_overtaken(*member, queues);
+  if (send.has_key())
+    send.is_overtaken |= queues[send.options.selector(queues)] != send.options.queue;
+}
+
+}  // namespace
+
 Dispatcher::Dispatcher(const Dependencies& deps)
     : deps_(deps),
       sender_(deps_, deadlines_, router_, *this),
@@ -48,10 +59,7 @@ void Dispatcher::on_back_off(PendingSend& send) {
   // [PR-71] The send holds a slot, so that it is not replaced by one more send that the brokers
   // would refuse.
   if (!router_.has_lost_queue(send)) return accumulator_.ensure_slot(send);
-  // Its request was in flight when the queue left, so later sends of its key have gone ahead. Only
-  // `linger` promises their order.
-  for (const SharedSend& keyed : withdraw(send.shared_from_this()))
-    follow_key(*keyed, deps_.settings.linger == Duration::zero());
+  follow_keys(withdraw(send.shared_from_this()));  // its request was in flight when the queue left
 }
 
 /// Every dispatched send and every batch ends here.
@@ -73,8 +81,8 @@ void Dispatcher::release(PendingSend& send, Millis at) {
 void Dispatcher::finish_batch(Batch& batch, Millis at) {
   batch.transition_to(Stage::ended);
   const bool is_refused = batch.result.error && batch.result.error->code == core::kMessageIllegal;
-  if (is_refused && retries_left(batch, deps_.settings) >= 0)
-    return accumulator_.requeue(batch.split());
+  if (is_refused && at < batch.deadline() && retries_left(batch, deps_.settings) >= 0)
+    return follow_keys(requeue_unless_lost(batch.split()));
   const std::vector<PendingSend*> members = batch.distribute_result();
   for (PendingSend* member : members) release(*member, at);
   deps_.queue.complete(members);
@@ -84,15 +92,17 @@ void Dispatcher::finish_batch(Batch& batch, Millis at) {
 
 /// They all move at once and in call order, before any later send can use the new list.
 void Dispatcher::on_new_queues(const std::string& topic) {
+  const SharedQueues queues = deps_.routes.known_queues(topic);
   std::vector<SharedSend> keyed;
   for (const SharedSend& send : accumulator_.sends_to(topic)) {
     if (router_.has_lost_queue(*send) &&
         std::ranges::none_of(send->open_attempts, &Attempt::is_sent))
       std::ranges::move(withdraw(send), std::back_inserter(keyed));
+    else
+      mark_if_overtaken(*send, *queues);
   }
-  std::ranges::sort(keyed, {}, &PendingSend::sequence);
-  for (const SharedSend& send : keyed) follow_key(*send, true);
-  router_.end_outage(topic, deps_.routes.known_queues(topic));
+  follow_keys(std::move(keyed));
+  router_.end_outage(topic, queues);
 }
 
 /// Takes a send or a batch from its owners, and returns the sends by key among it.
@@ -109,21 +119,30 @@ std::vector<SharedSend> Dispatcher::withdraw(const SharedSend& send) {
   send->result.error.reset();
   if (!send->is_auto_batch()) return {send};
   send->transition_to(Stage::ended);
-  std::vector<SharedSend> members = static_cast<Batch&>(*send).dissolve();
-  const auto named =
-      std::stable_partition(members.begin(), members.end(), std::mem_fn(&PendingSend::has_key));
-  accumulator_.requeue({named, members.end()});
-  members.erase(named, members.end());
+  return requeue_unless_lost(static_cast<Batch&>(*send).dissolve());
+}
+
+/// Returns the former members of a batch that have lost their queue. The others wait for it again.
+std::vector<SharedSend> Dispatcher::requeue_unless_lost(std::vector<SharedSend> members) {
+  const auto is_lost = [this](const SharedSend& send) { return router_.has_lost_queue(*send); };
+  const auto others = std::stable_partition(members.begin(), members.end(), is_lost);
+  accumulator_.requeue({others, members.end()});
+  members.erase(others, members.end());
   return members;
 }
 
-/// A copy in the old queue would reach consumers out of order, so such a send ends instead.
-void Dispatcher::follow_key(PendingSend& send, bool keeps_order) {
-  send.transition_to(Stage::routing);
-  if (keeps_order && !send.result.may_be_stored) return router_.reroute(send);
-  fail(send, {SendErrorKind::no_route, 0, "",
-              "the key's message queue on broker " + send.options.queue->broker_name +
-                  " has left the route, and a retry in another queue could break the key's order"});
+/// A send ends instead of moving if consumers could get it out of order: from a copy in the old
+/// queue, or behind a later message, which only `linger` promises to prevent.
+void Dispatcher::follow_keys(std::vector<SharedSend> sends) {
+  const bool promises_order = deps_.settings.linger > Duration::zero();
+  std::ranges::sort(sends, {}, &PendingSend::sequence);
+  for (const SharedSend& send : sends) {
+    send->transition_to(Stage::routing);
+    if (send->result.may_be_stored || (promises_order && send->is_overtaken))
+      fail(*send, lost_queue_error(*send->options.queue));
+    else
+      router_.reroute(*send);
+  }
 }
 
 // ---- Errors, timeouts and cancellation ----

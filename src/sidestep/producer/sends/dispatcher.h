@@ -29,7 +29,10 @@ class Dispatcher final : StageListener {
   /// [PR-23] Ends every dispatched send with `cancelled`.
   void cancel_all();
   void flush_up_to(std::uint64_t sequence) { accumulator_.flush_up_to(sequence); }
-  void on_broker_moved() { sender_.on_broker_moved(); }
+  void on_broker_moved() {
+    sender_.on_broker_moved();
+    router_.on_broker_moved();
+  }
   /// The topic has a new list of queues, which is not empty.
   void on_new_queues(const std::string& topic);
 
@@ -44,7 +47,8 @@ class Dispatcher final : StageListener {
   void release(PendingSend& send, Millis at);
   void finish_batch(Batch& batch, Millis at);
   std::vector<SharedSend> withdraw(const SharedSend& send);
-  void follow_key(PendingSend& send, bool keeps_order);
+  std::vector<SharedSend> requeue_unless_lost(std::vector<SharedSend> members);
+  void follow_keys(std::vector<SharedSend> sends);
   void on_timer(PendingSend& send);
   void on_member_timer(PendingSend& member);
   void interrupt(PendingSend& send);

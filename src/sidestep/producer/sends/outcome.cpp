@@ -193,6 +193,12 @@ SendError no_writable_queue_error() {
   return {SendErrorKind::no_route, 0, "", "the topic has no writable message queue"};
 }
 
+SendError lost_queue_error(const MessageQueue& queue) {
+  return {SendErrorKind::no_route, 0, "",
+          "the key's message queue on broker " + queue.broker_name +
+              " has left the route, and a retry in another queue could break the key's order"};
+}
+
 std::string explain_proxy(const std::string& remark) {
   const auto contains = [&remark](std::string_view text) {
     return remark.find(text) != std::string::npos;

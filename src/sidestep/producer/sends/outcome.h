@@ -26,6 +26,8 @@ std::optional<SendError> error_if_no_queues(const QueuesResult& found,
 SendError invalid(std::string part, const std::string& problem);
 SendError shut_down_error();
 SendError no_writable_queue_error();
+/// [PR-25] The error of a send that cannot follow its key.
+SendError lost_queue_error(const MessageQueue& queue);
 /// [PR-67] Adds the remedy to a server's remark, if the remark is a proxy's refusal of a kind of
 /// message.
 std::string explain_proxy(const std::string& remark);

@@ -91,8 +91,10 @@ class PendingSend : public Call,
   SendResult result;
 
   // Each of these has one writer, and several readers.
-  std::list<Attempt> open_attempts;  ///< Sender: more than one while it hedges
+  std::list<Attempt> open_attempts;   ///< Sender: more than one while it hedges
+  std::uint32_t last_attempt_id = 0;  ///< Attempt
   std::int32_t key_hash = 0;  ///< Router: from by_key(); sends with equal hashes keep their order
+  bool is_overtaken = false;  ///< Dispatcher: its key has moved to another queue without it
   bool is_batchable = false;  ///< Accumulator: it belongs in a window for batches
   bool is_cancelled = false;  ///< Dispatcher: the caller has cancelled it
 

@@ -129,14 +129,17 @@ bool Router::suspend_during_outage(PendingSend& send) {
   return deps_.routes.is_unwritable(send.topic()) && try_suspend(send, SharedQueues());
 }
 
+/// [ST-17] A queue that the user named need not be in the route.
+bool Router::names_known_master(const PendingSend& send) const {
+  const SendOptions& options =
+      (send.is_auto_batch() ? *Batch::members_of(send).front() : send).options;
+  return options.queue && !options.selector && deps_.brokers.master(options.queue->broker_name);
+}
+
 bool Router::try_suspend(PendingSend& send, const QueuesResult& cause) {
   const Settings& settings = deps_.settings;
   if (!waits_for_brokers(settings, send.mode) || !send.open_attempts.empty()) return false;
-  // [ST-17] A queue that the user named need not be in the route.
-  const SendOptions& options =
-      (send.is_auto_batch() ? *Batch::members_of(send).front() : send).options;
-  if (options.queue && !options.selector && deps_.brokers.master(options.queue->broker_name))
-    return false;
+  if (names_known_master(send)) return false;
   const Millis due = send.deadline() - attempt_timeout_of(settings, send.mode, send.timeout);
   if (deps_.environment.now() >= due) return false;
 
@@ -180,6 +183,16 @@ void Router::poll(const std::string& topic) {
 
 void Router::end_outage(const std::string& topic, const QueuesResult& found) {
   while (outages_.contains(topic)) resume(outages_.at(topic)->sends.front(), found);
+}
+
+void Router::on_broker_moved() {
+  std::vector<SharedSend> named;
+  for (PendingSend& send : deadlines_) {
+    const bool waits_here = send.stage() == Stage::routing || send.is_suspended();
+    if (waits_here && names_known_master(send)) named.push_back(send.shared_from_this());
+  }
+  std::ranges::sort(named, {}, &PendingSend::sequence);
+  for (const SharedSend& send : named) resume(*send, SharedQueues());
 }
 
 }  // namespace sidestep::producer

@@ -25,6 +25,9 @@ class Router {
   bool suspend_during_outage(PendingSend& send);
   /// Resumes the topic's suspended sends in order, with this result of their wait.
   void end_outage(const std::string& topic, const QueuesResult& found);
+  /// Resumes the sends to named queues whose master another topic's route has supplied, before
+  /// new sends can overtake them.
+  void on_broker_moved();
 
   /// [PR-25] Whether by_key() has chosen a queue for the send, or for a member of this batch, that
   /// has since left the publish info, and the send should follow its key to another one.
@@ -49,6 +52,7 @@ class Router {
   void resume(PendingSend& send, const QueuesResult& found);
   void run_selector(PendingSend& send, const SharedQueues& queues);
   void on_selected(PendingSend& send, std::variant<MessageQueue, SendError> choice);
+  bool names_known_master(const PendingSend& send) const;
   bool try_suspend(PendingSend& send, const QueuesResult& cause);
   void stop_waiting(PendingSend& send, const QueuesResult& cause);
   void poll(const std::string& topic);
