@@ -36,13 +36,14 @@ portable_windows() (
   cross_build Windows "$libraries" -DCMAKE_CXX_COMPILER=x86_64-w64-mingw32-g++-posix \
     -DCMAKE_AR="$(llvm_tool llvm-ar)" -DCMAKE_RANLIB="$(llvm_tool llvm-ranlib)" \
     -DCMAKE_EXE_LINKER_FLAGS="-static -B$PORTABLE"
-  export WINEPREFIX=$PORTABLE/wine WINEPATH=$libraries/bin
-  export WINEDEBUG=-all,warn+heap  # overwrites freed memory
+  export WINEPREFIX=$PORTABLE/wine WINEPATH=$libraries/bin WINEDEBUG=-all
   export WINEDLLOVERRIDES=mscoree,mshtml,winedbg.exe=  # no downloads, and no debugger
   for program in "$PORTABLE"/Windows/bin/{core_*,corpus}.exe; do
     say "running ${program##*/} under Wine"
     GTEST_BRIEF=1 wine "$program"
   done
+  # Wine's heap checks find a use after free at a thread's exit, but are too slow for all tests.
+  WINEDEBUG=-all,warn+heap wine "$PORTABLE/Windows/bin/core_threads_test.exe"
   build release sidestep
   tests/portable/sends.sh "$BIN/sidestep" wine "$PORTABLE/Windows/bin/producer_test.exe"
 )
