@@ -16,6 +16,7 @@ namespace {
 
 }  // namespace
 
+/// An opaque handle to the certificates of Settings::tls, which Environment::connect() receives.
 class TlsContext {};
 
 Hmac hmac_sha1(std::string_view) { throw_no_openssl("credentials"); }
