@@ -59,6 +59,13 @@ class BackgroundRun {
   std::future<Record> record;  ///< its destructor waits for the thread
 };
 
+bool kills_server(const Case& c) {
+  return std::ranges::any_of(c.steps, [](const Step& step) {
+    const auto* set = std::get_if<SetState>(&step);
+    return set && set->state == State::killed;
+  });
+}
+
 }  // namespace
 
 Check::Check(CheckOptions options) : options_(std::move(options)) {
@@ -144,6 +151,9 @@ void Check::in_parallel(const std::function<bool(std::size_t)>& work) const {
 }
 
 std::vector<Verdict> Check::run(const std::vector<Case>& cases) const {
+  if (std::ranges::any_of(cases, kills_server) && !can_count_refusals())
+    options_.progress(
+        "not available: counting refused connects (DL-30) needs Linux and CAP_NET_RAW");
   std::vector<std::size_t> order(cases.size());
   std::iota(order.begin(), order.end(), 0);
   std::ranges::stable_partition(order, [&](std::size_t i) { return takes_long(cases[i]); });

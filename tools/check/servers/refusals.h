@@ -15,6 +15,7 @@ class RefusalCounter {
   /// Adds 1 to `count` for each connect to any port of `host`, until the destructor runs.
   RefusalCounter(boost::asio::io_context& io, const boost::asio::ip::address_v4& host,
                  std::ptrdiff_t& count);
+  bool is_counting() const { return socket_->is_open(); }
 
  private:
   using Socket = boost::asio::generic::raw_protocol::socket;

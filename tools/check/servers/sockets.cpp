@@ -50,6 +50,12 @@ bool loses_packets(State state) { return state == State::gone || state == State:
 
 bool is_available(State state) { return kIsLinux || !loses_packets(state); }
 
+bool can_count_refusals() {
+  asio::io_context io;
+  std::ptrdiff_t count = 0;
+  return kIsLinux && RefusalCounter(io, asio::ip::address_v4::loopback(), count).is_counting();
+}
+
 class Sockets::Connection final : public Link, public std::enable_shared_from_this<Connection> {
  public:
   Connection(tcp::socket socket, ServerContext context)
@@ -218,6 +224,8 @@ void Sockets::listen_at(const std::string& server, const asio::ip::address& host
 void Sockets::accept(const std::string& server, const Acceptor& acceptor) {
   acceptor->async_accept([this, server, acceptor](error_code error, tcp::socket socket) {
     if (!acceptor->is_open()) return;
+    // On macOS, Asio sets an option of the new socket, which may fail if the client has reset it.
+    if (!kIsLinux && error == asio::error::invalid_argument) return accept(server, acceptor);
     if (error)
       throw boost::system::system_error(error,
                                         "a test server cannot accept a connection; lower --jobs");

@@ -15,6 +15,8 @@ namespace sidestep::check {
 
 /// Whether a server can be in this state on this system. Losing packets needs Linux.
 bool is_available(State state);
+/// Whether this process can count the connects to a killed server.
+bool can_count_refusals();
 
 class Sockets {
  public:
