@@ -81,7 +81,7 @@ void add_access_options(CLI::App& command, AccessArguments& arguments) {
         ->needs(tls)
         ->type_name("FILE");
   };
-  file("--ca", arguments.tls.ca_file, "trust the CAs in this PEM file instead of the system's");
+  file("--ca", arguments.tls.ca_file, "trust the CAs in this PEM file instead of the defaults");
   command
       .add_option("--server-name", arguments.tls.server_name,
                   "the name in the servers' certificates, if it is not the host's name")

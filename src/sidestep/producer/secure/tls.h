@@ -9,7 +9,8 @@ namespace sidestep::producer {
 struct Tls {
   /// If false, any certificate is accepted, which allows man-in-the-middle attacks.
   bool verify = true;
-  std::string ca_file{};  ///< the authorities that you trust; empty: those of the system
+  /// the authorities that you trust; empty: OpenSSL's defaults, which on Linux are the system's
+  std::string ca_file{};
   /// the name in the servers' certificates; empty: the host that the producer connects to
   std::string server_name{};
   /// the producer's own certificate, with its chain, if the servers want one
