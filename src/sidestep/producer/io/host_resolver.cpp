@@ -1,7 +1,6 @@
 #include "producer/io/host_resolver.h"
 
 #include <algorithm>
-#include <boost/asio/ip/udp.hpp>
 #include <boost/asio/post.hpp>
 
 #include "producer/platform/platform.h"
@@ -82,10 +81,9 @@ namespace {
 /// When the process is out of file descriptors, getaddrinfo() reports "host not found". This
 /// function finds out whether that is the reason.
 bool has_free_descriptor(asio::io_context& context) {
-  boost::system::error_code error;
-  asio::ip::udp::socket(context).open(asio::ip::udp::v4(), error);
-  return error != asio::error::no_descriptors &&
-         error != boost::system::errc::too_many_files_open_in_system;
+  Socket socket(asio::make_strand(context));
+  open_uninherited(socket, asio::ip::tcp::v4());
+  return socket.is_open();
 }
 
 }  // namespace
