@@ -150,8 +150,8 @@ TEST(NameServers, ErrorForAnUnknownTopicNamesServersThatDidNotRespond) {
   ASSERT_FALSE(result.ok());
   EXPECT_EQ(result.error->kind, SendErrorKind::no_route);
   EXPECT_EQ(result.error->text,
-            "no name server knows the topic or the template topic; create the topic, or start its "
-            "brokers; name servers: names:9876, "
+            "no name server knows the topic; create the topic, or start its brokers; name servers: "
+            "names:9876, "
             "names-2:9876 "
             "(names-2:9876: connection refused)");
 }

@@ -231,8 +231,8 @@ TEST(NameServers, Report_278_ErrorsNameTheCauseAndTheServers) {
   const SendResult unknown = sim.send();
   EXPECT_EQ(unknown.error->kind, SendErrorKind::no_route);
   EXPECT_EQ(unknown.error->text,
-            "no name server knows the topic or the template topic; create the topic, or start its "
-            "brokers; name servers: names:9876");
+            "no name server knows the topic; create the topic, or start its brokers; name servers: "
+            "names:9876");
   sim.name_server.react(always(refusal(kSystemError)));
   sim.environment.run_for(250);  // the producer remembers an unknown topic for so long
   const SendResult refused = sim.send();

@@ -15,9 +15,7 @@ const char* cause(RouteQueryFailure why) {
     case connect_failed: return "could not connect to any name server";
     case timed_out: return "no name server responded in time";
     case bad_response: return "no name server gave a usable response";
-    default:
-      return "no name server knows the topic or the template topic; create the topic, or start its "
-             "brokers";
+    default: return "no name server knows the topic; create the topic, or start its brokers";
   }
 }
 
