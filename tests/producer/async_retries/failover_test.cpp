@@ -237,6 +237,8 @@ TEST(LostQueue, ASendDoesNotFollowALaterOneOfItsKey) {
 TEST(LostQueue, ASplitBatchDoesNotReturnToIt) {
   TwoQueues sim(5ms);
   sim.broker(1).react(always(delayed(2500, refusal(kMessageIllegal))));
+  sim.route = sim.route_on({0, 1});
+  sim.route.queue_datas->at(1).perm &= ~kWritable;  // b keeps its address, but loses its queue
   sim.drop_after(0);
   const auto results = sim.stream(2, 0, kMessage, sim.keyed);
   sim.environment.run_for(3000);
