@@ -324,7 +324,7 @@ void Routes::on_route_response(const std::string& topic, const NameServerResult&
       std::exchange(entry.fingerprint, command ? std::hash<std::string>()(command->body) : 0);
   entry.route_unchanged = is_refresh && command && entry.fingerprint == before;
   const SharedQueues old_queues = known_queues(topic);
-  const bool is_applied = apply(entry, found);
+  const auto [is_applied, has_moved] = apply(entry, found);
   const auto* failure = std::get_if<RouteQueryFailure>(&found);
   entry.is_unknown = is_unknown_topic(found);
   if (is_applied)
@@ -346,24 +346,24 @@ void Routes::on_route_response(const std::string& topic, const NameServerResult&
   if (!failure && !is_applied && has_queues(topic)) found = RouteQueryFailure::bad_response;
   notify_if_changed(topic, old_queues);
   for (const auto& done : waiting) done(found);
-  if (std::exchange(has_moved_, false) && moved_) moved_();
+  if (has_moved && moved_) moved_();
   // the send that needed the template may have ended in the meantime
   if (is_template) drop_template();
 }
 
 /// A failed query changes nothing [RT-9], and neither do invalid route data [PR-16].
-bool Routes::apply(TopicState& entry, const RouteResult& found) {
+Routes::Update Routes::apply(TopicState& entry, const RouteResult& found) {
   const RouteData* route = std::get_if<RouteData>(&found);
-  if (!route) return false;
+  if (!route) return {};
   if (!entry.is_template()) {
-    if (has_queues(entry.topic) && has_empty_order(*route)) return false;
-    if (!publish(entry.topic, *route)) return false;
+    if (has_queues(entry.topic) && has_empty_order(*route)) return {};
+    if (!publish(entry.topic, *route)) return {};
     entry.polled = true;
   }
-  has_moved_ = brokers_.update(entry.topic, *route);
+  const bool has_moved = brokers_.update(entry.topic, *route);
   if (!entry.is_template()) log_.on_route(entry.topic, *route, brokers_);
   if (std::exchange(entry.uses_template, false)) drop_template();
-  return true;
+  return {.is_applied = true, .has_moved = has_moved};
 }
 
 void Routes::count_miss(TopicState& entry, const RouteResult& found) const {

@@ -122,6 +122,11 @@ class Routes {
     bool is_ordered = false;
     std::vector<std::string> skipped_entries;
   };
+  /// The effect of a route query's result.
+  struct Update {
+    bool is_applied = false;  ///< a route was found and accepted
+    bool has_moved = false;   ///< a broker's master has changed
+  };
 
   TopicState& state_of(const std::string& topic);
   bool has_own_route(const std::string& topic) const;
@@ -150,8 +155,7 @@ class Routes {
   void on_route_response(const std::string& topic, const NameServerResult& response,
                          bool is_refresh);
   void on_template_result(const std::string& topic, const RouteResult& found);
-  /// Returns whether a route was found and accepted.
-  bool apply(TopicState& entry, const RouteResult& found);
+  Update apply(TopicState& entry, const RouteResult& found);
   /// Whether a known topic was deleted. One route query is not enough to know, because a name
   /// server that was just started knows no topics yet. [PR-18]
   bool is_deleted(const TopicState& entry) const;
@@ -174,7 +178,6 @@ class Routes {
   /// By topic: the callers of queues() that wait.
   std::map<std::string, std::vector<QueuesCallback>> queue_waiters_;
   bool stopped_ = false;
-  bool has_moved_ = false;  ///< `moved_` is due, once the topic's state is consistent again
   QueryLimiter limiter_;
   RouteLog log_;
   std::function<void()> moved_;
