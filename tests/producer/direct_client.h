@@ -45,7 +45,7 @@ class DirectClient {
   producer::Environment* environment_;
   Duration timeout_;
   producer::SendQueue queue_;
-  producer::BrokerMonitor monitor_;
+  producer::ServerMonitor monitor_;
   producer::ClientInstance instance_;
 };
 

@@ -11,9 +11,9 @@ sidestep_library(producer
   io/host_resolver.cpp
   io/request.cpp
   message.cpp
-  monitor/broker_monitor.cpp
   monitor/failure_tracker.cpp
   monitor/health_tracker.cpp
+  monitor/server_monitor.cpp
   producer.cpp
   result.cpp
   routes/brokers.cpp

@@ -47,7 +47,7 @@ Settings normalized(Settings settings, Environment& environment) {
 
 }  // namespace
 
-ClientInstance::ClientInstance(Environment& environment, SendQueue& queue, BrokerMonitor& monitor,
+ClientInstance::ClientInstance(Environment& environment, SendQueue& queue, ServerMonitor& monitor,
                                Settings settings, protocol::ClientOrigin origin)
     : environment_(environment),
       settings_(normalized(std::move(settings), environment)),

@@ -13,7 +13,7 @@ namespace sidestep::producer {
 class ClientInstance {
  public:
   /// `environment`, `queue` and `monitor` must outlive this object.
-  ClientInstance(Environment& environment, SendQueue& queue, BrokerMonitor& monitor,
+  ClientInstance(Environment& environment, SendQueue& queue, ServerMonitor& monitor,
                  Settings settings, protocol::ClientOrigin origin);
 
   /// Starts the timers. Connections are encrypted unless `tls` is null. Later calls only replace
@@ -43,7 +43,7 @@ class ClientInstance {
   Environment& environment_;
   Settings settings_;
   SendQueue& queue_;
-  BrokerMonitor& monitor_;
+  ServerMonitor& monitor_;
   bool is_started_ = false, was_shut_down_ = false;
   std::string client_id_;
   std::unique_ptr<Rule> rule_;

@@ -329,7 +329,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   Environment& environment_;
   const Settings settings_;
   std::shared_ptr<SendQueue> queue_;
-  BrokerMonitor monitor_;
+  ServerMonitor monitor_;
   std::mutex setup_mutex_;  ///< for the next four members
   std::string name_servers_ = settings_.name_servers;
   std::optional<Credentials> credentials_ = settings_.credentials;

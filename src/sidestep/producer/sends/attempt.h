@@ -82,7 +82,7 @@ class Attempt {
   const std::uint32_t id_;    ///< unlike the index, it is not reused when the send is rerouted
   const std::string broker_;  ///< for a static topic, the queue's owner, not its placeholder name
   const std::optional<Address> address_;
-  BrokerMonitor::Entry& metrics_;
+  ServerMonitor::Entry& metrics_;
   const Millis timeout_;
   Millis timeout_start_;  ///< its start [PR-2], or its latest write
   std::string remark_;    ///< why it has failed, according to the broker or the transport

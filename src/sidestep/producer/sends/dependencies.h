@@ -2,7 +2,7 @@
 #pragma once
 
 #include "producer/io/connection_probes.h"
-#include "producer/monitor/broker_monitor.h"
+#include "producer/monitor/server_monitor.h"
 #include "producer/routes/routes.h"
 #include "producer/settings.h"
 
@@ -23,7 +23,7 @@ struct Dependencies {
   Connections& connections;
   ConnectionProbes& probes;
   const Signer& signer;
-  BrokerMonitor& monitor;
+  ServerMonitor& monitor;
 };
 
 }  // namespace sidestep::producer

@@ -10,15 +10,15 @@
 
 namespace sidestep::producer {
 
-class BrokerMonitor {
+class ServerMonitor {
  public:
   class Entry {
    public:
-    /// Call it once for each BrokerMonitor::on_attempt_start(). See HealthTracker for `remark`.
+    /// Call it once for each ServerMonitor::on_attempt_start(). See HealthTracker for `remark`.
     void on_attempt_end(const AttemptRecord& attempt, std::string_view remark, Millis now);
 
    private:
-    friend class BrokerMonitor;
+    friend class ServerMonitor;
     HealthTracker tracker_;
     std::optional<Address> master_;  ///< its latest known address
     Millis used_at_ = 0;             ///< when it was last in a route, or had an attempt

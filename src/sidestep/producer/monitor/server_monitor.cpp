@@ -1,4 +1,4 @@
-#include "producer/monitor/broker_monitor.h"
+#include "producer/monitor/server_monitor.h"
 
 namespace sidestep::producer {
 
@@ -16,13 +16,13 @@ const char* name_of(BrokerHealth health) {
   return kNames.at(static_cast<std::size_t>(health));
 }
 
-BrokerMonitor::Entry& BrokerMonitor::entry_of(const std::string& broker) {
+ServerMonitor::Entry& ServerMonitor::entry_of(const std::string& broker) {
   if (const auto found = entries_.find(broker); found != entries_.end()) return found->second;
   const std::lock_guard lock(mutex_);
   return entries_[broker];
 }
 
-BrokerMonitor::Entry& BrokerMonitor::on_attempt_start(const std::string& broker, bool is_hedge,
+ServerMonitor::Entry& ServerMonitor::on_attempt_start(const std::string& broker, bool is_hedge,
                                                       Millis now) {
   Entry& entry = entry_of(broker);
   entry.used_at_ = now;
@@ -32,14 +32,14 @@ BrokerMonitor::Entry& BrokerMonitor::on_attempt_start(const std::string& broker,
   return entry;
 }
 
-void BrokerMonitor::Entry::on_attempt_end(const AttemptRecord& attempt, std::string_view remark,
+void ServerMonitor::Entry::on_attempt_end(const AttemptRecord& attempt, std::string_view remark,
                                           Millis now) {
   tracker_.on_attempt_end(attempt, remark, now);
   in_flight_.store(tracker_.in_flight(), std::memory_order_relaxed);
   ++attempts_[static_cast<std::size_t>(status_of(attempt))];
 }
 
-void BrokerMonitor::update(const Brokers& brokers, const std::set<std::string>& isolated,
+void ServerMonitor::update(const Brokers& brokers, const std::set<std::string>& isolated,
                            const Log& log, Millis now) {
   // With Java's rules, a broker that returns to a route may still be isolated [PR-56].
   for (const std::string& name : isolated) entry_of(name);
@@ -67,7 +67,7 @@ void BrokerMonitor::update(const Brokers& brokers, const std::set<std::string>& 
   });
 }
 
-void BrokerMonitor::add_to(Counters& counters) const {
+void ServerMonitor::add_to(Counters& counters) const {
   counters.name_servers_unreachable = name_servers_unreachable_;
   const std::lock_guard lock(mutex_);
   for (const auto& [name, entry] : entries_) {
