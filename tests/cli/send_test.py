@@ -407,6 +407,11 @@ class Sends(Scratch):
             self.assertEqual(code, 2)
             self.assertIn(f"--fault {fault}: ", err)
 
+    def test_a_broker_takes_only_one_fault(self):
+        code, _, err = run(*"serve --topic T --fault a=killed --fault a=busy".split())
+        self.assertEqual(code, 2)
+        self.assertIn("--fault a=busy: this broker already has a fault", err)
+
     def test_a_broker_with_too_much_to_do_is_busy(self):
         server = Server("--brokers", "1", "--rate", "0.01")
         self.addCleanup(server.end)

@@ -262,8 +262,9 @@ SIDESTEP_SECRET_KEY and SIDESTEP_SECURITY_TOKEN. SIDESTEP_KEY_PASSWORD is the pa
 The summary is also printed after Ctrl-C. Each line of --results contains the start time on the
 monotonic clock and the duration, both in ms, followed by "ok QUEUE" or "error KIND".
 
-Exit code: 0 all messages were stored; 1 some or all sends failed, also if no server was reachable;
-2 the command could not run, as with an invalid option.)");
+Exit code: 0 all messages were stored, or with --oneway, written; 1 the run was interrupted or a
+send failed, as with an invalid message or no reachable server; 2 the command itself failed, as
+with an invalid option or an unwritable file.)");
   command->callback([arguments, &exit_code] { exit_code = run_send(*arguments); });
 }
 

@@ -3,6 +3,7 @@
 #include <chrono>
 #include <iostream>
 #include <memory>
+#include <set>
 #include <stdexcept>
 #include <string>
 #include <system_error>
@@ -64,7 +65,7 @@ void apply_fault(test_cluster::Cluster& servers, const std::string& fault) {
   const std::string how = fault.substr(2), slow = "slow:";
   if (!how.starts_with(slow)) return bring_down(servers.broker(broker), how, std::nullopt);
   const auto delay = protocol::to_integer<std::int32_t>(how.substr(slow.size()));
-  bring_down(servers.broker(broker), "slow", delay > 0 ? delay : std::nullopt);
+  bring_down(servers.broker(broker), "slow", delay);
 }
 
 int run_controlled(ServeArguments arguments) {
@@ -84,9 +85,12 @@ int run_serve(const ServeArguments& arguments) {
     s.publish(arguments.topic, arguments.queues);
     for (std::size_t i = 0; i < s.size(); ++i) s.broker(i).discard_messages(true);
   });
+  std::set<char> faulty;
   for (const std::string& fault : arguments.faults) {
     try {
       servers.with([&](test_cluster::Cluster& s) { apply_fault(s, fault); });
+      if (!faulty.insert(fault[0]).second)
+        throw std::invalid_argument("this broker already has a fault");
     } catch (const std::invalid_argument& error) {
       throw std::invalid_argument("--fault " + fault + ": " + error.what());
     }
@@ -115,7 +119,7 @@ void add_serve(CLI::App& app, int& exit_code) {
                      "start without topics; read one JSON event per line from stdin");
   command
       ->add_option("--fault", arguments->faults,
-                   "start a broker with a fault: b=frozen, c=slow:600")
+                   "a fault, such as b=frozen or c=slow:600; repeatable")
       ->excludes(control)
       ->type_name("BROKER=HOW");
   command->add_option("--brokers", arguments->brokers, "number of brokers, from 1 to 26")

@@ -84,7 +84,8 @@ void bring_down(test_cluster::Broker& broker, const std::string& how,
   } else if (how == "grey") {
     broker.react(is_grey);
   } else if (how == "slow") {
-    if (!delay) throw std::invalid_argument("the fault 'slow' needs a delay, in ms");
+    if (!delay || *delay < 1)
+      throw std::invalid_argument("the fault 'slow' needs a delay: a whole number of ms, from 1");
     broker.slow_down(*delay);
   } else {
     throw std::invalid_argument("the fault '" + how +
