@@ -116,9 +116,10 @@ struct SendResult {
   std::string transaction_id{};
   std::string region{};
 
-  /// With timed delivery, this handle recalls the message from a broker of version 5.3 or later.
-  /// It names only the confirmed copy. If `attempts` has several entries, another one may have
-  /// stored the message, too, and a recall misses that copy [PR-113].
+  /// With timed delivery, another client can use this handle to recall the message from a broker of
+  /// version 5.3 or later; this library cannot. It names only the confirmed copy. If `attempts` has
+  /// several entries, another one may have stored the message, too, and a recall misses that copy
+  /// [PR-113].
   std::string recall_handle{};
 
   std::vector<AttemptRecord> attempts{};
