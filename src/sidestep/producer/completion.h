@@ -5,6 +5,7 @@
 #include <boost/asio/dispatch.hpp>
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>
+#include <boost/asio/use_future.hpp>
 #include <boost/version.hpp>
 #include <functional>
 #include <memory>
@@ -63,10 +64,6 @@ auto initiate(IoObject* object, Function start, Token& token, Arguments&&... arg
       std::forward<Arguments>(arguments)...);
 }
 
-/// Whether this thread refuses a send inside async_send(). Asio promises that a handler with an
-/// executor never runs there. [PR-20]
-bool is_refusing();
-
 template <class Handler, class... Result>
 void invoke(Handler& handler, Result&&... result) {
 #if BOOST_VERSION >= 107700
@@ -89,6 +86,15 @@ void invoke(Handler& handler, SendResult&& result) {
 /// What Asio associates with a handler that has no executor of its own.
 using NoExecutor = boost::asio::associated_executor_t<void (*)()>;
 
+template <class A, class B>
+inline constexpr bool kIsSameTemplate = false;
+template <template <class...> class Template, class... A, class... B>
+inline constexpr bool kIsSameTemplate<Template<A...>, Template<B...>> = true;
+
+/// The executor of use_future, for a future of void. It only passes exceptions to the promise.
+using FutureExecutor = boost::asio::associated_executor_t<
+    boost::asio::async_result<boost::asio::use_future_t<>, void()>::completion_handler_type>;
+
 /// [PR-118] Returns a function that submits work to a handler's executor, and keeps that executor's
 /// context running while it exists. A mere dispatch() would run the work inside the producer's
 /// strand if they share a context. `get_inner` returns the executor beneath that strand, if any.
@@ -98,6 +104,9 @@ auto make_submitter(const Executor& executor, [[maybe_unused]] GetInner get_inne
   namespace execution = asio::execution;
   if constexpr (std::is_same_v<Executor, NoExecutor>) {
     return [](auto work) { work(); };
+  } else if constexpr (kIsSameTemplate<Executor, FutureExecutor>) {
+    // A post would start Asio's global thread pool, and race with the timer of cancel_after.
+    return [executor](auto work) { asio::dispatch(executor, std::move(work)); };
   } else if constexpr (!execution::is_executor<Executor>::value) {  // io_context::strand
     return [guard = asio::make_work_guard(executor)](auto work) {
       asio::post(guard.get_executor(), std::move(work));
@@ -106,13 +115,7 @@ auto make_submitter(const Executor& executor, [[maybe_unused]] GetInner get_inne
     // A work guard would let the context end before it has destroyed its own copy of a strand.
     auto tracked = asio::prefer(executor, execution::outstanding_work.tracked);
     if constexpr (asio::can_require<Executor, execution::blocking_t::never_t>::value) {
-      return [tracked = std::move(tracked)](auto work) {
-        // The executor of use_future has no context, and a post would start a pool of threads.
-        if (asio::can_query<Executor, execution::context_t>::value || is_refusing())
-          asio::post(tracked, std::move(work));
-        else
-          asio::dispatch(tracked, std::move(work));
-      };
+      return [tracked = std::move(tracked)](auto work) { asio::post(tracked, std::move(work)); };
     } else {
       // The executor of an any_completion_handler cannot post, so the work first leaves the strand.
       bool is_plain = false;

@@ -102,7 +102,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   /// such as cancel_after has a timer there, and would lose its handler in a race with the caller.
   SendCallback defer_refusal(SendCallback done) {
     return [weak = weak_from_this(), done = std::move(done)](SendResult&& result) mutable {
-      const auto self = completion::is_refusing() ? weak.lock() : nullptr;
+      const auto self = SendQueue::is_refusing() ? weak.lock() : nullptr;
       if (!self) return done(std::move(result));
       self->environment_.post([held = std::move(done), refusal = std::move(result)]() mutable {
         held(std::move(refusal));

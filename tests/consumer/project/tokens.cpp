@@ -1,5 +1,5 @@
 // Sends with each kind of completion token. Asio's headers come after the producer's, which does
-// not include them.
+// not include most of them.
 #include <sidestep/producer/producer.h>
 
 #include <boost/asio/bind_executor.hpp>
@@ -109,7 +109,9 @@ int main() {
   auto late =
       producer.async_send(message, {.timeout = 30s}, asio::cancel_after(50ms, asio::use_future));
   expect(thrown_by(std::move(late)) == SendErrorKind::cancelled, "cancel_after");
-  producer.async_flush(asio::cancel_after(1s, asio::use_future)).get();
+  // Each completion cancels a timer. In a race between the two, the promise would be broken.
+  for (int i = 0; i < 1000; ++i)
+    producer.async_flush(asio::cancel_after(1s, asio::use_future)).get();
 #endif
   producer.shutdown();
   return all ? 0 : 1;

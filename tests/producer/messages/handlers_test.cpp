@@ -95,6 +95,18 @@ TEST_F(Handlers, OnlyThoseWithoutAnExecutorRunInTheStrand) {
 }
 
 // [PR-118]
+TEST_F(Handlers, AFutureIsSetInTheStrand) {
+  start();
+  auto in_strand = producer_->async_send(
+      message_, asio::use_future([this](error_code, const SendResult&) { return is_in_strand(); }));
+  auto thrown = producer_->async_send(message_, asio::use_future(kThrow));
+  producer_->async_shutdown([] {});
+  EXPECT_EQ(run(), 0);
+  EXPECT_TRUE(in_strand.get());
+  EXPECT_THROW(thrown.get(), std::runtime_error);
+}
+
+// [PR-118]
 TEST_F(Handlers, AreDestroyedOnTheirExecutor) {
   producer::Producer own_thread({.name_servers = servers_.name_servers()});
   own_thread.start();

@@ -4,7 +4,6 @@
 #include <exception>
 #include <utility>
 
-#include "producer/completion.h"
 #include "producer/sends/outcome.h"
 #include "support/json/printable.h"
 
@@ -56,7 +55,7 @@ void prepare_to_retire(PendingSend& send) {
 
 }  // namespace
 
-bool completion::is_refusing() { return next_refusals != nullptr; }
+bool SendQueue::is_refusing() { return next_refusals != nullptr; }
 
 SendQueue::SendQueue(const Settings& settings, std::function<void()> wake, Post post)
     : max_count_(settings.max_pending),

@@ -55,6 +55,8 @@ class SendQueue {
   /// Ends a send that is not in the queue, on the calling thread, which gets the callback's
   /// exception.
   void refuse(PendingSend& send, SendError error);
+  /// [PR-20] Whether this thread is completing a refused send, inside the call that began it.
+  static bool is_refusing();
   /// Gives the next new sends to the producer's thread. Wakes that thread again if more are left.
   std::vector<SharedSend> take(std::size_t max_count);
   /// Gives the caller the result of a send that was taken. The send may not exist afterwards.
