@@ -201,6 +201,7 @@ def violations_of(verdict):
 
 class Checking(Scratch):
     fail_on = ("--fail-on", "weak")
+    command = (SIDESTEP, "check")
 
     def path(self, name):
         return os.path.join(self.folder, name)
@@ -224,7 +225,7 @@ class Checking(Scratch):
         with STARTING:
             process = self.enterContext(
                 subprocess.Popen(
-                    [SIDESTEP, "check", "--json", self.path("report.json"), *arguments],
+                    [*self.command, "--json", self.path("report.json"), *arguments],
                     text=True,
                     stdout=subprocess.PIPE,
                     stderr=subprocess.PIPE,
@@ -296,6 +297,13 @@ class Bugs(Checking):
     def test_redials_a_dead_broker(self):
         program = client("redials-a-dead-broker")
         self.expect_caught(program, "all-down-one-back", "DL-30 weak", "sends cause connects")
+
+    def test_reports_that_it_cannot_count_refused_connects(self):
+        if has_raw_sockets():
+            drop = "setpriv --bounding-set -net_raw --inh-caps -net_raw"
+            self.command = (*drop.split(), *self.command)
+        self.once(*only("one-killed"), *client())
+        self.assertIn("not available: counting refused connects (DL-30)", self.err)
 
     def test_a_client_that_sends_only_to_slaves_gets_a_grade_and_the_right_advice(self):
         [verdict] = self.check(1, *only("one-killed"), *client("sends-only-to-slaves")).values()
