@@ -423,7 +423,7 @@ class Sends(Scratch):
         )
         self.assertEqual(code, 1)
         self.assertIn("5 sent: 0 stored, 5 failed", out)
-        self.assertIn("broker_error 2 ", out)
+        self.assertRegex(out, r"\d+ x broker_error 2\b")
 
     def test_without_servers_every_send_fails(self):
         self.server.end()
@@ -524,10 +524,19 @@ class Control(unittest.TestCase):
             ({"do": "dance"}, "there is no event 'dance'"),
             ({"do": "down", "brokers": ["a"], "how": "paused"}, "'paused' is not killed, silent"),
             ({"do": "down", "brokers": ["a"], "how": "slow"}, "needs a delay"),
+            ({"do": "down", "brokers": ["a"], "how": "slow", "delay": "5"}, "delay: must be an"),
+            ({"do": "down", "brokers": ["a"]}, "how: is missing"),
+            ({"do": "down", "brokers": ["a", "b", "z"], "how": "killed"}, "a broker 'z'"),
+            ({"do": "down", "brokers": ["a", "b"], "how": "killed", "ms": 5}, "ms: unknown member"),
             ({"do": "route", "topic": "T", "route": {"queueDatas": 1}}, "queueDatas"),
         ):
             self.assertIn(words, self.tell(event)["error"])
         self.assertEqual(self.sends()[0], 0, "nothing changed")
+
+    def test_a_wrong_event_does_not_end_a_fault(self):
+        self.tell({"do": "down", "brokers": ["a", "b"], "how": "killed"})
+        self.assertIn("error", self.tell({"do": "down", "brokers": ["a"], "how": "paused"}))
+        self.assertIn("2 sent: 0 stored, 2 failed", self.sends()[1])
 
 
 if __name__ == "__main__":

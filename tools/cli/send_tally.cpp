@@ -38,7 +38,7 @@ std::string describe_error(const producer::SendError& error) {
 
 std::string describe_counts(const std::map<std::string, std::size_t>& counts) {
   std::vector<std::string> parts;
-  for (const auto& [what, count] : counts) parts.push_back(what + " " + std::to_string(count));
+  for (const auto& [what, count] : counts) parts.push_back(std::to_string(count) + " x " + what);
   return parts.empty() ? "-" : support::join(parts, ", ");
 }
 

@@ -63,9 +63,11 @@ void apply_fault(test_cluster::Cluster& servers, const std::string& fault) {
     throw std::invalid_argument("the brokers are a to " +
                                 servers.broker(servers.size() - 1).name());
   const std::string how = fault.substr(2), slow = "slow:";
-  if (!how.starts_with(slow)) return bring_down(servers.broker(broker), how, std::nullopt);
-  const auto delay = protocol::to_integer<std::int32_t>(how.substr(slow.size()));
-  bring_down(servers.broker(broker), "slow", delay);
+  const BrokerAction cause_fault =
+      how.starts_with(slow)
+          ? make_fault("slow", protocol::to_integer<std::int32_t>(how.substr(slow.size())))
+          : make_fault(how, std::nullopt);
+  cause_fault(servers.broker(broker));
 }
 
 int run_controlled(ServeArguments arguments) {
@@ -166,7 +168,7 @@ HOW is one of:
   "busy"     it rejects sends as busy
   "frozen"   it stops reading, and processes the backlog after "up"
   "grey"     it responds to everything except sends
-  "slow"     it confirms each message late; write slow:MS, or add "delay" to the event)");
+  "slow"     it confirms each message late; write --fault b=slow:MS, or "delay":MS in an event)");
   command->callback([arguments, &exit_code] { exit_code = run_serve(*arguments); });
 }
 
