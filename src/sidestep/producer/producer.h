@@ -109,6 +109,8 @@ class Producer {
   /// Boost 1.80, and adapters such as `cancel_after` need 1.86 [PR-116]. Their timers run on
   /// get_executor(), so the producer must exist until your handler has run. Use them on the
   /// executor that runs your handler: elsewhere, an early expiry races with the start of the send.
+  /// If several threads run the context, a coroutine or a future needs a strand as its executor, or
+  /// the adapter may lose the completion. SendOptions::timeout has none of these conditions.
   ///
   /// If the queue is full, the send ends with `queue_full`, and its function runs on your
   /// thread, inside async_send() [PR-20]. With Settings::block_when_full, async_send() first waits

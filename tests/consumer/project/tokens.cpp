@@ -22,6 +22,7 @@
 #endif
 
 #include <iostream>
+#include <thread>
 
 namespace asio = boost::asio;
 using namespace std::chrono_literals;
@@ -61,6 +62,24 @@ asio::awaitable<void> await_send(Producer& producer, asio::io_context& context, 
       {.topic = "T", .body = "x"}, {}, asio::redirect_error(asio::use_awaitable, error));
   on_executor =
       error == result.error.value().kind && context.get_executor().running_in_this_thread();
+}
+#endif
+
+#if BOOST_VERSION >= 108600
+/// Throws if a completion is lost, as happens without the strand.
+void cancel_after_on_two_threads() {
+  asio::io_context context;
+  auto work = asio::make_work_guard(context);
+  const auto run = [&context] { context.run(); };
+  std::thread first(run), second(run);
+  Producer producer(context, {.name_servers = "127.0.0.1:1"});
+  producer.start();
+  const auto on_strand = asio::bind_executor(producer.get_executor(), asio::use_future);
+  for (int i = 0; i < 1000; ++i) producer.async_flush(asio::cancel_after(1s, on_strand)).get();
+  producer.shutdown();
+  work.reset();
+  first.join();
+  second.join();
 }
 #endif
 
@@ -112,6 +131,7 @@ int main() {
   // Each completion cancels a timer. In a race between the two, the promise would be broken.
   for (int i = 0; i < 1000; ++i)
     producer.async_flush(asio::cancel_after(1s, asio::use_future)).get();
+  cancel_after_on_two_threads();
 #endif
   producer.shutdown();
   return all ? 0 : 1;
