@@ -215,7 +215,9 @@ def start_ours(stack, sidestep, scenario, cluster, path):
 
 
 def cause_fault(fault, clusters, began):
-    down = {"do": "down", "how": fault["kind"], "delay": fault.get("delay", 0)}
+    down = {"do": "down", "how": fault["kind"]}
+    if fault["kind"] == "slow":
+        down["delay"] = fault["delay"]
     for moment, event in (("from", down), ("to", {"do": "up"})):
         if moment in fault:
             time.sleep(max(0, began + fault[moment] / 1000 - time.monotonic()))

@@ -526,6 +526,7 @@ class Control(unittest.TestCase):
             ({"do": "down", "brokers": ["a"], "how": "slow"}, "needs a delay"),
             ({"do": "down", "brokers": ["a"], "how": "slow", "delay": "5"}, "delay: must be an"),
             ({"do": "down", "brokers": ["a"]}, "how: is missing"),
+            ({"do": "down", "brokers": ["a"], "how": "killed", "delay": 5}, "takes a delay"),
             ({"do": "down", "brokers": ["a", "b", "z"], "how": "killed"}, "a broker 'z'"),
             ({"do": "down", "brokers": ["a", "b"], "how": "killed", "ms": 5}, "ms: unknown member"),
             ({"do": "route", "topic": "T", "route": {"queueDatas": 1}}, "queueDatas"),

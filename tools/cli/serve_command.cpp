@@ -57,9 +57,11 @@ std::unique_ptr<test_cluster::Cluster> start_cluster(const ServeArguments& argum
 
 /// `fault`: BROKER=FAULT, or BROKER=slow:MS.
 void apply_fault(test_cluster::Cluster& servers, const std::string& fault) {
-  if (fault.find('=') != 1) throw std::invalid_argument("write BROKER=FAULT, such as b=frozen");
+  const std::size_t separator = fault.find('=');
+  if (separator == std::string::npos)
+    throw std::invalid_argument("write BROKER=FAULT, such as b=frozen");
   const auto broker = static_cast<std::size_t>(fault[0] - 'a');
-  if (broker >= servers.size())
+  if (separator != 1 || broker >= servers.size())
     throw std::invalid_argument("the brokers are a to " +
                                 servers.broker(servers.size() - 1).name());
   const std::string how = fault.substr(2), slow = "slow:";
@@ -125,10 +127,12 @@ void add_serve(CLI::App& app, int& exit_code) {
       ->excludes(control)
       ->type_name("BROKER=HOW");
   command->add_option("--brokers", arguments->brokers, "number of brokers, from 1 to 26")
+      ->excludes(control)
       ->capture_default_str()
       ->check(within(1, 26, "a number of brokers"))
       ->type_name("N");
   command->add_option("--queues", arguments->queues, "queues of the topic on each broker")
+      ->excludes(control)
       ->capture_default_str()
       ->check(within(1, 1024, "a number of queues"))
       ->type_name("N");
@@ -150,15 +154,16 @@ void add_serve(CLI::App& app, int& exit_code) {
       ->type_name("MS");
   command->footer(
       R"(The servers listen on this machine only. They count messages but do not store them.
-Ctrl-C stops the servers and prints the number of messages per broker.
+With --topic, the brokers are named a, b, c and so on. Ctrl-C stops them and prints their counts.
 
-Events of --control:
+With --control, the servers run until stdin ends, and print no counts. The response to each event
+is a JSON object: {}, the brokers' "addresses", or an "error". The events are:
   {"do":"route","topic":"T","route":ROUTE}
   {"do":"up","brokers":["a"]}
   {"do":"down","brokers":["a"],"how":HOW}
 
 ROUTE is a topic's route in the name server's format. Each broker in it is started, and its
-address is replaced with the real one. For example:
+address is replaced with the real one. Even a route that no client can use is served. Example:
   {"brokerDatas":[{"brokerName":"a","brokerAddrs":{"0":""}}],
    "queueDatas":[{"brokerName":"a","readQueueNums":4,"writeQueueNums":4,"perm":6}]}
 

@@ -100,6 +100,7 @@ boost::json::object respond(test_cluster::Cluster& cluster, const std::string& l
 }  // namespace
 
 BrokerAction make_fault(const std::string& how, std::optional<std::int32_t> delay) {
+  if (delay && how != "slow") throw std::invalid_argument("only the fault 'slow' takes a delay");
   if (how == "killed") return [](Broker& broker) { broker.stop(); };
   if (how == "silent") return [](Broker& broker) { broker.react(stays_silent); };
   if (how == "busy") return [](Broker& broker) { broker.react(is_busy); };

@@ -10,7 +10,7 @@ namespace sidestep::cli {
 using BrokerAction = std::function<void(test_cluster::Broker&)>;
 
 /// Returns the action that causes a fault of spec/vocabulary.md. `slow` needs `delay`, in ms.
-/// Throws std::invalid_argument for any other name.
+/// Throws std::invalid_argument for an unknown name, and for a missing or needless delay.
 BrokerAction make_fault(const std::string& how, std::optional<std::int32_t> delay);
 
 /// Reads the events `route`, `down` and `up` from stdin, one JSON object a line, until stdin ends.
