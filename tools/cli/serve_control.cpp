@@ -46,8 +46,11 @@ boost::json::object publish(test_cluster::Cluster& cluster, Fields& event) {
   event.done();
   cluster.publish(topic, std::move(*route));
   boost::json::object addresses;
-  for (std::size_t i = 0; i < cluster.size(); ++i)
-    addresses[cluster.broker(i).name()] = producer::text(cluster.broker(i).address());
+  for (std::size_t i = 0; i < cluster.size(); ++i) {
+    Broker& broker = cluster.broker(i);
+    broker.discard_messages(true);
+    addresses[broker.name()] = producer::text(broker.address());
+  }
   return {{"addresses", addresses}};
 }
 
