@@ -12,7 +12,7 @@ Example isolated_for_30_s : goes_to (sample true 2) none 29999 = 1 /\ goes_to (s
 Proof. now vm_compute. Qed.
 
 (* Broker 1 has not been tried yet. *)
-Definition untried c := S.set_latency_fault_tolerance (sample true c) (value (LatencyFaultTolerance_remove (table (sample true c)) 1)).
+Definition untried c := S.set_latency_fault_tolerance (sample true c) (value (call_remove (table (sample true c)) 1)).
 
 (* In the next three, a selection takes the isolated broker 0 although broker 1 is available. *)
 Example false_at_the_overflow : goes_to (untried (int_max - 1)) none 0 = 0.

@@ -7,13 +7,13 @@ Definition classic := {|
   is_modern := false;
   select_queue s last _ _ now := value (select s last now);
   update_item s broker latency isolation _ now :=
-    value (MQFaultStrategy_update_fault_item s broker latency isolation now)
+    value (call_update s broker latency isolation now)
 |}.
 
 (* The translated loop, which takes no cap and no random number. *)
 Definition cpp := {|
-  make_send strategy p _ := Send.make strategy p;
-  next_attempt s _ now := Send_next_attempt s now
+  make_send strategy p _ := Sender.make strategy p;
+  next_attempt s _ now := call_next_attempt s now
 |}.
 
 (* A valid strategy with this number of brokers. *)
@@ -27,4 +27,4 @@ Definition send_uses_its_retries := every_send cpp (uses_its_retries classic).
 Definition send_has_no_undefined_behaviour := is_defined cpp is_strategy.
 
 (* A send whose caller sets nothing has Java's default options. *)
-Definition send_has_java_defaults := Send.default_progress = new_progress default_options.
+Definition send_has_java_defaults := Send.progress Send.default = new_progress default_options.

@@ -53,6 +53,10 @@ Proof. exact Proofs.all_is_defined. Qed.
 Theorem chosen_queue_exists : Statements.chosen_queue_exists.
 Proof. exact Proofs.queue_exists. Qed.
 
+(* The returned queue is the one that the list has at the returned position afterwards. *)
+Theorem queue_is_at_position : Statements.queue_is_at_position.
+Proof. exact Proofs.queue_is_at_position. Qed.
+
 (* With sendLatencyFaultEnable on and no broker of the list isolated, first attempts take the
    positions in turn until the counter overflows. *)
 Theorem available_brokers_take_turns : Statements.available_brokers_take_turns.

@@ -10,16 +10,16 @@ from formal.common.injection import GIVES_UP_EARLY, Bug, refute_all, wrong_defau
 BUGS = [
     wrong_default("550, 1000, 2000, 3000,", "550, 1500, 2500, 3500,"),
     wrong_result(
-        "FaultItem{true, current_latency,",
-        "FaultItem{true, 0,",
+        ".current_latency = update.current_latency,",
+        ".current_latency = 0,",
         "same_item",
         "(table sample_strategy) 0 5 0 0",
-        "fun f => item f 0",
+        "fun f => get f 0",
     ),
     Bug(
         "first_attempts_avoid_isolated_brokers",
-        "is_available(broker, now) && is_wanted",
-        "is_available(broker, now) || is_wanted",
+        "is_available(table, probe.mq.broker, request.now) && is_wanted",
+        "is_available(table, probe.mq.broker, request.now) || is_wanted",
         (
             "destruct (Holds (sample true 2) 0 (sample_is_ok _)) as [_ H];"
             " [easy..|now exists 2|now vm_compute in H]."
@@ -27,14 +27,14 @@ BUGS = [
     ),
     Bug(
         "first_attempts_take_turns",
-        "java_add(value, 1)",
-        "java_add(value, 3)",
+        "java_add(counter.value, 1)",
+        "java_add(counter.value, 3)",
         "now apply (Holds id (sample false 2) 0 1 (sample_is_ok _)).",
     ),
     Bug(
         "retries_avoid_the_last_broker",
-        "broker != last_broker_name",
-        "broker == last_broker_name",
+        "broker != last_broker",
+        "broker == last_broker",
         (
             "destruct (Holds (sample false 2) 0 0 (sample_is_ok _)) as [_ H];"
             " [easy..|now exists 2|vm_compute in H; now apply H]."
@@ -62,14 +62,14 @@ BUGS = [
     ),
     Bug(
         "picks_from_the_better_half",
-        "index % (items / 2)",
-        "index % items",
+        "which_item_worst.value % (items / 2)",
+        "which_item_worst.value % items",
         "destruct (Holds _ 0 (proj1 (sample_is_ok true))) as [_ H]. now vm_compute in H.",
     ),
     Bug(
         "chosen_queue_exists",
-        "id % write_queue_nums}",
-        "id}",
+        "id.value % write_queue_nums}",
+        "id.value}",
         (
             "destruct (Holds (sample true 2) 0 0 (sample_is_ok _)) as [_ H]."
             " set (result := value _) in H. destruct result as [pos s] eqn:E."
@@ -78,9 +78,17 @@ BUGS = [
         ),
     ),
     Bug(
+        "queue_is_at_position",
+        "selected.overwrites = true;",
+        "selected.overwrites = false;",
+        """pose (s := sample true 1). specialize (Holds (S.config s) (items_of s)
+             (T.info (S.tp_info s)) (counters_of s) (SelectRequest.make 0 0)).
+           now vm_compute in Holds.""",
+    ),
+    Bug(
         "available_brokers_take_turns",
-        "tp_info.position_of(java_add(index, i))",
-        "tp_info.position_of(i)",
+        "java_add(counters.send_which_queue.value, i)",
+        "java_add(0, i)",
         (
             "unshelve epose proof (Holds (fun _ => 30000) (sample true 2) 1 (sample_is_ok _)"
             " _ _ _ (fun _ _ => sample_recovers)) as H; [easy..|now vm_compute in H]."
@@ -88,8 +96,8 @@ BUGS = [
     ),
     Bug(
         "send_uses_its_retries",
-        "java::is_always_retried(code)",
-        "!java::is_always_retried(code)",
+        "java::is_always_retried(result.code)",
+        "!java::is_always_retried(result.code)",
         GIVES_UP_EARLY,
         "classic_send.h",
     ),

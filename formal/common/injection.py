@@ -60,8 +60,8 @@ SHARED_BUGS = [
     ),
     Bug(
         "named_queue_send_meets_specification",
-        "end_attempt(what, response_code, false);",
-        "end_attempt(what, response_code, true);",
+        "/*retryable=*/false",
+        "/*retryable=*/true",
         """destruct (Holds default_options Queue.default 0 0 AttemptOutcome.broker_error 1) as [H _].
            vm_compute in H. discriminate H.""",
         "java_send.h",
@@ -76,24 +76,25 @@ SHARED_BUGS = [
     # A transport error ends the send as stored.
     Bug(
         "stored_requires_a_store_status",
-        "set_error(SendOutcome::client_error, error_code(what, response_code), false);",
-        "set_result(SendOutcome::stored, kSuccess, true);",
+        "SendOutcome::client_error, error_code(what, code), /*is_final=*/false",
+        "SendOutcome::stored, kSuccess, /*is_final=*/true",
         one_send("timed_out", 0, "vm_compute in H. now destruct (H 0 eq_refl)."),
         "java_send.h",
     ),
     Bug(
         "send_ends_within_its_attempts",
-        "times >= times_total()",
-        "times > times_total()",
+        "times >= times_total(loop)",
+        "times > times_total(loop)",
         one_send("timed_out", 0, "vm_compute in H. now apply H."),
         "java_send.h",
     ),
     Bug(
         "send_has_no_undefined_behaviour",
-        "oneway ? 1 : std::int64_t{1} + retry_times_when_send_failed",
-        "1 + retry_times_when_send_failed",
+        "loop.oneway ? 1 : std::int64_t{1} + loop.retry_times_when_send_failed",
+        "1 + loop.retry_times_when_send_failed",
         """destruct (Holds 2 (sample_send int_max) 0 sample_strategy 0 0 0 0)
-             as [[[H _] _] _]; [now apply starts|exact sample_is_strategy|clear; easy..|].
+             as [H _]; [now apply starts|exact sample_is_strategy|clear; easy..|].
+           repeat (hnf in H; match type of H with _ /\\ _ => apply proj1 in H end).
            specialize (H eq_refl). vm_compute in H. now decompose [and] H.""",
         "java_send.h",
     ),
@@ -140,7 +141,8 @@ def is_refuted(folder, base, translation, wording, claim, proof):
     """
     if translation.returncode != 0:
         sys.exit(translation.stderr)
-    texts = [translation.stdout, *(file.read_text() for file in wording)]
+    source = f"Module Source.\n{translation.stdout}\nEnd Source.\nImport Source."
+    texts = [source, *(file.read_text() for file in wording)]
     (folder / "Refuted.v").write_text(
         f"From Sidestep Require Import {base}.\n"
         + re.sub(r"From Sidestep .*", "", "\n".join(texts))
@@ -154,6 +156,7 @@ def refute_all(folder, rule, wording, bugs):
     """Injects each bug in the header of `rule`, classic or modern."""
     prepare(folder, "Machine", "Logic")
     files = [
+        ROOT / "formal" / rule / "Caller.v",
         *(COMMON / name for name in ("Names.v", "SendSpec.v", "SendRuns.v", "SendSample.v")),
         COMMON / "JavaSpec.v",
         *(ROOT / "formal" / rule / name for name in ("StrategySpec.v", *wording)),

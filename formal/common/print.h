@@ -21,6 +21,14 @@ void print_struct(const T&... members) {
   std::cout << " )";
 }
 
+/// In Coq, (a, b, c) is ((a, b), c).
+void print_tuple(const auto& first, const auto& second, const auto&... rest) {
+  if constexpr (sizeof...(rest) == 0)
+    print_struct(first, second);
+  else
+    print_tuple(std::tie(first, second), rest...);
+}
+
 template <class T>
 void print(const T& value) {
   if constexpr (std::is_same_v<T, bool>) {
@@ -33,6 +41,10 @@ void print(const T& value) {
     std::cout << " [";
     for (const auto& element : value) print(element);
     std::cout << " ]";
+  } else if constexpr (requires { std::tuple_size<T>::value; }) {
+    std::apply([](const auto&... elements) { print_tuple(elements...); }, value);
+  } else if constexpr (boost::pfr::tuple_size_v<T> == 1) {
+    print(boost::pfr::get<0>(value));  // Coq extracts a record with one member as that member
   } else {
     std::apply([](const auto&... members) { print_struct(members...); },
                boost::pfr::structure_tie(value));

@@ -1,11 +1,11 @@
 (* The invariant of src/sidestep/core/modern.h: an isolated broker is never chosen while an eligible
    broker exists, one that is neither isolated nor the last broker. Every alternative is eligible,
-   so this implies `avoids` and `moves-on`. The functions MQFaultStrategy_… are the translated C++.
+   so this implies `avoids` and `moves-on`. The functions Source.… are the translated C++.
 
    `ensures call P`: the call has no undefined behaviour, and its result has the property P.
    `table_lookup start latency duration`: the two latency tables give this duration.
    `some_queue topic P`: the broker of one of the topic's queues has the property P.
-   formal/common/Names.v defines the short names. *)
+   Caller.v and formal/common/Names.v define the short names. *)
 From Sidestep Require Export Names.
 
 (* A history is a list of calls, the newest first. Each selection may be for another topic or route.
@@ -15,13 +15,13 @@ Inductive call :=
 | Select (topic : T.t) (last : Z) (reset : bool) (random time : Z).
 
 (* The selection of the strategy s for this topic. *)
-Definition select s topic := MQFaultStrategy_select_one_message_queue (S.set_tp_info s topic).
+Definition select s topic := call_select (S.set_tp_info s topic).
 
 (* Runs the C++ for one call. *)
 Definition perform s c :=
   match c with
   | Update broker latency failed reachable time =>
-    MQFaultStrategy_update_fault_item s broker latency failed reachable time
+    call_update s broker latency failed reachable time
   | Select topic last reset random time =>
     do (_, s') <- select s topic last reset random time; ret s'
   end.
@@ -50,7 +50,6 @@ Definition is_new start :=
 (* The list of a valid topic is not empty, and its brokers are in range. *)
 Definition is_topic start t :=
   0 < T.size t <= int_max /\
-  size_of (T.message_queue_list t) = T.size t /\
   is_i32 (counter t) /\
   forall pos, 0 <= pos < T.size t -> 0 <= broker_at t pos < brokers start.
 
@@ -77,5 +76,8 @@ Definition isolated_broker_is_never_chosen :=
   far_from_overflow topic reset random ->
   let is_eligible broker := ~ isolated start history broker now /\ broker <> last in
   some_queue topic is_eligible ->
-  ensures (select (after start history) topic last reset random now) (fun '(pos, _) =>
-    is_eligible (broker_at topic pos)).
+  let s := after start history in
+  ensures
+    (Source.select_one_message_queue_5 (S.config s) (table s) (T.info topic)
+      (T.send_which_queue topic) (SelectRequest.make last reset random now))
+    (fun selected => is_eligible (Queue.broker (Selection.mq selected))).

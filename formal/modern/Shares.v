@@ -97,7 +97,7 @@ Lemma free_queue_is_wanted pos : 0 < attempts -> 0 <= pos < n -> ~ isolated star
 Proof.
   intros ? P Free. destruct (state_agrees 0) as [A T]; [lia|]. apply (filters_agree _ _ _ _ _ A T) in Free.
   assert (takes 0 1 pos = true).
-  { destruct Row as ([? _] & (_ & _ & _ & Known) & _). specialize (Known _ P). unfold takes, accepts. rewrite Free. arithmetic. }
+  { destruct Row as ([? _] & (_ & _ & Known) & _). specialize (Known _ P). unfold takes, accepts. rewrite Free. arithmetic. }
   unfold wanted. now replace (any n (takes 0 1)) with true by (symmetry; apply any_true; eauto).
 Qed.
 End Series.

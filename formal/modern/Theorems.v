@@ -2,7 +2,8 @@
    SendStatements.v have the statements. *)
 From Sidestep Require Import SendStatements.
 (* The proofs are not imported, so they cannot change the meaning of a name. *)
-From Sidestep Require StrategyAgreement SendSpecProofs Agreement Proofs SendProofs Shares RoundRobin.
+From Sidestep Require StrategyAgreement SendSpecProofs Agreement Selection Proofs SendProofs
+  Shares RoundRobin.
 
 (* The fault table and the selection give the results and states of StrategySpec.v, with any
    counters and latency tables. *)
@@ -26,6 +27,10 @@ Proof. exact Proofs.calls_are_safe. Qed.
    keyword of Coq. *)
 Theorem exists_ : Statements.exists_.
 Proof. exact Proofs.queue_exists. Qed.
+
+(* The returned queue is the one at the returned position. *)
+Theorem queue_is_at_position : Statements.queue_is_at_position.
+Proof. exact Selection.queue_is_at_position. Qed.
 
 (* [GU-3] Far from the overflow, no isolated broker is chosen while an alternative exists. *)
 Theorem avoids : Statements.avoids.

@@ -34,15 +34,15 @@ ONE_ITEM = "(Spec.update_item (table sample) 0 5 0 true 0)"
 BUGS = [
     wrong_default("{0, 0, 2000, 5000, 6000, 10000, 30000}", "{0, 0, 0, 0, 0, 10000, 0}"),
     wrong_result(
-        "fault_item_table[name] = FaultItem{};",
-        "fault_item_table[name].current_latency = 0;",
+        "table[broker] = FaultItem{};",
+        "table[broker].current_latency = 0;",
         "same_removal",
         f"{ONE_ITEM} 0",
         "fun f => has_item f 0",
     ),
     wrong_result(
-        "|| !is_reachable(b)",
-        "|| is_reachable(b)",
+        "|| !is_reachable(table, b)",
+        "|| is_reachable(table, b)",
         "same_pick",
         f"{ONE_ITEM} (Build_array _ 2 id) ltac:(easy)",
         "Z.eqb 0",
@@ -50,14 +50,17 @@ BUGS = [
     # [FT-7] A fast response ends an isolation, as up to 5.1.3.
     Bug(
         "isolated_broker_is_never_chosen",
-        "if (not_available_duration > 0) start = max_ms(start, now + not_available_duration);",
-        "start = now + not_available_duration;",
+        (
+            "if (update.not_available_duration > 0) start = max_ms(start, now +"
+            " update.not_available_duration);"
+        ),
+        "start = now + update.not_available_duration;",
         one_selection("[responds_fast 0; fails 0 true]", "none", f"apply proj1 in H. {BUT_IT_IS}"),
     ),
     Bug(
         "answers",
-        "return index % size;",
-        "return index;",
+        "pos = step.index % java_size(tp_info.message_queue_list);",
+        "pos = step.index;",
         (
             "assert (H : safe (perform (after sample []) (Select (topic 2) none false 0 0)))"
             " by (apply Holds; conditions). vm_compute in H. now decompose [and] H."
@@ -65,40 +68,47 @@ BUGS = [
     ),
     Bug(
         "exists_",
-        "if (reachable != kNoQueue) return reachable;",
+        "if (reachable.position != kNoQueue) return reachable;",
         "return reachable;",
         one_selection("[fails 0 false]", "1", "lia."),
     ),
     Bug(
+        "queue_is_at_position",
+        "java_get(tp_info.message_queue_list, pos)",
+        "java_get(tp_info.message_queue_list, 0)",
+        """specialize (Holds Config.default (table sample) (T.info (topic 0))
+             ThreadLocalIndex.default SelectRequest.default). now vm_compute in Holds.""",
+    ),
+    Bug(
         "avoids",
-        "passes && broker != last_broker_name",
-        "passes || broker != last_broker_name",
+        "passes && broker != pass.last_broker",
+        "passes || broker != pass.last_broker",
         one_selection("[fails 0 true]", "none", BUT_IT_IS),
     ),
     Bug(
         "moves_on",
-        "if (passes && broker != last_broker_name)",
+        "if (passes && broker != pass.last_broker)",
         "if (passes)",
         one_selection("[]", "0", "now apply H."),
     ),
     Bug(
         "last_resort",
-        ": table.is_reachable(broker);",
+        ": is_reachable(table, broker);",
         ": true;",
         one_selection("[fails 0 false; fails 1 true]", "none", BUT_IT_IS),
     ),
     # The second pass may return to the last broker, which a transport error leaves reachable.
     Bug(
         "last_resort",
-        "QueueFilter::reachable, last_broker_name,",
+        "QueueFilter::reachable, request.last_broker,",
         "QueueFilter::reachable, kNoBroker,",
         one_selection("[fails 0 true; fails 1 true]", "0", BUT_IT_IS),
     ),
     # An unreachable broker never comes back, as in 5.1.4.
     Bug(
         "returns",
-        "table.is_available(broker, now)",
-        "table.is_available(broker, now) && table.is_reachable(broker)",
+        "is_available(table, broker, pass.now)",
+        "is_available(table, broker, pass.now) && is_reachable(table, broker)",
         (
             "destruct (Holds sample (fun _ => [fails 0 false]) (fun _ => 10000) (topic 2) 0)"
             " as (k & K & H); [conditions..|]. cbn in K."
@@ -107,8 +117,8 @@ BUGS = [
     ),
     Bug(
         "shares",
-        "java_add(value, 1)",
-        "java_add(value, 3)",
+        "java_add(counter.value, 1)",
+        "java_add(counter.value, 3)",
         (
             "unshelve epose proof (Holds sample (fun _ => []) (fun _ => 0) (topic 2) 1 _ _ _ 0 _)"
             " as H; [conditions..|now vm_compute in H]."
@@ -117,10 +127,13 @@ BUGS = [
     # The last resort does not step the counter, so the two whole passes always end at one queue.
     Bug(
         "shares_during_an_isolation",
-        "return tp_info.select_one_message_queue();",
-        "return without_sign_bit(tp_info.send_which_queue.value) % tp_info.size;",
+        "return select_one_message_queue(tp_info, reachable.send_which_queue);",
+        (
+            "Selection any = select_one_message_queue(tp_info, reachable.send_which_queue);"
+            " any.send_which_queue = reachable.send_which_queue; return any;"
+        ),
         """unshelve epose proof (Holds sample (fun _ => [fails 0 false; fails 1 false]) (fun _ => 0)
-             (topic 0) 2 0 1 _ _ _ _ _ _ _) as H;
+             (topic 2) 2 0 1 _ _ _ _ _ _ _) as H;
              [easy|conditions|easy|now intros k pos|easy|easy|now right|].
            apply H. vm_compute. reflexivity.""",
     ),
@@ -133,19 +146,26 @@ BUGS = [
             " as [_ H]; [conditions..|]. vm_compute in H. now decompose [and] H."
         ),
     ),
+    Bug(
+        "send_has_java_defaults",
+        "send_msg_max_timeout_per_request = -1;",
+        "send_msg_max_timeout_per_request = 1000;",
+        "now vm_compute in Holds.",
+        "modern_send.h",
+    ),
     # A timeout does not isolate its broker.
     Bug(
         "send_meets_specification",
-        "&& !java::is_client_exception(what)",
-        "&& what != AttemptOutcome::timed_out",
+        "&& !java::is_client_exception(result.what)",
+        "&& result.what != AttemptOutcome::timed_out",
         one_send("timed_out", 0, differs_in("fun t => item (table (final_strategy t)) 0")),
         "modern_send.h",
     ),
     # Each attempt gets the whole timeout.
     Bug(
         "attempts_end_within_the_timeout",
-        "limit = progress.timeout - (now - progress.begin_timestamp_first);",
-        "limit = progress.timeout;",
+        "limit = send.progress.timeout - (start.now - send.progress.begin_timestamp_first);",
+        "limit = send.progress.timeout;",
         one_send(
             "timed_out",
             0,
@@ -156,16 +176,19 @@ BUGS = [
     ),
     Bug(
         "send_uses_its_retries",
-        "is_retry_response_code(code));",
-        "!is_retry_response_code(code));",
+        "is_retry_response_code(result.code)",
+        "!is_retry_response_code(result.code)",
         GIVES_UP_EARLY,
         "modern_send.h",
     ),
     # A retry resets the counter with isolation off, too.
     Bug(
         "send_tries_all_brokers_before_repeating",
-        "if (!send_latency_fault_enable) return tp_info",
-        "if (reset_index) tp_info.reset_index(0); if (!send_latency_fault_enable) return tp_info",
+        "if (!config.send_latency_fault_enable)\n",
+        (
+            "if (request.reset_index) send_which_queue = reset(0); if"
+            " (!config.send_latency_fault_enable)\n"
+        ),
         """destruct three_brokers_are_valid as [Topic Grouped].
            unshelve epose proof (Holds default_options (repeating AttemptOutcome.timed_out 0)
              three_brokers [1; 2] 1 [] defaults_are_valid eq_refl _ Topic Grouped eq_refl _ _ _ 0 _)
@@ -174,8 +197,8 @@ BUGS = [
     # A retry forgets the last broker, and reads a clock that is ahead.
     Bug(
         "send_fails_at_no_broker_twice",
-        "select_one_message_queue(progress.mq.broker, reset_index, random_number, now)",
-        "select_one_message_queue(kNoBroker, reset_index, random_number, now + kErrorLatency)",
+        "send.send_which_queue, request)",
+        "send.send_which_queue, {kNoBroker, request.reset_index, 0, start.now + kErrorLatency})",
         """assert (Run : failing sample [0; 1] 1 0 3000 [] (sample_send 2) []) by now apply begins.
            do 2 times_out Run.
            apply (Holds _ _ _ _ _ 10000) in Run as [_ H];

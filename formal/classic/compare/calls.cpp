@@ -1,74 +1,59 @@
-// Runs random histories of classic.h, and prints calls from each state, with the state before and
-// after the call.
+// Makes random calls of classic.h and its send loop, and prints each with its result.
 // usage: sidestep_classic_calls SEQUENCES SEED
-#include <random>
-
 #include "core/classic_send.h"
-#include "formal/common/print_send.h"
-#include "proptests/classic_history.h"
+#include "formal/common/java_calls.h"
 
-namespace sidestep::core::recording {
+namespace {
 
-/// In OCaml a record with one member is that member.
-template <>
-void print(const classic::ThreadLocalIndex& index) {
-  print(index.value);
-}
+using namespace sidestep::core;
+using namespace sidestep::core::classic;
+using namespace sidestep::core::recording;
 
-template <>
-void print(const classic::LatencyFaultTolerance& table) {
-  print_struct(std::span(table.fault_item_table, table.brokers),
-               std::span(table.tie_breakers, table.brokers), table.brokers, table.which_item_worst);
-}
-
-template <>
-void print(const classic::MQFaultStrategy& strategy) {
-  const classic::TopicPublishInfo& topic = strategy.tp_info;
-  const auto print_topic = [&] {
-    print_struct(std::span(topic.message_queue_list, static_cast<std::size_t>(topic.size)),
-                 topic.size,
-                 std::span(topic.write_queue_nums, strategy.latency_fault_tolerance.brokers),
-                 topic.send_which_queue);
-  };
-  const auto levels = static_cast<std::size_t>(strategy.levels);
-  print_struct(strategy.latency_fault_tolerance, print_topic, strategy.send_latency_fault_enable,
-               std::span(strategy.latency_max, levels),
-               std::span(strategy.not_available_duration, levels), strategy.levels);
-}
-
-void print_calls(proptests::Classic state, proptests::ClassicCall call, std::mt19937_64& random) {
-  classic::MQFaultStrategy strategy = state.view();
-  for (const BrokerId last : {kNoBroker, call.broker}) {
-    std::cout << "select_one_message_queue";
-    print_struct(strategy, last, state.now);
-    const std::int32_t position = strategy.select_one_message_queue(last, state.now);
-    print_struct(position, strategy);
-    std::cout << '\n';
+/// Up to 4 queues on each broker. Some brokers belong only to other topics.
+TopicPublishInfo any_topic(Random& random, BrokerId brokers) {
+  TopicPublishInfo topic;
+  for (BrokerId broker = 0; broker < brokers; ++broker) {
+    const std::int32_t queues = broker == 0 ? 1 + random.below(4) : random.below(6) - 1;
+    topic.write_queue_nums.push_back(queues);
+    for (std::int32_t id = 0; id < queues; ++id) topic.message_queue_list.push_back({broker, id});
   }
-  std::cout << "update_fault_item";
-  print_struct(strategy, call.broker, call.latency, call.isolation, state.now);
-  strategy.update_fault_item(call.broker, call.latency, call.isolation, state.now);
-  print(strategy);
-  std::cout << "\npick_one_at_least";
-  print_struct(strategy.latency_fault_tolerance, state.now);
-  const BrokerId picked = strategy.latency_fault_tolerance.pick_one_at_least(state.now);
-  print_struct(picked, strategy.latency_fault_tolerance);
-  std::cout << '\n';
-  print_send(classic::Send{strategy, {}}, state.now, random);
+  return topic;
 }
 
-}  // namespace sidestep::core::recording
+/// 40 steps with up to 12 brokers.
+void print_sequence(Random& random) {
+  const auto config = random.config<Config>();
+  const BrokerId brokers = 1 + random.below(12U);
+  FaultTable table(brokers);
+  TopicPublishInfo topic = any_topic(random, random.one_of({brokers, 1 + brokers / 2}));
+  Counters counters{{random.any_int()}, {random.any_int()}};
+  Millis now = random.one_of<Millis>({0, kTimeEnd / 2});
 
-int main(int count, char** arguments) {
-  using namespace sidestep;
-  if (count != 3) {
-    std::cerr << "usage: sidestep_classic_calls SEQUENCES SEED\n";
-    return 2;
+  for (int step = 0; step < 40; ++step) {
+    const FaultUpdate update{random.below(brokers), random.latency(config.latency_max),
+                             random.one_in(4)};
+    table = PRINTED(update_fault_item, config, table, update, now);
+    table[update.broker].tie_breaker = random.below(3U);
+    now += random.one_of({0, 0, 0, 0, 0, 1, 29999, 30000});
+
+    const SelectRequest request{random.one_of({kNoBroker, random.below(brokers)}), now};
+    counters = PRINTED(select_one_message_queue, config, table, topic, counters, request).counters;
+    PRINTED(pick_one_at_least, table, counters.which_item_worst, now);
+    if (!random.one_in(4)) continue;
+
+    Send send{random.new_send(now), counters};
+    while (!is_over(send.progress)) {
+      std::tie(send, table, topic) = PRINTED(next_attempt, config, send, table, topic, now);
+      const java::AttemptResult result = random.attempt_result();
+      now += 1000 * random.below(4);
+      PRINTED(end_only_attempt, send.progress, result.what, result.code);
+      std::tie(send, table) = PRINTED(report, config, send, table, result, now);
+    }
+    PRINTED(next_attempt, config, send, table, topic, now);  // after the end
+    table = PRINTED(remove, table, random.below(brokers));
   }
-  std::ios::sync_with_stdio(false);
-  std::mt19937_64 random(std::stoull(arguments[2]));
-  for (std::uint64_t left = std::stoull(arguments[1]); left > 0; --left)
-    proptests::run_classic(proptests::random_bytes(random), [&](const auto& state, auto call) {
-      core::recording::print_calls(state, call, random);
-    });
 }
+
+}  // namespace
+
+int main(int count, char** arguments) { return print_sequences(count, arguments, print_sequence); }

@@ -2,10 +2,11 @@
 open Rule
 
 let functions =
-  Obj.[ ("select_one_message_queue", repr mQFaultStrategy_select_one_message_queue);
-        ("update_fault_item", repr mQFaultStrategy_update_fault_item);
-        ("remove", repr latencyFaultTolerance_remove);
-        ("pick_one_at_least", repr latencyFaultTolerance_pick_one_at_least);
-        ("next_attempt", repr send_next_attempt);
-        ("report", repr send_report);
-        ("end_only_attempt", repr sendLoop_end_only_attempt) ]
+  Obj.[ ("select_one_message_queue", repr select_one_message_queue_5);
+        ("update_fault_item", repr update_fault_item_4);
+        ("remove", repr remove);
+        ("pick_one_at_least", repr pick_one_at_least);
+        ("next_attempt", repr next_attempt);
+        ("has_attempt", repr has_attempt);
+        ("report", repr report);
+        ("end_only_attempt", repr end_only_attempt) ]
