@@ -101,6 +101,9 @@ nav:
   - Verification:
       - docs/testing.md
       - docs/properties.md
+      - proptests/README.md
+      - model/README.md
+      - formal/README.md
       - formal/classic/README.md
       - formal/modern/README.md
       - formal/strict/README.md

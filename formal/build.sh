@@ -56,19 +56,16 @@ check_assumptions() {
   say "$rule: $(wc -l <theorems.tsv) theorems and examples, none rests on an axiom"
 }
 
-# The names of the properties that the tests check. Each must be a theorem, too.
-tested() {
-  case $rule in
-    strict)
-      sed -n '/but not proved/,$d; s/^Finding \([a-z_]*\)(.*/\1/p' \
-        "$root/proptests/strict/properties.h"
-      ;;
-    classic) sed -n 's/^inline Holds \([a-z_]*\)(.*/\1/p' "$root/proptests/classic_statements.h" ;;
-    modern)
-      echo isolated_broker_is_never_chosen answers exists_ avoids moves_on last_resort returns \
-        shares
-      ;;
-  esac
+# An invariant has one name in the property tests and in the proofs.
+check_names() {
+  local name invariants
+  invariants=$(grep -v '^#' "$formal/$rule/invariants.txt")
+  for name in $invariants no_undefined_behaviour; do
+    grep -q "^$name\s" theorems.tsv || die "formal/$rule/Theorems.v has no theorem $name"
+  done
+  for name in $invariants; do
+    grep -rqw --include='*.cpp' "$name" "$root/proptests" || die "proptests has no property $name"
+  done
 }
 
 [[ "${1:-} ${2:-} $#" =~ ^(strict|classic|modern)\ (prove\ 3|compare\ 5)$|^strict\ wording\ 4$ ]] \
@@ -90,9 +87,7 @@ if [ "$2" = prove ]; then
   [ "$rule" != classic ] || claims+=(Scenarios.v)
   compile_all "${claims[@]}"
   theorems "${claims[@]}" >theorems.tsv
-  for name in $(tested) no_undefined_behaviour; do
-    grep -q "^$name\s" theorems.tsv || die "Theorems.v has no theorem $name"
-  done
+  check_names
   check_assumptions "$(cat theorems.tsv)"
 elif [ "$2" = wording ]; then
   compile_all Verdicts.v

@@ -16,11 +16,15 @@ if(NOT SIDESTEP_TESTS)
   return()
 endif()
 
-add_executable(sidestep_classic_proptests classic_test.cpp)
-target_include_directories(sidestep_classic_proptests PRIVATE ${PROJECT_SOURCE_DIR})
-target_link_libraries(sidestep_classic_proptests
+# The properties of the pure functions. Each is a test of its own, such as proptests.Modern.NAME.
+add_executable(sidestep_core_proptests fault_table_test.cpp route_test.cpp selection_test.cpp
+  send_test.cpp strict_test.cpp validation_test.cpp)
+target_include_directories(sidestep_core_proptests PRIVATE ${PROJECT_SOURCE_DIR})
+target_compile_definitions(sidestep_core_proptests PRIVATE _GLIBCXX_ASSERTIONS)
+target_link_libraries(sidestep_core_proptests
   PRIVATE rapidcheck GTest::gtest_main sidestep_warnings)
-sidestep_proptest(classic 10000 sidestep_classic_proptests)
+gtest_discover_tests(sidestep_core_proptests TEST_PREFIX proptests. DISCOVERY_MODE PRE_TEST
+  PROPERTIES ENVIRONMENT_MODIFICATION "RC_PARAMS=string_prepend:max_success=10000 ")
 
 if(NOT SIDESTEP_SANITIZE)
   add_subdirectory(vectors)

@@ -15,7 +15,8 @@ Proof. exact StrategyAgreement.defaults_agree. Qed.
 
 (* With sendLatencyFaultEnable on and the counter far from its overflow, a first attempt goes to an
    available broker if the list has one. *)
-Theorem first_attempts_avoid_isolated_brokers : Statements.first_attempts_avoid_isolated_brokers.
+Theorem isolated_broker_is_never_chosen_on_first_attempts :
+  Statements.isolated_broker_is_never_chosen_on_first_attempts.
 Proof. exact Proofs.first_attempt_is_good. Qed.
 
 (* With sendLatencyFaultEnable off and the counter far from its overflow, n first attempts in a row

@@ -17,7 +17,7 @@ BUGS = [
         "fun f => get f 0",
     ),
     Bug(
-        "first_attempts_avoid_isolated_brokers",
+        "isolated_broker_is_never_chosen_on_first_attempts",
         "is_available(table, probe.mq.broker, request.now) && is_wanted",
         "is_available(table, probe.mq.broker, request.now) || is_wanted",
         (

@@ -102,7 +102,7 @@ Proof.
 Qed.
 End Series.
 
-Lemma shares_differ_by_one : shares_during_an_isolation.
+Lemma shares_differ_by_one : equal_shares_during_an_isolation.
 Proof.
   intros start history time topic attempts p q n share free Some Row Room Unchanged P Q Alike.
   destruct (wanted_queues_alternate _ _ _ _ _ Row Room Unchanged p q P Q) with (k := attempts) as (m & _ & _ & Difference); [|lia..|].

@@ -20,12 +20,11 @@ Theorem isolated_broker_is_never_chosen : Invariant.isolated_broker_is_never_cho
 Proof. exact Proofs.invariant_holds. Qed.
 
 (* [GU-1] No valid update or selection crashes or hangs. *)
-Theorem answers : Statements.answers.
+Theorem no_undefined_behaviour : Statements.no_undefined_behaviour.
 Proof. exact Proofs.calls_are_safe. Qed.
 
-(* [GU-2] The chosen queue is in the topic's list. The name has an underscore because `exists` is a
-   keyword of Coq. *)
-Theorem exists_ : Statements.exists_.
+(* [GU-2] The chosen queue is in the topic's list. *)
+Theorem chosen_queue_exists : Statements.chosen_queue_exists.
 Proof. exact Proofs.queue_exists. Qed.
 
 (* The returned queue is the one at the returned position. *)
@@ -33,35 +32,36 @@ Theorem queue_is_at_position : Statements.queue_is_at_position.
 Proof. exact Selection.queue_is_at_position. Qed.
 
 (* [GU-3] Far from the overflow, no isolated broker is chosen while an alternative exists. *)
-Theorem avoids : Statements.avoids.
+Theorem isolated_broker_is_never_chosen_over_an_alternative :
+  Statements.isolated_broker_is_never_chosen_over_an_alternative.
 Proof. exact Proofs.isolated_is_avoided. Qed.
 
 (* [GU-4] Far from the overflow, a retry leaves the last broker while an alternative exists. *)
-Theorem moves_on : Statements.moves_on.
+Theorem retries_avoid_the_last_broker : Statements.retries_avoid_the_last_broker.
 Proof. exact Proofs.last_is_left. Qed.
 
 (* [GU-5] Far from the overflow, a reachable broker other than the last is preferred to an isolated
    one that is unreachable or the last. *)
-Theorem last_resort : Statements.last_resort.
+Theorem last_resort_is_reachable : Statements.last_resort_is_reachable.
 Proof. exact Proofs.reachable_goes_first. Qed.
 
 (* [GU-6] Far from the overflow, each of n queues gets one of n first attempts in a row, unless its
    broker is isolated meanwhile. *)
-Theorem returns : Statements.returns.
+Theorem available_queues_get_messages : Statements.available_queues_get_messages.
 Proof. exact Proofs.free_queues_return. Qed.
 
 (* [GU-7] Far from the overflow, the queues get equal shares of first attempts while no broker of
    the list is isolated. *)
-Theorem shares : Statements.shares.
+Theorem equal_shares : Statements.equal_shares.
 Proof. exact Proofs.shares_are_equal. Qed.
 
 (* [GU-7] During an isolation, the shares differ by at most 1 among the brokers that are not
    isolated, and within each broker. *)
-Theorem shares_during_an_isolation : Statements.shares_during_an_isolation.
+Theorem equal_shares_during_an_isolation : Statements.equal_shares_during_an_isolation.
 Proof. exact Shares.shares_differ_by_one. Qed.
 
 (* `remove` and `pick_one_at_least` have no undefined behaviour, either. *)
-Theorem no_undefined_behaviour : Statements.no_undefined_behaviour.
+Theorem remove_and_pick_are_defined : Statements.remove_and_pick_are_defined.
 Proof. exact Proofs.the_rest_is_defined. Qed.
 
 (* The send loop makes the selections, attempts and updates of SendSpec.v and returns its result,

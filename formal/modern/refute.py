@@ -58,7 +58,7 @@ BUGS = [
         one_selection("[responds_fast 0; fails 0 true]", "none", f"apply proj1 in H. {BUT_IT_IS}"),
     ),
     Bug(
-        "answers",
+        "no_undefined_behaviour",
         "pos = step.index % java_size(tp_info.message_queue_list);",
         "pos = step.index;",
         (
@@ -67,7 +67,7 @@ BUGS = [
         ),
     ),
     Bug(
-        "exists_",
+        "chosen_queue_exists",
         "if (reachable.position != kNoQueue) return reachable;",
         "return reachable;",
         one_selection("[fails 0 false]", "1", "lia."),
@@ -80,33 +80,33 @@ BUGS = [
              ThreadLocalIndex.default SelectRequest.default). now vm_compute in Holds.""",
     ),
     Bug(
-        "avoids",
+        "isolated_broker_is_never_chosen_over_an_alternative",
         "passes && broker != pass.last_broker",
         "passes || broker != pass.last_broker",
         one_selection("[fails 0 true]", "none", BUT_IT_IS),
     ),
     Bug(
-        "moves_on",
+        "retries_avoid_the_last_broker",
         "if (passes && broker != pass.last_broker)",
         "if (passes)",
         one_selection("[]", "0", "now apply H."),
     ),
     Bug(
-        "last_resort",
+        "last_resort_is_reachable",
         ": is_reachable(table, broker);",
         ": true;",
         one_selection("[fails 0 false; fails 1 true]", "none", BUT_IT_IS),
     ),
     # The second pass may return to the last broker, which a transport error leaves reachable.
     Bug(
-        "last_resort",
+        "last_resort_is_reachable",
         "QueueFilter::reachable, request.last_broker,",
         "QueueFilter::reachable, kNoBroker,",
         one_selection("[fails 0 true; fails 1 true]", "0", BUT_IT_IS),
     ),
     # An unreachable broker never comes back, as in 5.1.4.
     Bug(
-        "returns",
+        "available_queues_get_messages",
         "is_available(table, broker, pass.now)",
         "is_available(table, broker, pass.now) && is_reachable(table, broker)",
         (
@@ -116,7 +116,7 @@ BUGS = [
         ),
     ),
     Bug(
-        "shares",
+        "equal_shares",
         "java_add(counter.value, 1)",
         "java_add(counter.value, 3)",
         (
@@ -126,7 +126,7 @@ BUGS = [
     ),
     # The last resort does not step the counter, so the two whole passes always end at one queue.
     Bug(
-        "shares_during_an_isolation",
+        "equal_shares_during_an_isolation",
         "return select_one_message_queue(tp_info, reachable.send_which_queue);",
         (
             "Selection any = select_one_message_queue(tp_info, reachable.send_which_queue);"
@@ -138,7 +138,7 @@ BUGS = [
            apply H. vm_compute. reflexivity.""",
     ),
     Bug(
-        "no_undefined_behaviour",
+        "remove_and_pick_are_defined",
         "picked == kNoBroker || tie_breakers[b] < tie_breakers[picked]",
         "tie_breakers[b] < tie_breakers[picked]",
         (
