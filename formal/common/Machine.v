@@ -52,6 +52,10 @@ Definition is_index {A} (a : array A) i := 0 <= i < size_of a.
 (* The array after `a[i] = x`. *)
 Definition put {A} (a : array A) i x := {| size_of := size_of a; get := update (get a) i x |}.
 
+(* The vector after `a.push_back(x)`, if the allocation succeeds. *)
+Definition push_back {A} (a : array A) x :=
+  {| size_of := size_of a + 1; get := update (get a) (size_of a) x |}.
+
 (* Runs the body for i = from .. to - 1. *)
 Definition loop {S} (from to : Z) (body : Z -> S -> S) (s : S) :=
   snd (Z.iter (to - from) (fun '(i, s) => (i + 1, body i s)) (from, s)).

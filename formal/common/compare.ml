@@ -33,7 +33,9 @@ let rec same tree value =
   | Number _ | Truth _ -> build tree = value
   | Struct members ->
     Obj.size value = List.length members && List.for_all Fun.id (List.mapi (fun i m -> same m (Obj.field value i)) members)
-  | Array elements -> Array.for_all Fun.id (Array.mapi (fun i e -> same e ((Obj.obj value).get (to_z i))) elements)
+  | Array elements ->
+    of_z (Obj.obj value).size_of = Array.length elements &&
+    Array.for_all Fun.id (Array.mapi (fun i e -> same e ((Obj.obj value).get (to_z i))) elements)
 
 let repeat line =
   let words = String.split_on_char ' ' line in
