@@ -14,7 +14,7 @@ Record history := { broker_count : Z; tolerance_setting : Z; inputs : list input
 Record topic := { rotation_of : Rotation.t; cursor_of : Z; passed : reason -> Z -> Z }.
 
 (* One send: the rule's state and attempts, and the observer's record once it has begun. *)
-Record caller := { state_of : SendState.t; made : Z -> AttemptState.t; watched : option send }.
+Record caller := { state_of : SendState.t; made : array AttemptState.t; watched : option send }.
 
 (* The whole state. `known`, `counted` and `usual` are the observer's brokers, selections and last
    ack latency. *)
@@ -35,7 +35,8 @@ Definition new_world h :=
      counted := 0;
      usual := 0;
      topics _ := Build_topic no_queues 0 (fun _ _ => 0);
-     callers _ := Build_caller SendState.default (fun _ => AttemptState.default) None |}.
+     callers _ :=
+       Build_caller SendState.default {| size_of := 0; get _ := AttemptState.default |} None |}.
 
 (* The public classes refuse other events, so a history skips them. The last two limits would take
    centuries to reach. *)
@@ -108,9 +109,9 @@ Definition after_reply w id name time e r :=
   let m := transition_of w c t time e r in
   let n := observe_action m in
   let t := Build_topic (rotation_of t) (next_cursor r) (passed_over_now m) in
-  let c := Build_caller (StrictSend.state (stepped r)) (get (StrictSend.attempts (stepped r)))
+  let c := Build_caller (SendLoop.state (stepped r)) (SendLoop.attempts (stepped r))
                         (if fits m then Some (the_send n) else watched c) in
-  (Build_world (StrictSend.table (stepped r)) (brokers n) (selections n) (last_ack_latency n)
+  (Build_world (SendLoop.table (stepped r)) (brokers n) (selections n) (last_ack_latency n)
                (update (topics w) name t) (update (callers w) id c), [m]).
 
 (* The world after an input, and its transition, if it has one. *)
@@ -133,9 +134,8 @@ Definition apply_input w x : checked (world * list transition) :=
     | Event id name time e =>
       let c := callers w id in
       let t := topics w name in
-      let attempts := {| size_of := SendState.attempts (state_of c) + 1; get := made c |} in
       do r <-
-        drive (StrictSend.make (state_of c) attempts (table_of w) time) (rotation_of t)
+        drive (SendLoop.make (state_of c) (made c) (table_of w) time) (rotation_of t)
           (cursor_of t) e;
       ret (after_reply w id name time e r)
     end.

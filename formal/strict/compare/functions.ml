@@ -9,6 +9,6 @@ let select_in_rotation view cursor =
   select_strict view cursor
 
 let functions =
-  Obj.[ ("step", repr strictSend_step); ("select_strict", repr select_in_rotation); ("broker_slot_of", repr broker_slot_of); ("position_of", repr position_of);
+  Obj.[ ("step", repr step); ("select_strict", repr select_in_rotation); ("broker_slot_of", repr broker_slot_of); ("position_of", repr position_of);
         ("broker_attempts_after", repr broker_attempts_after); ("is_isolated", repr is_isolated);
-        ("passes_over", repr strictSend_passes_over) ]
+        ("passes_over", repr passes_over) ]
