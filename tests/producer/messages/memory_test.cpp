@@ -4,26 +4,11 @@
 #include <malloc.h>
 
 #include <atomic>
-#include <cstdlib>
 #include <new>
 
 #include "test_cluster/cluster.h"
+#include "tests/core/operator_new.h"
 #include "tests/producer/sim_cluster.h"
-
-namespace {
-
-thread_local std::size_t allocated = 0;  ///< in bytes
-thread_local int fails_in = 0;  ///< 1: the next allocation of this thread fails; 0: none does
-
-}  // namespace
-
-[[gnu::noinline]] void* operator new(std::size_t bytes) {
-  allocated += bytes;
-  void* const memory = fails_in > 0 && --fails_in == 0 ? nullptr : std::malloc(bytes);
-  return memory != nullptr ? memory : throw std::bad_alloc();
-}
-[[gnu::noinline]] void operator delete(void* memory) noexcept { std::free(memory); }
-[[gnu::noinline]] void operator delete(void* memory, std::size_t) noexcept { std::free(memory); }
 
 namespace sidestep::test {
 namespace {
