@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <cstdio>
 #include <cstring>
 #include <filesystem>
 #include <fstream>
@@ -55,6 +56,11 @@ std::vector<TextFile> read_json_files(const std::vector<std::string>& paths) {
 }
 
 void write_file(const std::string& file, const std::string& text) {
+  if (file == "-") {
+    if (std::fwrite(text.data(), 1, text.size(), stdout) == text.size() && std::fflush(stdout) == 0)
+      return;
+    throw InvalidInput("standard output cannot be written");
+  }
   std::ofstream out(file, std::ios::binary);
   out << text;
   if (!out.flush()) throw InvalidInput(file + ": cannot be written");
@@ -84,6 +90,7 @@ std::vector<TextFile> without_empty_files(std::vector<TextFile> files) {
 }
 
 void check_writable_file(const std::string& file) {
+  if (file == "-") return;
   std::error_code error;
   if (fs::is_directory(file, error))
     throw InvalidInput(file + ": is a folder, not a file to write");

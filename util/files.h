@@ -20,7 +20,7 @@ std::vector<std::string> files_in(const std::string& folder, const std::string& 
 /// Each path is a file, or a folder with at least one JSON file.
 std::vector<TextFile> read_json_files(const std::vector<std::string>& paths);
 
-/// Writes in place, so the file may also be a pipe or /dev/stdout.
+/// Writes in place, so the file may also be a pipe. The name `-` stands for stdout.
 void write_file(const std::string& file, const std::string& text);
 /// For a file that a later run reads: it gets the whole text, or stays as it was.
 void save_file(const std::string& file, const std::string& text);

@@ -92,7 +92,8 @@ TEST(JavaReleases, AnUnknownNameGetsItsNeighbours) {
   EXPECT_EQ(complaint("4.1.0-incubating"), "4.1.0-incubating: no such rule; write 4.1.0");
   EXPECT_EQ(
       complaint("Classic"),
-      "Classic: no such rule; use classic, modern, or a Java release from 4.0.0 to " + newest);
+      "Classic: no such rule; use classic, modern, round-robin, or a Java release from 4.0.0 to " +
+          newest);
 }
 
 TEST(Guarantees, TheLinesOfAScriptCanBeReadAgain) {

@@ -2,12 +2,16 @@
 
     python3 -m tests.cli.cli_test SIDESTEP
 """
+import json
+import os
 import re
+import signal
 import socket
 import subprocess
+import time
 import unittest
 
-from .running import SIDESTEP, Scratch, run
+from .running import ROOT, SIDESTEP, Scratch, adapter, run
 
 
 class CommandLine(Scratch):
@@ -30,6 +34,22 @@ class CommandLine(Scratch):
         self.assertEqual(run("help"), run("--help"))
         self.assertEqual(run("help", "send"), run("send", "--help"))
         self.assertIn("did you mean send?", run("help", "sent")[2])
+
+    def test_check_writes_only_json_to_stdout(self):
+        client = adapter(os.path.join(ROOT, "tests/check/client.py"))
+        _, out, err = run("check", "--only", "one-killed", "--json", "-", *client, cwd=self.folder)
+        self.assertIn("one-killed", json.dumps(json.loads(out)))
+        self.assertIn("one-killed", err)
+        self.assertEqual(os.listdir(self.folder), [])
+
+    def test_serve_prints_its_summary_after_repeated_interrupts(self):
+        pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True}
+        with subprocess.Popen([SIDESTEP, "serve", "--topic", "T"], **pipes) as server:
+            server.stdout.readline()
+            for _ in range(10):
+                server.send_signal(signal.SIGINT)
+                time.sleep(0.002)
+            self.assertIn("stored", server.communicate(timeout=20)[1])
 
     def test_a_full_output_is_an_error(self):
         with open("/dev/full", "w", encoding="utf-8") as full:
@@ -120,6 +140,9 @@ class CommandLine(Scratch):
             (["conform", "--rule", "5.2.0", "--seed", str(2**64)], f"{2**64} is not a seed"),
             (["conform", "--prof", "strict"], "--prof"),
             (["conform", "--junit", ""], "--junit"),
+            (["conform", "--junit", "-"], "write ./-"),
+            (["conform", "--rule", "modern", "python3", "-u"], "write -- before"),
+            (["conform", "--rule", "robin"], "round-robin"),
         ]:
             with self.subTest(arguments):
                 code, out, err = run(*arguments, "--", "true")

@@ -155,17 +155,18 @@ int run_check(const CheckArguments& arguments) {
     report.verdicts = check.run(cases);
   else
     report.verdicts = {check::check_at_random(check, random, report.known_failures)};
-  std::cout << check::report_text(report);
+  std::ostream& out = arguments.json == "-" ? std::cerr : std::cout;
+  out << check::report_text(report);
   const bool was_too_busy = std::ranges::any_of(
       report.verdicts, [](const check::Verdict& v) { return v.judgement.was_too_busy; });
   if (was_too_busy)
-    std::cout << "The machine was too busy for some cases. Stop other programs, lower --jobs, or "
-                 "pass --allow-skips.\n";
-  std::cout.flush();
+    out << "The machine was too busy for some cases. Stop other programs, lower --jobs, or "
+           "pass --allow-skips.\n";
+  out.flush();
   for (const ReportFile& target : files) target.write(report, target.file);
   if (!arguments.out.empty())
     for (const std::string& file : check::save_failures(report, arguments.out))
-      std::cout << "written to " << file << "\n";
+      out << "written to " << file << "\n";
   if (arguments.out.empty() && report.has_unexpected_result())
     std::cerr << "--out DIR saves each failure with its whole log.\n";
   if (check::are_runs_interrupted()) return 128 + SIGINT;
@@ -196,7 +197,10 @@ void add_check(CLI::App& app, int& exit_code) {
       ->check(CLI::IsMember({"weak", "broken"}))
       ->capture_default_str()
       ->type_name("GRADE");
-  add_file(*command, "--json", arguments->json, "write the grades and figures as JSON");
+  command
+      ->add_option("--json", arguments->json, "write the grades and figures as JSON; - for stdout")
+      ->check(not_empty())
+      ->type_name("FILE");
   add_file(*command, "--html", arguments->html, "write an HTML report");
   add_file(*command, "--markdown", arguments->markdown, "write a summary for a pull request");
   CLI::Option* random = add_random(*command, arguments->random, 1, 1'000'000,

@@ -119,7 +119,8 @@ int run_conform(const ConformArguments& arguments) {
   }
   Progress progress;
   options.progress = [&](std::uint64_t done) {
-    progress.print([&] { return support::counted(done, "random scenario"); });
+    progress.print(
+        [&] { return "still running, " + support::counted(done, "random scenario") + " so far"; });
   };
   const conform::Verdict verdict = conform::judge_port(options);
   if (verdict.never_isolates)

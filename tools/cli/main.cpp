@@ -71,7 +71,12 @@ int run(int argc, char** argv) {
   CLI::App app{"A reference for the RocketMQ producer's fault strategy, with tests for any client.",
                "sidestep"};
   app.set_version_flag("--version", "sidestep " PROJECT_VERSION);
-  app.footer("Run `sidestep help COMMAND` for the options of a command.");
+  app.footer(R"(Examples:
+  sidestep demo --steps
+  sidestep conform --rule modern --clock -- python3 my_adapter.py
+  sidestep check -- python3 my_program.py
+
+Run `sidestep help COMMAND` for the options of a command.)");
   app.require_subcommand(0, 1);
   int exit_code = kExitSuccess;
   for (const auto add :
@@ -83,6 +88,12 @@ int run(int argc, char** argv) {
     refuse_unknown_options(&app, words);
     app.parse(std::vector<std::string>(words.rbegin(), words.rend()));  // CLI11 reads from the back
     if (app.get_subcommands().empty()) std::cout << app.help();
+  } catch (const CLI::ExtrasError& error) {
+    app.exit(error);
+    const CLI::App* verb = subcommand(app, argv[1]);
+    if (verb != nullptr && verb->get_option_no_throw("COMMAND") != nullptr)
+      std::cerr << "If it is an option of your program, write -- before the program's name.\n";
+    return kExitCouldNotRun;
   } catch (const CLI::ParseError& error) {
     return app.exit(error) == 0 ? kExitSuccess : kExitCouldNotRun;
   } catch (const std::exception& error) {

@@ -24,7 +24,13 @@ CLI::Validator time_limit() { return within<std::int64_t>(10, 86'400'000, "a num
 
 CLI::Option* add_file(CLI::App& command, const std::string& name, std::string& file,
                       const std::string& description) {
-  return command.add_option(name, file, description)->check(not_empty())->type_name("FILE");
+  const auto complaint = [](const std::string& text) -> std::string {
+    return text == "-" ? "this option needs a path; for one named -, write ./-" : "";
+  };
+  return command.add_option(name, file, description)
+      ->check(not_empty())
+      ->check(complaint)
+      ->type_name("FILE");
 }
 
 CLI::Option* add_seed(CLI::App& command, std::uint64_t& seed) {

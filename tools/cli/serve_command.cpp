@@ -82,7 +82,7 @@ int run_controlled(ServeArguments arguments) {
 
 int run_serve(const ServeArguments& arguments) {
   if (arguments.control) return run_controlled(arguments);
-  catch_interrupts();
+  catch_interrupts(SecondInterrupt::is_ignored);
   const std::unique_ptr<test_cluster::Cluster> cluster = start_cluster(arguments);
   test_cluster::Cluster& servers = *cluster;
   servers.with([&](test_cluster::Cluster& s) {

@@ -11,15 +11,18 @@ namespace {
 
 volatile std::sig_atomic_t noted = 0;
 
-extern "C" void note(int) {
+extern "C" void note(int) { noted = 1; }
+
+extern "C" void note_once(int) {
   noted = 1;
   for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, SIG_DFL);
 }
 
 }  // namespace
 
-void catch_interrupts() {
-  for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, note);
+void catch_interrupts(SecondInterrupt second) {
+  for (const int signal : {SIGINT, SIGTERM})
+    std::signal(signal, second == SecondInterrupt::is_ignored ? note : note_once);
 }
 
 bool interrupted() { return noted != 0; }

@@ -22,9 +22,10 @@ class Progress {
   std::chrono::steady_clock::time_point last_ = std::chrono::steady_clock::now();
 };
 
-/// From now on the first SIGINT or SIGTERM only makes interrupted() true. The second one ends the
-/// program.
-void catch_interrupts();
+enum class SecondInterrupt : bool { ends_program, is_ignored };
+
+/// From now on the first SIGINT or SIGTERM only makes interrupted() true.
+void catch_interrupts(SecondInterrupt second = SecondInterrupt::ends_program);
 bool interrupted();
 
 /// Escapes control characters and broken UTF-8, so that they do not reach the terminal.

@@ -28,7 +28,8 @@ std::string advice_for_unknown(const std::string& name) {
   const std::vector<JavaRelease> releases = java_releases();
   const std::string oldest = releases.front().name, newest = releases.back().name;
   const std::optional<Version> version = version_of(name);
-  if (!version) return "use classic, modern, or a Java release from " + oldest + " to " + newest;
+  if (!version)
+    return "use classic, modern, round-robin, or a Java release from " + oldest + " to " + newest;
   const auto next = std::ranges::find_if(
       releases, [&](const JavaRelease& release) { return version_of(release.name) >= version; });
   if (next == releases.end()) return "the newest known release is " + newest;

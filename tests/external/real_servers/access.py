@@ -49,7 +49,7 @@ CASES = [
         keys=("somebody", guard.SECRET_KEY),
     ),
     Case("a wrong secret key", "check the secret key", keys=(guard.ACCESS_KEY, "wrong-secret")),
-    Case("no TLS", "if the server wants TLS, set Settings::tls", options=lambda protection: []),
+    Case("no TLS", "if the server wants TLS, turn it on", options=lambda protection: []),
     Case(
         "an authority that it does not trust",
         "no trusted authority has signed the server's certificate",
@@ -84,7 +84,7 @@ THROUGH_PROXY = [
     for case in CASES[1:4]
 ]
 TO_SERVERS_WITHOUT_TLS = Case(
-    "TLS, to servers without TLS", "if the server does not use TLS, unset Settings::tls"
+    "TLS, to servers without TLS", "if the server does not use TLS, turn it off"
 )
 
 

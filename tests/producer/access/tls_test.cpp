@@ -150,9 +150,9 @@ TEST(Tls, AnExpiredCertificateIsRejected) {
 TEST(Tls, TheErrorSaysWhichSideHasNoTls) {
   TlsCluster servers;
   EXPECT_CONTAINS(send_result(servers.names_proxy.address(), std::nullopt),
-                  "if the server wants TLS, set Settings::tls");
+                  "if the server wants TLS, turn it on");
   EXPECT_CONTAINS(send_result(servers.names.address(), trusting_test_ca()),
-                  "if the server does not use TLS, unset Settings::tls");
+                  "if the server does not use TLS, turn it off");
 }
 
 // [PR-33]

@@ -270,7 +270,7 @@ TEST(NameServers, ErrorsExplainAnInvalidResponse) {
             std::string::npos);
   sim.name_server.react(always({.kind = Reaction::Kind::close}));
   EXPECT_NE(sim.send().error->text.find("(names:9876: connection closed without a response; if the "
-                                        "server wants TLS, set Settings::tls)"),
+                                        "server wants TLS, turn it on)"),
             std::string::npos);
 }
 

@@ -42,8 +42,7 @@ const char* text(IoError error) {
     case timed_out: return "connecting timed out";
     case not_resolved: return "host not found";
     case closed: return "connection closed";
-    case no_tls:
-      return "the TLS handshake failed; if the server does not use TLS, unset Settings::tls";
+    case no_tls: return "the TLS handshake failed; if the server does not use TLS, turn it off";
     case tls_too_old: return "the server's TLS version is too old; enable TLS 1.2 or later there";
     case certificate_expired: return "the server's certificate has expired, or is not valid yet";
     case certificate_not_trusted:

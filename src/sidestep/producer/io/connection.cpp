@@ -195,7 +195,7 @@ std::string Connection::reason(IoError error) const {
   if (error != IoError::closed && error != IoError::failed) return text(error);
   return reads_ > 0 || callbacks_.encrypted
              ? ""
-             : "connection closed without a response; if the server wants TLS, set Settings::tls";
+             : "connection closed without a response; if the server wants TLS, turn it on";
 }
 
 void Connection::dispatch(protocol::Command&& command) {
