@@ -15,10 +15,17 @@ inputs:
 runs:
   using: composite
   steps:
+    # hashFiles() sees only the user's workspace, and the cache depends on our source alone.
+    - id: source
+      shell: bash
+      run: |
+        cd "$GITHUB_ACTION_PATH"
+        hash=$(find CMakeLists.txt model src tools util -type f | sort | xargs cat | git hash-object --stdin)
+        echo "hash=$hash" >>"$GITHUB_OUTPUT"
     - uses: actions/cache@v4
       with:
         path: ${{ runner.temp }}/sidestep-ccache
-        key: sidestep-${{ runner.os }}-${{ runner.arch }}-${{ github.sha }}
+        key: sidestep-${{ runner.os }}-${{ runner.arch }}-${{ steps.source.outputs.hash }}
         restore-keys: sidestep-${{ runner.os }}-${{ runner.arch }}-
     - shell: bash
       env:

@@ -37,6 +37,7 @@ nav:
       - CHANGELOG.md
   - Playground: docs/playground.md
   - Guides:
+      - docs/building.md
       - docs/use-the-core.md
       - docs/rule.md
       - docs/producer.md

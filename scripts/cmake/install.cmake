@@ -27,7 +27,15 @@ install(FILES ${PROJECT_BINARY_DIR}/sidestepConfig.cmake
 # For builds of the producer without CMake. The file says where it is relative to the prefix, so
 # the installed tree can be moved.
 if(SIDESTEP_PRODUCER)
-  file(RELATIVE_PATH prefix_from_pc /${CMAKE_INSTALL_LIBDIR}/pkgconfig /)
+  if(IS_ABSOLUTE ${CMAKE_INSTALL_LIBDIR})
+    set(pc_prefix ${CMAKE_INSTALL_PREFIX})
+  else()
+    file(RELATIVE_PATH prefix_from_pc /${CMAKE_INSTALL_LIBDIR}/pkgconfig /)
+    set(pc_prefix "\${pcfiledir}/${prefix_from_pc}")
+  endif()
+  # An absolute folder replaces the prefix.
+  cmake_path(APPEND pc_includedir "\${prefix}" ${CMAKE_INSTALL_INCLUDEDIR})
+  cmake_path(APPEND pc_libdir "\${prefix}" ${CMAKE_INSTALL_LIBDIR})
   set(pc_requires zlib)
   if(SIDESTEP_TLS)
     string(APPEND pc_requires " openssl")

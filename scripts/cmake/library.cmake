@@ -19,6 +19,10 @@ function(sidestep_library name)
     set_target_properties(${target} PROPERTIES POSITION_INDEPENDENT_CODE ON INSTALL_RPATH $ORIGIN
       VERSION ${PROJECT_VERSION} SOVERSION ${PROJECT_VERSION_MAJOR}.${PROJECT_VERSION_MINOR})
     target_link_libraries(${target} PRIVATE $<BUILD_INTERFACE:sidestep_warnings>)
+    if(BUILD_SHARED_LIBS)
+      # The headers mark no exports, so a build that hides symbols by default must not hide ours.
+      set_target_properties(${target} PROPERTIES CXX_VISIBILITY_PRESET default)
+    endif()
   else()
     add_library(${target} INTERFACE)
     target_compile_features(${target} INTERFACE cxx_std_20)
@@ -32,6 +36,15 @@ function(sidestep_library name)
   target_link_libraries(${target}_headers INTERFACE ${target})
   set_target_properties(${target}_headers PROPERTIES
     VERIFY_INTERFACE_HEADER_SETS ${PROJECT_IS_TOP_LEVEL})
+endfunction()
+
+# sidestep_use_boost(TARGET LIBRARY…): header-only libraries of Boost. An installed Boost has them all
+# in Boost::headers, whereas a Boost that is part of the build has a target for each.
+function(sidestep_use_boost target)
+  foreach(library IN ITEMS headers ${ARGN})
+    target_link_libraries(${target}
+      PUBLIC $<BUILD_INTERFACE:$<TARGET_NAME_IF_EXISTS:Boost::${library}>>)
+  endforeach()
 endfunction()
 
 # sidestep_public_headers(NAME HEADER…): the headers of this folder that users of the library NAME

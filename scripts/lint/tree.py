@@ -9,7 +9,7 @@ SOURCE_SUFFIXES = (".cpp", ".h")
 
 def files(root):
     """Paths of the project's files relative to root: tracked, or new and not ignored. Without git:
-    everything outside build/."""
+    everything outside build/. A build folder of CMake never counts, whatever its name."""
     listed = subprocess.run(
         ["git", "-C", root, "ls-files", "--cached", "--others", "--exclude-standard"],
         capture_output=True,
@@ -27,6 +27,8 @@ def files(root):
         names = [
             n for n in names if not n.startswith((".git/", "build/")) and "__pycache__" not in n
         ]
+    builds = tuple(os.path.dirname(n) + "/" for n in names if n.endswith("/CMakeCache.txt"))
+    names = [n for n in names if not n.startswith(builds)]
     return sorted(n for n in set(names) if os.path.isfile(os.path.join(root, n)))
 
 

@@ -15,18 +15,21 @@ set_tests_properties(consumer.install PROPERTIES FIXTURES_SETUP installed LABELS
 set_tests_properties(consumer.find_package PROPERTIES FIXTURES_REQUIRED installed LABELS consumer)
 
 # As a part of another build, sidestep is the library alone: CMake must not even look for the
-# packages that only the command and the tests need.
+# packages that only the command and the tests need, nor for Boost if the parent has its own.
 set(without CLI11 GTest benchmark pugixml rapidcheck)
 list(TRANSFORM without REPLACE "(.+)" "-DCMAKE_DISABLE_FIND_PACKAGE_\\1=ON")
 add_test(NAME consumer.part_of_a_build_configures COMMAND ${CMAKE_COMMAND} --fresh
   -S ${CMAKE_CURRENT_SOURCE_DIR}/project -B ${work}/configured -G ${CMAKE_GENERATOR}
-  -DSIDESTEP_SOURCE=${PROJECT_SOURCE_DIR} ${compiler} ${without})
-# This build compiles each file alone, because a unity build hides a missing #include.
+  -DSIDESTEP_SOURCE=${PROJECT_SOURCE_DIR} ${compiler} ${without} -DOWN_BOOST=ON)
+# This build compiles each file alone, because a unity build hides a missing #include. It also has
+# a packager's settings: shared libraries, hidden visibility and absolute install folders.
 add_test(NAME consumer.part_of_a_build CONFIGURATIONS Long COMMAND ${CMAKE_CTEST_COMMAND}
   --build-and-test ${CMAKE_CURRENT_SOURCE_DIR}/project ${work}/whole
   --build-generator ${CMAKE_GENERATOR}
   --build-options -DSIDESTEP_SOURCE=${PROJECT_SOURCE_DIR} ${compiler} ${without}
   -DBUILD_SHARED_LIBS=ON -DSIDESTEP_INSTALL=ON -DCMAKE_UNITY_BUILD=OFF
+  -DCMAKE_CXX_VISIBILITY_PRESET=hidden -DCMAKE_VISIBILITY_INLINES_HIDDEN=ON
+  -DCMAKE_INSTALL_LIBDIR=${work}/shared/lib -DCMAKE_INSTALL_INCLUDEDIR=${work}/shared/headers
   --test-command consumer)
 add_test(NAME consumer.install_shared CONFIGURATIONS Long
   COMMAND ${CMAKE_COMMAND} --install ${work}/whole --prefix ${work}/shared)

@@ -51,7 +51,8 @@ else()
   target_sources(sidestep_producer PRIVATE secure/without_openssl.cpp)
 endif()
 target_link_libraries(sidestep_producer
-  PUBLIC sidestep_core sidestep_protocol Boost::headers Threads::Threads)
+  PUBLIC sidestep_core sidestep_protocol Threads::Threads)
+sidestep_use_boost(sidestep_producer algorithm asio intrusive)
 sidestep_public_headers(producer
   call.h completion.h counters.h durations.h message.h message_ref.h producer.h result.h settings.h
   io/address.h io/asio_environment.h io/environment.h io/log.h secure/credentials.h secure/tls.h)

@@ -22,6 +22,7 @@ sidestep_library(protocol
 target_link_libraries(sidestep_protocol
   PUBLIC sidestep_support
   PRIVATE ZLIB::ZLIB)
+sidestep_use_boost(sidestep_protocol algorithm endian locale)
 sidestep_public_headers(protocol
   responses.h batch.h codes.h command.h compression.h decoder.h error.h frame.h message_id.h
   properties.h requests.h route_document.h signature.h)

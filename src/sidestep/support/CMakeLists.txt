@@ -5,3 +5,4 @@ sidestep_library(support
   json/parse.cpp
   json/printable.cpp)
 target_link_libraries(sidestep_support PUBLIC sidestep_core Boost::json)
+sidestep_use_boost(sidestep_support locale)

@@ -2,6 +2,12 @@ cmake_minimum_required(VERSION 3.25)
 project(consumer LANGUAGES CXX)
 include_directories(own)  # has headers with the names of sidestep's headers
 
+if(OWN_BOOST)
+  find_package(Boost CONFIG REQUIRED COMPONENTS json)
+  set(CMAKE_DISABLE_FIND_PACKAGE_Boost ON)
+  unset(Boost_FOUND)
+endif()
+
 if(SIDESTEP_SOURCE)
   include(FetchContent)
   FetchContent_Declare(sidestep SOURCE_DIR ${SIDESTEP_SOURCE})

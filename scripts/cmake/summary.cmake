@@ -1,0 +1,24 @@
+# Ends the configuration with a list of what is built and what is left out.
+
+# sidestep_summarize(PART NEEDS CONDITION…)
+function(sidestep_summarize part needs)
+  if(${ARGN})
+    message(STATUS "  built:    ${part}")
+  else()
+    message(STATUS "  left out: ${part} (needs ${needs})")
+  endif()
+endfunction()
+
+message(STATUS "sidestep ${PROJECT_VERSION}:")
+message(STATUS "  built:    the core, which is only headers")
+sidestep_summarize("the producer" "SIDESTEP_PRODUCER, Boost.JSON and zlib" SIDESTEP_PRODUCER)
+sidestep_summarize("TLS and access control" "the producer, SIDESTEP_TLS and OpenSSL"
+  SIDESTEP_PRODUCER AND SIDESTEP_TLS)
+sidestep_summarize("sidestep::testing" "SIDESTEP_INSTALL_TESTING, or a target that links it"
+  SIDESTEP_TOOLS OR SIDESTEP_TESTS OR (SIDESTEP_INSTALL AND SIDESTEP_INSTALL_TESTING))
+sidestep_summarize("the command" "the producer and SIDESTEP_TOOLS" SIDESTEP_TOOLS)
+sidestep_summarize("the tests of the core" "SIDESTEP_TESTS, GoogleTest, RapidCheck and Boost.JSON"
+  SIDESTEP_TESTS)
+sidestep_summarize("all other tests" "the command and SIDESTEP_TESTS"
+  SIDESTEP_TESTS AND SIDESTEP_TOOLS)
+sidestep_summarize("the fuzzers" SIDESTEP_FUZZING_ENGINE SIDESTEP_FUZZING_ENGINE)
