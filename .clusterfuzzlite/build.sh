@@ -21,7 +21,8 @@ for name in "$@"; do
   ldd "$program" | awk '$3 ~ /lib(boost|pugixml|z\.|ssl|crypto)/ { print $3 }' \
     | xargs -r cp -t "$OUT/lib"
   for extra in options dict; do
-    if [ -f "fuzz/$name.$extra" ]; then cp "fuzz/$name.$extra" "$OUT/${name}_fuzz.$extra"; fi
+    file=fuzz/support/$name.$extra
+    if [ -f "$file" ]; then cp "$file" "$OUT/${name}_fuzz.$extra"; fi
   done
   (cd "fuzz/corpus/$name" && python3 -m zipfile -c "$OUT/${name}_fuzz_seed_corpus.zip" ./*)
 done

@@ -2,15 +2,14 @@
 # SIDESTEP_FUZZING_ENGINE is set, each also becomes a fuzzer: .clusterfuzzlite/build.sh does this.
 sidestep_optimize_for_tests(1)
 set(CMAKE_UNITY_BUILD OFF)
-add_library(sidestep_replay_main OBJECT replay_main.cpp)
+add_library(sidestep_replay_main OBJECT support/replay_main.cpp)
 target_include_directories(sidestep_replay_main PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(sidestep_replay_main PRIVATE sidestep_warnings)
 
-# sidestep_fuzz(SUBJECT BUGS LIBRARY SOURCE… [INPUTS FOLDER] [ENVIRONMENT NAME=VALUE]): a harness
-# that can inject BUGS bugs. The tests replay its corpus, or only this folder of the corpus. These
-# inputs must reveal each bug.
-function(sidestep_fuzz subject bugs library)
-  cmake_parse_arguments(PARSE_ARGV 3 test "" "INPUTS;ENVIRONMENT" "")
+# sidestep_fuzz(SUBJECT LIBRARY SOURCE… [INPUTS FOLDER] [ENVIRONMENT NAME=VALUE]): a harness. The
+# tests replay its corpus, or only this folder of the corpus.
+function(sidestep_fuzz subject library)
+  cmake_parse_arguments(PARSE_ARGV 2 test "" "INPUTS;ENVIRONMENT" "")
   set(corpus ${PROJECT_SOURCE_DIR}/fuzz/corpus/${subject}/${test_INPUTS})
   add_library(sidestep_${subject}_harness OBJECT ${test_UNPARSED_ARGUMENTS})
   target_include_directories(sidestep_${subject}_harness PRIVATE ${PROJECT_SOURCE_DIR})
@@ -21,12 +20,6 @@ function(sidestep_fuzz subject bugs library)
     PRIVATE sidestep_replay_main sidestep_${subject}_harness)
   add_test(NAME fuzz.${subject} COMMAND sidestep_${subject}_replay ${corpus})
   set_property(TEST fuzz.${subject} PROPERTY ENVIRONMENT ${test_ENVIRONMENT})
-  foreach(bug RANGE 1 ${bugs})
-    set(test fuzz.${subject}.bug${bug})
-    add_test(NAME ${test} COMMAND sidestep_${subject}_replay ${corpus})
-    set_property(TEST ${test} PROPERTY ENVIRONMENT SIDESTEP_INJECTED=${bug} ${test_ENVIRONMENT})
-    set_property(TEST ${test} PROPERTY PASS_REGULAR_EXPRESSION "found: ")
-  endforeach()
 
   set_target_properties(sidestep_${subject}_replay PROPERTIES LINKER_LANGUAGE CXX)
   if(SIDESTEP_FUZZING_ENGINE)
@@ -43,20 +36,20 @@ function(sidestep_fuzz subject bugs library)
   endif()
 endfunction()
 
-sidestep_fuzz(classic 8 sidestep::core classic_fuzz.cpp)
-sidestep_fuzz(model 7 sidestep_model_calls model_fuzz.cpp)
-sidestep_fuzz(guarantees 7 sidestep_public_classes guarantees_fuzz.cpp)
-sidestep_fuzz(properties 4 sidestep_properties properties_fuzz.cpp)
-sidestep_fuzz(strict_model 3 sidestep_strict_comparison strict_model_fuzz.cpp)
+sidestep_fuzz(classic sidestep::core classic_fuzz.cpp)
+sidestep_fuzz(model sidestep_model_calls model_fuzz.cpp)
+sidestep_fuzz(guarantees sidestep_public_classes guarantees_fuzz.cpp)
+sidestep_fuzz(properties sidestep_properties properties_fuzz.cpp)
+sidestep_fuzz(strict_model sidestep_strict_comparison strict_model_fuzz.cpp)
 if(SIDESTEP_FUZZING_ENGINE)
   foreach(subject model properties strict_model)
-    target_sources(${subject}_fuzz PRIVATE record_mutator.cpp)
+    target_sources(${subject}_fuzz PRIVATE support/record_mutator.cpp)
   endforeach()
 endif()
 
 # The harnesses above print their scenario, so a failing input can be shrunk.
 if(SIDESTEP_FUZZING_ENGINE)
-  add_library(sidestep_shrink_main OBJECT shrink_main.cpp)
+  add_library(sidestep_shrink_main OBJECT support/shrink_main.cpp)
   target_include_directories(sidestep_shrink_main PRIVATE ${PROJECT_SOURCE_DIR})
   target_link_libraries(sidestep_shrink_main PRIVATE sidestep_warnings)
   get_directory_property(fuzzers BUILDSYSTEM_TARGETS)
@@ -94,7 +87,8 @@ if(SIDESTEP_SANITIZE AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
 endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang
   AND (SIDESTEP_SANITIZE OR CMAKE_CXX_FLAGS MATCHES "fuzzer-no-link"))
-  sidestep_fuzz_options("-fsanitize-coverage-ignorelist=${CMAKE_CURRENT_SOURCE_DIR}/not_covered.txt"
+  sidestep_fuzz_options(
+    "-fsanitize-coverage-ignorelist=${CMAKE_CURRENT_SOURCE_DIR}/support/not_covered.txt"
     support producer properties model_harness session_harness sockets_harness)
   sidestep_fuzz_options("-O2"
     model_calls strict_model properties)

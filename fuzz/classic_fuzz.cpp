@@ -1,6 +1,6 @@
 // The statements about the classic algorithm hold at each step of every history. Injected bug n
 // makes statement n false.
-#include "fuzz/harness.h"
+#include "fuzz/support/harness.h"
 #include "proptests/classic_statements.h"
 
 using namespace sidestep;

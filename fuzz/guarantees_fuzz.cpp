@@ -2,7 +2,7 @@
 // part. Injected bug n makes `modern` break guarantee n.
 #include <algorithm>
 
-#include "fuzz/harness.h"
+#include "fuzz/support/harness.h"
 #include "proptests/guarantees/public_classes.h"
 
 using namespace sidestep;

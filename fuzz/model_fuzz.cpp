@@ -1,6 +1,6 @@
 // Classic and Modern against their model: after each call, both have the same result and the same
 // state. The first four bytes choose the start, and each further four are one call.
-#include "fuzz/harness.h"
+#include "fuzz/support/harness.h"
 #include "proptests/model/classes.h"
 #include "support/byte_random.h"
 

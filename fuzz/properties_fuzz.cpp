@@ -1,5 +1,5 @@
 // The properties of proptests/strict/properties.h hold in every scenario.
-#include "fuzz/harness.h"
+#include "fuzz/support/harness.h"
 #include "proptests/strict/checked_driver.h"
 #include "proptests/strict/scenario.h"
 

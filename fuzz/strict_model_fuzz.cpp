@@ -1,7 +1,7 @@
 // <sidestep/strict.h> against its model: each event gives the same action and the same state, and
 // breaks no property. The first four bytes choose the settings, and each further four are one
 // event.
-#include "fuzz/harness.h"
+#include "fuzz/support/harness.h"
 #include "proptests/strict/comparison.h"
 #include "support/byte_random.h"
 

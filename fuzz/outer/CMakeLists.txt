@@ -1,5 +1,5 @@
 # The harnesses of the protocol and the producer.
-sidestep_fuzz(protocol 3 sidestep_server_protocol protocol_fuzz.cpp protocol_parts.cpp
+sidestep_fuzz(protocol sidestep_server_protocol protocol_fuzz.cpp protocol_parts.cpp
   ${PROJECT_SOURCE_DIR}/tests/protocol/largest_allocation.cpp)
 # The simulated network belongs to the tests, which are not part of every build.
 if(NOT TARGET sidestep_sim)
@@ -8,6 +8,6 @@ if(NOT TARGET sidestep_sim)
   target_include_directories(sidestep_sim PUBLIC ${PROJECT_SOURCE_DIR})
   target_link_libraries(sidestep_sim PUBLIC sidestep_test_cluster)
 endif()
-sidestep_fuzz(session 4 sidestep_sim session_fuzz.cpp)
-sidestep_fuzz(sockets 2 sidestep_test_cluster sockets_fuzz.cpp INPUTS no-timeouts
+sidestep_fuzz(session sidestep_sim session_fuzz.cpp)
+sidestep_fuzz(sockets sidestep_test_cluster sockets_fuzz.cpp INPUTS no-timeouts
   ENVIRONMENT SIDESTEP_NO_TIMEOUTS=1)

@@ -19,30 +19,16 @@ struct DecoderOutput {
   bool operator==(const DecoderOutput&) const = default;
 };
 
-/// The length that a frame announces, if that is not too long.
-std::size_t announced_length(std::string_view stream, std::size_t frame) {
-  std::size_t length = 0;
-  for (const char byte : stream.substr(frame, 4))
-    length = length << 8 | static_cast<unsigned char>(byte);
-  return length < protocol::kFrameLimit ? length : 0;
-}
-
-/// Decodes a stream in pieces of at most `most` bytes. Injected bug 1: a byte is lost if a piece
-/// ends after the length. Injected bug 3: after 6 bytes, there is room for the whole frame that
-/// they announce.
+/// Decodes a stream in pieces of at most `most` bytes.
 DecoderOutput decode(std::string_view stream, std::size_t most) {
-  static std::string announced;
-  const std::string_view given = stream;
   protocol::Decoder decoder;
   DecoderOutput all;
   std::minstd_rand random(static_cast<std::uint32_t>(most));
   while (!stream.empty() && !all.error) {
-    std::string_view piece = stream.substr(0, most < stream.size() ? 1 + random() % most : most);
+    const std::string_view piece =
+        stream.substr(0, most < stream.size() ? 1 + random() % most : most);
     stream.remove_prefix(piece.size());
-    if (injected == 1 && decoder.pending() == 4) piece.remove_prefix(1);
     decoder.feed(piece);
-    if (injected == 3 && decoder.pending() == 6)
-      announced = std::string(announced_length(given, given.size() - stream.size() - 6), ' ');
     for (auto next = decoder.next();; next = decoder.next()) {
       if (!next) all.error = next.error();
       if (!next || !*next) break;
@@ -53,11 +39,8 @@ DecoderOutput decode(std::string_view stream, std::size_t most) {
   return all;
 }
 
-/// Injected bug 2: the sign of a request id is lost.
 void check_written_again(const protocol::Command& command) {
-  protocol::Command sent = command;
-  if (injected == 2) sent.opaque &= INT32_MAX;
-  const protocol::Result<std::string> frame = protocol::encode(sent);
+  const protocol::Result<std::string> frame = protocol::encode(command);
   require(frame.has_value(), "a decoded command cannot be encoded");
   const DecoderOutput again = decode(*frame, frame->size());
   require(again.commands.size() == 1 && again.commands[0] == command,

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "fuzz/harness.h"
+#include "fuzz/support/harness.h"
 #include "protocol/command.h"
 
 namespace sidestep::fuzz {

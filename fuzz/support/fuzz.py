@@ -1,6 +1,6 @@
 """Runs libFuzzer on all cores, and explains what it finds. ./dev fuzz builds the programs first.
 
-    python3 fuzz/fuzz.py [--merge] PROGRAMS SECONDS HARNESS…
+    python3 fuzz/support/fuzz.py [--merge] PROGRAMS SECONDS HARNESS…
 
 PROGRAMS is the folder of the programs that replay and shrink an input.
 --merge adds the inputs that reach new code to fuzz/corpus.
@@ -22,10 +22,10 @@ SLOWEST_INPUT = 60  # s
 def libfuzzer(name, log, *arguments):
     """Runs the fuzzer with the options that ClusterFuzzLite reads, too. Returns its exit code."""
     settings = configparser.ConfigParser()
-    settings.read(f"fuzz/{name}.options")
+    settings.read(f"fuzz/support/{name}.options")
     options = [f"-{key}={value}" for key, value in settings["libfuzzer"].items()]
-    if Path(f"fuzz/{name}.dict").exists():
-        options.append(f"-dict=fuzz/{name}.dict")
+    if Path(f"fuzz/support/{name}.dict").exists():
+        options.append(f"-dict=fuzz/support/{name}.dict")
     asan = ":".join(f"{key}={value}" for key, value in settings["asan"].items())
     command = [FUZZERS / f"{name}_fuzz", f"-timeout={SLOWEST_INPUT}", *options, *arguments]
     with open(log, "ab") as out:

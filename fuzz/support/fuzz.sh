@@ -1,7 +1,7 @@
 # ./dev fuzz. Sourced by ./dev.
 # shellcheck shell=bash
 
-is_harness() { [ -f "fuzz/$1.options" ]; }
+is_harness() { [ -f "fuzz/support/$1.options" ]; }
 
 # prepare_harnesses NAME…: installs what they need, and sets `preset`. Only those of fuzz/outer need
 # the producer.
@@ -70,5 +70,5 @@ cmd_fuzz() {
   configure "$preset"
   # Shares the libraries with ./dev test --asan.
   SIDESTEP_TESTS=ON WORK=$PWD/build/$preset CXXFLAGS="" fuzzers out "${names[@]}"
-  JOBS=$JOBS python3 -B fuzz/fuzz.py $merge "build/$preset/bin" "$seconds" "${names[@]}"
+  JOBS=$JOBS python3 -B fuzz/support/fuzz.py $merge "build/$preset/bin" "$seconds" "${names[@]}"
 }

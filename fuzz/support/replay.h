@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "fuzz/harness.h"
+#include "fuzz/support/harness.h"
 
 namespace sidestep::fuzz {
 

@@ -12,7 +12,7 @@
 #include <chrono>
 #include <system_error>
 
-#include "fuzz/replay.h"
+#include "fuzz/support/replay.h"
 
 using namespace sidestep::fuzz;
 

@@ -4,7 +4,7 @@
 //   sidestep_NAME_replay FILE     runs one input, and prints its scenario
 #include <algorithm>
 
-#include "fuzz/replay.h"
+#include "fuzz/support/replay.h"
 
 using namespace sidestep::fuzz;
 
