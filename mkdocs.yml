@@ -103,6 +103,7 @@ nav:
       - docs/testing.md
       - docs/properties.md
       - proptests/README.md
+      - fuzz/README.md
       - model/README.md
       - formal/README.md
       - formal/classic/README.md

@@ -36,13 +36,14 @@ function(sidestep_fuzz subject library)
   endif()
 endfunction()
 
-sidestep_fuzz(classic sidestep::core classic_fuzz.cpp)
-sidestep_fuzz(model sidestep_model_calls model_fuzz.cpp)
-sidestep_fuzz(guarantees sidestep_public_classes guarantees_fuzz.cpp)
-sidestep_fuzz(properties sidestep_properties properties_fuzz.cpp)
+sidestep_fuzz(classic_invariant sidestep::core classic_invariant_fuzz.cpp)
+sidestep_fuzz(modern_invariant sidestep::core modern_invariant_fuzz.cpp)
+sidestep_fuzz(strict_invariant sidestep_properties strict_invariant_fuzz.cpp)
+sidestep_fuzz(java_model sidestep_model_producer java_model_fuzz.cpp)
 sidestep_fuzz(strict_model sidestep_strict_comparison strict_model_fuzz.cpp)
+sidestep_fuzz(guarantees sidestep_public_classes guarantees_fuzz.cpp)
 if(SIDESTEP_FUZZING_ENGINE)
-  foreach(subject model properties strict_model)
+  foreach(subject classic_invariant modern_invariant strict_invariant java_model strict_model)
     target_sources(${subject}_fuzz PRIVATE support/record_mutator.cpp)
   endforeach()
 endif()
@@ -82,20 +83,20 @@ endfunction()
 if(SIDESTEP_SANITIZE AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
   sidestep_fuzz_options("-fsanitize=fuzzer-no-link;-ffunction-sections"
     protocol server_protocol support producer properties testing public_classes strict_model_harness
-    classic_harness guarantees_harness properties_harness model_harness
-      protocol_harness session_harness sockets_harness)
+    classic_invariant_harness modern_invariant_harness strict_invariant_harness java_model_harness
+    guarantees_harness protocol_harness session_harness sockets_harness)
 endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang
   AND (SIDESTEP_SANITIZE OR CMAKE_CXX_FLAGS MATCHES "fuzzer-no-link"))
   sidestep_fuzz_options(
     "-fsanitize-coverage-ignorelist=${CMAKE_CURRENT_SOURCE_DIR}/support/not_covered.txt"
-    support producer properties model_harness session_harness sockets_harness)
+    support producer properties java_model_harness session_harness sockets_harness)
   sidestep_fuzz_options("-O2"
-    model_calls strict_model properties)
+    model_producer strict_model properties)
 endif()
 # Comparisons are traced only where inputs have magic words. Tracing costs up to half of the speed.
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang AND NOT MSVC)
   sidestep_fuzz_options("-fno-sanitize-coverage=trace-cmp"
-    producer properties strict_model_harness properties_harness model_harness
-      session_harness sockets_harness)
+    producer properties strict_model_harness strict_invariant_harness java_model_harness
+    classic_invariant_harness modern_invariant_harness session_harness sockets_harness)
 endif()

@@ -99,7 +99,16 @@ RC_GTEST_PROP(Classic, retries_avoid_the_last_broker, ()) {
   RC_ASSERT(select_one_message_queue(config, table, topic, counters, request).mq.broker != last);
 }
 
-// [SE-8] With it on, a retry looks for the last broker.
+// [SE-8] With it on, a retry looks for the last broker: a defect that `classic` must reproduce.
+RC_GTEST_PROP(Classic, retry_returns_to_an_available_last_broker, ()) {
+  const Cluster cluster = *any_cluster();
+  const BrokerId last = *any_broker(cluster);
+  RC_PRE(cluster[last].queues > 0 && !cluster[last].is_isolated());
+
+  const Queue chosen = ClassicState(cluster).select({.last_broker = last, .now = cluster.now}).mq;
+  RC_ASSERT(chosen.broker == last);
+}
+
 TEST(Classic, breaks_moves_on) {
   ClassicState state({.brokers = {kHealthy, kHealthy}});
   EXPECT_EQ(state.select({.last_broker = 0}).mq.broker, 0U);

@@ -1,9 +1,9 @@
-// What all harnesses share: how they report a broken property, where they print their scenario, the
-// injected bugs, and the events in a fuzzer's bytes.
+// What all harnesses share: how they report a broken property, where they print their scenario, and
+// how they read a fuzzer's bytes.
 #pragma once
 
-#include <cstdlib>
-#include <iosfwd>
+#include <initializer_list>
+#include <ostream>
 #include <source_location>
 #include <stdexcept>
 #include <string>
@@ -31,12 +31,16 @@ inline void require(bool holds, const char* property,
 /// Gets the scenario of an input while it runs. Null while nobody reads it, as in a fuzzer.
 inline std::ostream* scenario_out = nullptr;
 
-/// The bug that the harness injects between itself and the code: 1, 2 and so on, from
-/// SIDESTEP_INJECTED. 0: none. The tests check that the corpus reveals each.
-inline const int injected = [] {
-  const char* const number = std::getenv("SIDESTEP_INJECTED");
-  return number == nullptr ? 0 : std::atoi(number);
-}();
+/// Adds a line to the scenario. It is flushed, so that a crash cannot lose it.
+void trace(const auto&... parts) {
+  if (scenario_out != nullptr) (*scenario_out << ... << parts) << std::endl;
+}
+
+/// The value that a byte stands for. List the simplest first, because the shrinker lowers bytes.
+template <class T>
+T choose(std::uint8_t byte, std::initializer_list<T> values) {
+  return values.begin()[byte % values.size()];
+}
 
 using support::InputReader;
 using support::InputRecord;

@@ -1,10 +1,10 @@
 // Classic and Modern against the model, as a state machine of RapidCheck. After each call, both
-// have the same result and the same state.
+// have the same result and the same state. commands.h has the operations.
 #include <gtest/gtest.h>  // before RapidCheck, which refers to it
 #include <rapidcheck/gtest.h>
 #include <rapidcheck/state.h>
 
-#include "proptests/model/classes.h"
+#include "proptests/model/call.h"
 #include "proptests/rapid_random.h"
 
 namespace sidestep::proptests {
@@ -12,21 +12,20 @@ namespace {
 
 template <class Rule>
 struct MakeCall : rc::state::Command<ModelProducer, Classes<Rule>> {
-  explicit MakeCall(const ModelProducer& model) {
-    RapidRandom random;
-    call = random_call(random, model);
-  }
+  explicit MakeCall(ModelProducer model) : call(random, model) {}
 
-  void checkPreconditions(const ModelProducer& model) const override { RC_PRE(model.allows(call)); }
-  void apply(ModelProducer& model) const override { model.apply(call); }
+  void checkPreconditions(const ModelProducer& model) const override {
+    RC_PRE(call.is_allowed(model));
+  }
+  void apply(ModelProducer& model) const override { call.apply(model); }
   void run(const ModelProducer& before, Classes<Rule>& classes) const override {
     ModelProducer model = before;
-    expect_equal(classes.apply(call), model.apply(call), "the result");
-    classes.expect_state_of(model);
+    call.compare(model, classes);
   }
-  void show(std::ostream& out) const override { out << describe(call); }
+  void show(std::ostream& out) const override { out << call; }
 
-  Call call;
+  RapidRandom random;
+  commands::Call call;
 };
 
 template <class Rule>

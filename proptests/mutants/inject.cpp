@@ -1,12 +1,10 @@
 // Injects the mutants of mutants.json in a copy of the library, each with a switch.
 // usage: sidestep_inject LIST SOURCE TARGET
 //
-// SOURCE is the folder src/sidestep. The members of a mutant are:
-// - `file`, `old`, `new`: in this file of src/sidestep/core/strict, the expression `new` replaces
-//   `old`
-// - `followed_by`: the text after `old`, if the file has `old` more than once
-// - `property`: the property that the mutant breaks
-// - `refuted`: Coq shows that the theorem of this property is false for the mutant
+// SOURCE is the folder src/sidestep. proptests/README.md describes the members of a mutant.
+//
+// A mutant that no longer matches the source is listed in TARGET/stale.txt. That fails a test
+// instead of the build, so that the other tests can still judge the changed source.
 #include <algorithm>
 #include <filesystem>
 #include <iostream>
@@ -39,20 +37,22 @@ std::string member(const boost::json::value& mutant, std::string_view name) {
   return found == nullptr ? "" : std::string(found->as_string());
 }
 
-void add_switch(ChangedFile& file, const boost::json::value& mutant, int number) {
-  const std::string old = member(mutant, "old"), wanted = old + member(mutant, "followed_by");
-  const std::size_t begin = file.text.find(wanted);
-  if (begin == std::string::npos || begin != file.text.rfind(wanted)) {
-    throw std::runtime_error(member(mutant, "file") + " must have the text of the mutant " +
-                             member(mutant, "name") + " exactly once; adapt its `old` and `new`");
-  }
+/// Returns false unless the file has the mutant's text exactly once.
+bool add_switch(ChangedFile& file, const boost::json::value& mutant) {
+  const std::string old = member(mutant, "old"), before = member(mutant, "preceded_by");
+  const std::string wanted = before + old + member(mutant, "followed_by");
+  const std::size_t found = file.text.find(wanted);
+  if (found == std::string::npos || found != file.text.rfind(wanted)) return false;
+  const std::size_t begin = found + before.size();
   const std::string opening =
-      "(mutants::on(" + std::to_string(number) + ") ? (" + member(mutant, "new") + ") : (";
+      "(mutants::on(\"" + member(mutant, "name") + "\") ? (" + member(mutant, "new") + ") : (";
   file.insertions.push_back({begin, old.size(), opening});
   file.insertions.push_back({begin + old.size(), std::string::npos, "))"});
+  return true;
 }
 
 std::string with_switches(ChangedFile file) {
+  if (file.insertions.empty()) return file.text;
   // From the end, so that the earlier positions stay valid.
   std::ranges::sort(file.insertions, [](const Insertion& a, const Insertion& b) {
     return a.position != b.position ? a.position > b.position : a.opens < b.opens;
@@ -62,20 +62,28 @@ std::string with_switches(ChangedFile file) {
 }
 
 void inject(const std::string& list, const std::string& source, const std::string& target) {
-  using std::filesystem::copy_options;
-  std::filesystem::create_directories(target);
-  std::filesystem::copy(source, target, copy_options::recursive | copy_options::overwrite_existing);
+  namespace fs = std::filesystem;
+  std::map<fs::path, ChangedFile> files;
+  for (const fs::directory_entry& entry : fs::recursive_directory_iterator(source)) {
+    if (entry.is_regular_file())
+      files[entry.path().lexically_relative(source)].text = util::read_file(entry.path().string());
+  }
 
   const boost::json::value mutants = util::parse_document(util::read_file(list));
-  std::map<std::string, ChangedFile> files;
-  int number = 0;
+  std::string stale;
   for (const boost::json::value& mutant : mutants.as_array()) {
-    const std::string path = "/core/strict/" + member(mutant, "file");
-    if (!files.contains(path)) files[path].text = util::read_file(source + path);
-    add_switch(files[path], mutant, ++number);
+    if (add_switch(files[member(mutant, "file")], mutant)) continue;
+    stale += member(mutant, "file") + " must have the text of the mutant " +
+             member(mutant, "name") + " exactly once; adapt it in " + list + "\n";
   }
-  for (const auto& [path, file] : files) util::write_file(target + path, with_switches(file));
-  util::write_file(target + "/injected", "");
+
+  for (const auto& [path, file] : files) {
+    const std::string copy = (target / path).string(), text = with_switches(file);
+    fs::create_directories(target / path.parent_path());
+    // An unchanged copy keeps its date, and needs no new build.
+    if (!fs::exists(copy) || util::read_file(copy) != text) util::write_file(copy, text);
+  }
+  util::write_file(target + "/stale.txt", stale);
 }
 
 }  // namespace

@@ -1,6 +1,6 @@
-// The properties alone must catch each mutant of mutants.json, in a fixed series of scenarios.
+// Each mutant with a `property` of strict must break it in a fixed series of scenarios.
 //
-//   sidestep_mutants                  fails if they miss one
+//   sidestep_mutants                  fails if one survives
 //   sidestep_mutants --explain NAME   prints the shrunk counterexample of a mutant in words
 //   sidestep_mutants --history NAME   prints it for formal/strict/refute.py
 //   sidestep_mutants --verdicts       prints scenarios for formal/strict/compare/verdicts.ml
@@ -25,33 +25,32 @@ constexpr ScenarioLimits kComparedLimits{
 /// Coq replays the counterexamples, so they must use the caller that the proofs model.
 constexpr ScenarioLimits kSearchLimits{.proved_caller_only = true};
 
-int active_mutant = 0;  ///< the number of a mutant; 0: the original rule
-
 struct Mutant {
-  int number;
   std::string name, property;
 };
 
 std::vector<Mutant> read_mutants() {
   std::vector<Mutant> mutants;
   const boost::json::value list = util::parse_document(util::read_file(MUTANTS));
-  for (int number = 0; const boost::json::value& mutant : list.as_array())
-    mutants.push_back({++number, std::string(mutant.at("name").as_string()),
-                       std::string(mutant.at("property").as_string())});
+  for (const boost::json::value& mutant : list.as_array()) {
+    if (const boost::json::value* property = mutant.as_object().if_contains("property"))
+      mutants.push_back(
+          {std::string(mutant.at("name").as_string()), std::string(property->as_string())});
+  }
   return mutants;
 }
 
 /// The first scenario that breaks the property with the mutant, but not without it.
 /// Leaves the mutant active.
 std::size_t first_scenario_against(const Mutant& mutant) {
-  const auto breaks = [&](int number, std::size_t k) {
-    active_mutant = number;
+  const auto breaks = [&](const std::string& name, std::size_t k) {
+    mutants::active = name;
     return finding_of(mutant.property, history_of(fixed_scenario(k).value(), kSearchLimits)).kind ==
            Finding::broken;
   };
   for (std::size_t k = 0; k < kMaxScenarios; ++k) {
-    if (!breaks(mutant.number, k) || breaks(0, k)) continue;
-    active_mutant = mutant.number;
+    if (!breaks(mutant.name, k) || breaks("", k)) continue;
+    mutants::active = mutant.name;
     return k;
   }
   throw std::runtime_error("no scenario shows that " + mutant.name + " breaks " + mutant.property);
@@ -60,7 +59,8 @@ std::size_t first_scenario_against(const Mutant& mutant) {
 void print_counterexample(const std::string& name, bool as_text) {
   const std::vector<Mutant> mutants = read_mutants();
   const auto mutant = std::ranges::find(mutants, name, &Mutant::name);
-  if (mutant == mutants.end()) throw std::runtime_error(name + ": no such mutant in " MUTANTS);
+  if (mutant == mutants.end())
+    throw std::runtime_error(name + ": no such mutant with a `property` in " MUTANTS);
   const History history = counterexample(
       mutant->property, fixed_scenario(first_scenario_against(*mutant)), kSearchLimits);
   if (as_text)
@@ -71,9 +71,11 @@ void print_counterexample(const std::string& name, bool as_text) {
 
 /// The original rule breaks no property, so most scenarios run with a mutant.
 void print_all_verdicts() {
-  const int last_mutant = read_mutants().back().number;
+  std::vector<Mutant> variants = read_mutants();
+  variants.emplace_back();  // the original
   std::size_t k = 0;
-  for (active_mutant = 0; active_mutant <= last_mutant; ++active_mutant) {
+  for (const Mutant& variant : variants) {
+    mutants::active = variant.name;
     for (std::size_t i = 0; i < kComparedScenarios; ++i)
       mutants::print_verdicts(history_of(fixed_scenario(k++).value(), kComparedLimits), std::cout);
   }
@@ -87,8 +89,6 @@ void catch_mutants() {
 }
 
 }  // namespace
-
-bool mutants::is_on(int number) { return number == active_mutant; }
 
 int main(int argc, char** argv) try {
   const std::string_view option = argc > 1 ? argv[1] : "";

@@ -1,14 +1,17 @@
-// The switch that inject.cpp puts around each injected bug in a copy of the rule.
+// The switch that inject.cpp puts around each mutant in a copy of the library.
 #pragma once
 
+#include <cstdlib>
+#include <string>
+#include <string_view>
 #include <type_traits>
 
 namespace sidestep::mutants {
 
-/// Whether the mutant with this number is active. The runner defines this function.
-bool is_on(int number);
+/// The name of the mutant that is switched on. Empty: the copy behaves like the original.
+inline std::string active = std::getenv("SIDESTEP_MUTANT") ? std::getenv("SIDESTEP_MUTANT") : "";
 
 /// In a constant expression, no mutant is active.
-constexpr bool on(int number) { return !std::is_constant_evaluated() && is_on(number); }
+constexpr bool on(std::string_view name) { return !std::is_constant_evaluated() && name == active; }
 
 }  // namespace sidestep::mutants

@@ -12,8 +12,6 @@ struct CheckedDriver {
   Settings settings;
   /// If set, it gets each event before that runs, so the log of a crash ends with its cause.
   std::ostream* log = nullptr;
-  /// If set, it changes each event on its way to the driver.
-  std::function<Event(Event)> injected_bug{};
   strict::Driver driver{settings};
   PropertyCheck check{settings};
   bool has_started = false;
@@ -22,7 +20,7 @@ struct CheckedDriver {
     if (log != nullptr && !std::exchange(has_started, true))
       *log << "the tolerance is " << settings.tolerance << " ms\n";
     if (log != nullptr) *log << describe(event) << std::endl;
-    Outcome outcome = injected_bug ? driver.step(injected_bug(event)) : driver.step(event);
+    Outcome outcome = driver.step(event);
     if (log != nullptr && outcome.action != Action{})
       *log << "    " << describe(outcome.action) << std::endl;
     check.step(event, outcome);

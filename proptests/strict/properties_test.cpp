@@ -1,5 +1,5 @@
 // One test for each property of `strict`, on random scenarios. One pass runs each scenario once,
-// for all properties. docs/testing.md says how to choose the seed and the number of scenarios.
+// for all properties. ../README.md says how to choose the seed and the number of scenarios.
 #include <gtest/gtest.h>  // before RapidCheck, which refers to it
 #include <rapidcheck.h>
 
@@ -7,9 +7,15 @@
 #include <map>
 #include <string>
 
+#include "proptests/rapid_random.h"
 #include "proptests/strict/search.h"
 
 namespace sidestep::proptests {
+
+std::ostream& operator<<(std::ostream& out, const Property& property) {
+  return out << property.name;
+}
+
 namespace {
 
 /// What the pass has found out about one property.
@@ -19,27 +25,26 @@ struct Tally {
 };
 
 /// By the name of the property. RapidCheck's parameters give the seed and the number of scenarios.
-std::map<std::string, Tally> run_scenarios() {
-  const rc::detail::TestParams parameters = rc::detail::configuration().testParams;
-  std::map<std::string, Tally> tallies;
-  rc::Random random(parameters.seed);
-  const rc::Gen<Scenario> generator = scenarios();
-  for (int k = 0; k < parameters.maxSuccess; ++k) {
-    const rc::Shrinkable<Scenario> scenario = generator(random.split(), k % rc::kNominalSize);
+std::map<std::string_view, Tally> run_scenarios() {
+  std::map<std::string_view, Tally> tallies;
+  const bool has_run = rc::check("the scenarios run without an exception", [&] {
+    const rc::Shrinkable<Scenario> scenario = fixed_scenario(RapidRandom().below(SIZE_MAX));
     for (const auto& [property, finding] : findings_in(history_of(scenario.value()))) {
-      Tally& tally = tallies[std::string(property)];
+      Tally& tally = tallies[property];
       ++tally.scenarios;
       if (finding.kind != Finding::vacuous) ++tally.premise_met;
       if (finding.kind == Finding::broken && !tally.first_broken) tally.first_broken = scenario;
     }
-  }
+  });
+  EXPECT_TRUE(has_run);
   return tallies;
 }
 
-/// Judges the property after which the running test is named.
-void expect_no_counterexample() {
-  static const std::map<std::string, Tally> kTallies = run_scenarios();
-  const std::string property = testing::UnitTest::GetInstance()->current_test_info()->name();
+using StrictProperty = testing::TestWithParam<Property>;
+
+TEST_P(StrictProperty, holds) {
+  static const std::map<std::string_view, Tally> kTallies = run_scenarios();
+  const std::string_view property = GetParam().name;
   const Tally& tally = kTallies.at(property);
   std::cout << tally.premise_met << " of " << tally.scenarios << " scenarios meet the condition\n";
   // Each condition is met in more than 4 % of the scenarios. With 2000 of them, the probability of
@@ -51,28 +56,11 @@ void expect_no_counterexample() {
     FAIL() << describe(property, counterexample(property, *tally.first_broken));
 }
 
-TEST(Property, isolated_broker_is_never_chosen) { expect_no_counterexample(); }
-TEST(Property, avoidance) { expect_no_counterexample(); }
-TEST(Property, failed_broker_is_skipped) { expect_no_counterexample(); }
-TEST(Property, return_) { expect_no_counterexample(); }
-TEST(Property, tries_every_broker) { expect_no_counterexample(); }
-TEST(Property, fails_for_a_reason) { expect_no_counterexample(); }
-TEST(Property, any_stored_message_counts) { expect_no_counterexample(); }
-TEST(Property, equal_shares) { expect_no_counterexample(); }
-TEST(Property, no_double_share) { expect_no_counterexample(); }
-TEST(Property, outlier_keeps_share) { expect_no_counterexample(); }
-TEST(Property, attempts_are_bounded) { expect_no_counterexample(); }
-TEST(Property, copies_are_bounded) { expect_no_counterexample(); }
-TEST(Property, request_rate_is_bounded) { expect_no_counterexample(); }
-TEST(Property, no_needless_hedge) { expect_no_counterexample(); }
-TEST(Property, retry_pauses) { expect_no_counterexample(); }
-TEST(Property, one_accurate_result) { expect_no_counterexample(); }
-TEST(Property, hopeless_send_ends) { expect_no_counterexample(); }
-TEST(Property, chosen_queue_exists) { expect_no_counterexample(); }
-TEST(Property, named_send_never_hedges) { expect_no_counterexample(); }
-TEST(Property, named_queue_is_kept) { expect_no_counterexample(); }
-TEST(Property, names_and_dates_do_not_matter) { expect_no_counterexample(); }
-TEST(Property, stored_if_one_broker_is_fast) { expect_no_counterexample(); }
+std::string test_name(const testing::TestParamInfo<Property>& test) {
+  return std::string(test.param.name);
+}
+INSTANTIATE_TEST_SUITE_P(OneRun, StrictProperty, testing::ValuesIn(kProperties), test_name);
+INSTANTIATE_TEST_SUITE_P(TwoRuns, StrictProperty, testing::Values(kNamesAndDates), test_name);
 
 // [ST-31] [ST-32] Random scenarios seldom change the route during a back-off. This send backs off
 // before it returns to a. Then only b is left, and the route may be stale.

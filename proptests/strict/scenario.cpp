@@ -96,19 +96,11 @@ class Environment {
       topics_[1].queues[b] = b == 0 && brokers_ > 1 ? 0 : 1;
     }
     behaviour_.fill({{}, entry(kFirstDelays, scenario.delay)});
-    // Only an event loop hedges, so it gets more scenarios.
-    if (limits.proved_caller_only) {
-      request_.blocking = false;
-      request_.queries_routes = true;
-    } else {
-      request_.blocking = scenario.tolerance % 3 == 2;
-      request_.queries_routes = scenario.tolerance / std::size(kTolerances) % 2 == 0;
-    }
+    request_.blocking = scenario.blocking && !limits.proved_caller_only;
+    request_.queries_routes = scenario.queries_routes || limits.proved_caller_only;
     give(route_of_topic(topics_[0]));  // the second topic needs a route query
-    // Half of the scenarios have times that need more than 32 bits.
-    if (scenario.delay / std::size(kFirstDelays) % 2 == 1) set_clock(kUnixTime);
-    // A quarter of them begin with async sends.
-    if (scenario.queues % 4 == 3) set_mode(Mode::async);
+    if (scenario.starts_at_unix_time) set_clock(kUnixTime);
+    if (scenario.starts_async) set_mode(Mode::async);
   }
 
   void take(ScenarioStep step) {

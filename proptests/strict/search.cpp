@@ -39,8 +39,16 @@ rc::Gen<Scenario> scenarios() {
                                                          {2, jump_clock},
                                                          {1, forget_broker}});
   const auto step = construct<ScenarioStep>(kind, choice, choice, choice);
-  return construct<Scenario>(choice, choice, choice, choice,
-                             scale(0.6, container<std::vector<ScenarioStep>>(step)));
+  const auto one_in = [](int n) {
+    return map(resize(rc::kNominalSize, inRange(0, n)), [n](int k) { return k == n - 1; });
+  };
+  return build<Scenario>(
+      set(&Scenario::brokers, choice), set(&Scenario::queues, choice),
+      set(&Scenario::delay, choice), set(&Scenario::tolerance, choice),
+      set(&Scenario::blocking, one_in(3)),  // only an event loop hedges, so it gets more scenarios
+      set(&Scenario::queries_routes, one_in(2)), set(&Scenario::starts_at_unix_time, one_in(2)),
+      set(&Scenario::starts_async, one_in(4)),
+      set(&Scenario::steps, scale(0.6, container<std::vector<ScenarioStep>>(step))));
 }
 
 rc::Shrinkable<Scenario> fixed_scenario(std::size_t k) {

@@ -1,0 +1,56 @@
+// In every scenario, `strict` keeps isolated_broker_is_never_chosen and the other properties of
+// proptests/strict/properties.h. CheckedDriver checks them after each event.
+#include "fuzz/support/harness.h"
+#include "proptests/strict/checked_driver.h"
+#include "proptests/strict/scenario.h"
+
+using namespace sidestep;
+using namespace sidestep::fuzz;
+using namespace sidestep::proptests;
+
+namespace {
+
+/// Two records decide the start, and each further one is a step.
+Scenario scenario_of(InputRecord start, InputRecord options, InputReader bytes) {
+  Scenario scenario{.brokers = start.target,
+                    .queues = start.x,
+                    .delay = start.y,
+                    .tolerance = start.kind,
+                    .blocking = options.kind % 3 == 2,
+                    .queries_routes = (options.target & 1) != 0,
+                    .starts_at_unix_time = (options.target & 2) != 0,
+                    .starts_async = (options.target & 12) == 12};
+  while (!bytes.ended()) {
+    const InputRecord step = bytes.next();
+    // Only sends show a bug, so the highest quarter of the values are sends, too.
+    const auto kind = step.kind >= 192
+                          ? ScenarioStep::send
+                          : static_cast<ScenarioStep::Kind>(step.kind % ScenarioStep::kinds);
+    scenario.steps.push_back({kind, step.target, step.x, step.y});
+  }
+  return scenario;
+}
+
+}  // namespace
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  InputReader bytes(data, size);
+  const InputRecord start = bytes.next(), options = bytes.next();
+  const Scenario scenario = scenario_of(start, options, bytes);
+  // A fuzzer finds more with many short runs than with a few long ones. So only one run in four is
+  // long: `return_` needs 30 messages after a fault, and a narrow counter needs hundreds.
+  const ScenarioLimits limits{.events = options.x >= 192 ? 2000U : 64U, .queues = 68};
+  const bool runs_twice = options.y == 255;  // for the property that compares two runs
+  History history{settings_of(scenario), {}};
+  CheckedDriver checked{history.settings, scenario_out};
+  run(scenario, limits, [&](const Event& event) {
+    const Action action = checked.step(event).action;
+    if (!checked.check.first_broken().empty())
+      throw PropertyViolation(checked.check.first_broken());
+    if (runs_twice) history.events.push_back(event);
+    return action;
+  });
+  const Finding finding = properties::names_and_dates_do_not_matter(history);
+  if (finding.kind == Finding::broken) throw PropertyViolation(finding.why);
+  return 0;
+}

@@ -1,0 +1,261 @@
+// One command for each operation of <sidestep/fault_strategy.h>. Its constructor generates the
+// arguments, mostly boundary values. apply() runs it on the model, and run() on the public classes;
+// their results must be equal. Some commands have a precondition, is_allowed().
+#pragma once
+
+#include "proptests/model/classes.h"
+
+namespace sidestep::proptests::commands {
+
+using model::Millis;
+using support::Random;
+using Ms = std::chrono::milliseconds;
+
+/// Often a broker of the topic.
+inline std::string random_broker(Random& random, const ModelProducer& model) {
+  const std::vector<model::Queue>& queues = model.topic().queues;
+  return queues.empty() || random.percent(40) ? random.of(kBrokers) : random.of(queues).broker;
+}
+
+std::string entries_of(const auto& map) {
+  std::string words;
+  for (const auto& [key, value] : map) words += text(" ", key, ":", value);
+  return words;
+}
+
+struct Wait {
+  Millis time;
+
+  /// A usual latency, more than 31 bits hold, or the time until an isolation or an attempt ends.
+  Wait(Random& random, const ModelProducer& model) : time(random.between(-1, 1)) {
+    std::vector<Millis> waits{0, 100, 550, 3000, Millis{1} << 31};
+    const Millis now = model.strategy.now;
+    for (const auto& [broker, item] : model.strategy.items)
+      if (item.until > now) waits.push_back(item.until - now);
+    for (const auto& [thread, open] : model.sends) waits.push_back(open.deadline() - now);
+    time += random.of(waits);
+  }
+  bool is_allowed(const ModelProducer& model, Caller) const {
+    return model.strategy.now + time >= 0;
+  }
+  void apply(ModelProducer& model) const { model.strategy.now += time; }
+  void run(auto& classes) const { classes.now += Ms(time); }
+  std::string show() const { return text(time, " ms pass"); }
+};
+
+struct SetRoute {
+  Route route;
+
+  SetRoute(Random& random, const ModelProducer&) {
+    for (const std::string& broker : random.some(kBrokers, random.of({15U, 15U, 30U, 30U, 90U})))
+      route[broker] = random.percent(3) ? 64 : random.of({0, 1, 1, 2, 3, 4});
+    // A new name makes the classes reuse the number of a broker that has left.
+    if (random.percent(30)) route[text("new-", random.below(100))] = random.of({0, 1});
+  }
+  void apply(ModelProducer& model) const {
+    if (route == model.topic().route) return;
+    model.current[model.caller.topic] = model.versions.size();
+    model.versions.emplace_back(route);
+  }
+  void run(auto& classes) const { classes.topic().set_route(route); }
+  std::string show() const { return "the route is" + entries_of(route); }
+};
+
+struct SetCounter {
+  std::int32_t value;
+
+  SetCounter(Random& random, const ModelProducer&) : value(random.int32_edge()) {}
+  void apply(ModelProducer& model) const {
+    model.topic().send_which_queue[model.strategy.thread] = value;
+  }
+  void run(auto& classes) const { classes.topic().set_send_which_queue(value, classes.key()); }
+  std::string show() const { return text("the counter is ", value); }
+};
+
+struct SetSwitch {
+  bool on;
+
+  SetSwitch(Random& random, const ModelProducer&) : on(random.percent(70)) {}
+  void apply(ModelProducer& model) const { model.strategy.send_latency_fault_enable = on; }
+  void run(auto& classes) const { classes.strategy.set_send_latency_fault_enable(on); }
+  std::string show() const { return text("sendLatencyFaultEnable is ", on); }
+};
+
+struct SetTables {
+  model::LatencyTable table;
+
+  SetTables(Random& random, const ModelProducer&) {
+    if (random.percent(80))
+      table = {{random.of({0, 100}), 2000}, {random.of({10000, 10001, 30000, 30001}), 1}};
+  }
+  void apply(ModelProducer& model) const { model.strategy.table = table; }
+  void run(auto& classes) const {
+    std::vector<Ms> latencies, durations;
+    for (const auto& [latency, duration] : table) {
+      latencies.emplace_back(latency);
+      durations.emplace_back(duration);
+    }
+    classes.strategy.set_latency_tables(latencies, durations);
+  }
+  std::string show() const { return "the latency table is" + entries_of(table); }
+};
+
+struct Update {
+  std::string broker;
+  Millis latency;
+  bool failed, reachable;
+
+  Update(Random& random, const ModelProducer& model)
+      : broker(random_broker(random, model)),
+        latency(random.of({0, 0, 50, 100, 550, 1000, 1800, 2000, 3000, 5000, 15000})),
+        failed(random.percent(40)),
+        reachable(!model.is_modern() || random.percent(60)) {
+    latency += random.between(-1, 1);
+  }
+  void apply(ModelProducer& model) const {
+    model.strategy.update(broker, latency, failed, reachable);
+  }
+  template <class Rule>
+  void run(Classes<Rule>& classes) const {
+    if (reachable)
+      classes.strategy.update_fault_item(broker, Ms(latency), failed, classes.now);
+    else if constexpr (std::same_as<Rule, Modern>)
+      classes.strategy.update_fault_item(broker, Ms(latency), failed, false, classes.now);
+  }
+  std::string show() const {
+    return text("update ", broker, ": ", latency, " ms", failed ? ", failed" : "",
+                reachable ? "" : ", unreachable");
+  }
+};
+
+struct Remove {
+  std::string broker;
+
+  Remove(Random& random, const ModelProducer& model) : broker(random_broker(random, model)) {}
+  void apply(ModelProducer& model) const { model.strategy.items.erase(broker); }
+  void run(auto& classes) const { classes.table.remove(broker); }
+  std::string show() const { return "remove the fault item of " + broker; }
+};
+
+struct Pick {
+  std::string apply(ModelProducer& model) const {
+    return model.strategy.pick_one_at_least().value_or("none");
+  }
+  std::string run(auto& classes) const {
+    return classes.table.pick_one_at_least(classes.now, classes.key()).value_or("none");
+  }
+  std::string show() const { return "pick a broker"; }
+};
+
+struct Select {
+  std::string last;
+  bool reset;
+
+  Select(Random& random, const ModelProducer& model)
+      : last(random.percent(50) ? "" : random_broker(random, model)),
+        reset(model.is_modern() && random.percent(30)) {}
+  bool is_allowed(const ModelProducer& model, Caller by) const { return model.has_queues(by); }
+  MessageQueue apply(ModelProducer& model) const {
+    return public_queue(model.strategy.select(model.topic(), last, reset));
+  }
+  template <class Rule>
+  MessageQueue run(Classes<Rule>& classes) const {
+    const auto select = [&](const auto&... arguments) {
+      return classes.strategy.select_one_message_queue(classes.topic(), arguments..., classes.now,
+                                                       classes.key());
+    };
+    if constexpr (std::same_as<Rule, Modern>)
+      if (reset) return select(last, true);
+    return last.empty() ? select() : select(last);
+  }
+  std::string show() const {
+    return text("select", last.empty() ? "" : " after ", last, reset ? ", reset" : "");
+  }
+};
+
+struct SelectInTurn {
+  std::string last;
+
+  SelectInTurn(Random& random, const ModelProducer& model)
+      : last(random.percent(50) ? "" : random_broker(random, model)) {}
+  bool is_allowed(const ModelProducer& model, Caller by) const { return model.has_queues(by); }
+  MessageQueue apply(ModelProducer& model) const {
+    model::Strategy switched_off = model.strategy;
+    switched_off.send_latency_fault_enable = false;
+    return public_queue(switched_off.select(model.topic(), last, false));
+  }
+  MessageQueue run(auto& classes) const {
+    return classes.topic().select_one_message_queue(last, classes.key());
+  }
+  std::string show() const { return text("select in turn", last.empty() ? "" : " after ", last); }
+};
+
+struct StartSend {
+  model::SendOptions options;
+  bool blocking;
+
+  StartSend(Random& random, const ModelProducer& model)
+      : options{.timeout = random.of({3000, 3000, 0, 100, 1000000}),
+                .retries = random.of({2, 2, 0, 1, 5, INT32_MAX}),
+                .retry_not_ok = random.percent(40),
+                .oneway = random.percent(10)},
+        blocking(random.percent(70)) {
+    if (model.is_modern() && random.percent(40))
+      options.attempt_timeout = random.of({1, 1000, 5000});
+    if (random.percent(10)) options.queue = {random_broker(random, model), 1};
+  }
+  bool is_allowed(const ModelProducer& model, Caller by) const { return !model.is_sending(by); }
+  std::string apply(ModelProducer& model) const { return describe(model.start(options)); }
+  std::string run(auto& classes) const {
+    SendOptions same{.timeout = Ms(options.timeout),
+                     .retries = options.retries,
+                     .blocking = blocking,
+                     .attempt_timeout = Ms(options.attempt_timeout.value_or(0)),
+                     .oneway = options.oneway,
+                     .retry_not_ok = options.retry_not_ok};
+    if (options.queue) same.queue = public_queue(*options.queue);
+    auto& thread = classes.thread();
+    thread.attempts = 0;
+    thread.send.emplace(classes.strategy, classes.topic(), same, thread.key);
+    return thread.take(thread.send->start(classes.now));
+  }
+  std::string show() const {
+    return text("send: timeout ", options.timeout, " ms, retries ", options.retries,
+                ", attempt_timeout ", options.attempt_timeout.value_or(0), " ms",
+                options.queue ? ", a queue of " + options.queue->broker : "",
+                options.oneway ? ", oneway" : "", options.retry_not_ok ? ", retry_not_ok" : "",
+                blocking ? "" : ", not blocking");
+  }
+};
+
+struct Report {
+  AttemptOutcome what{};
+  std::int32_t code = 0;
+
+  Report(Random& random, const ModelProducer&) { std::tie(what, code) = random_result(random); }
+  bool is_allowed(const ModelProducer& model, Caller by) const { return model.is_sending(by); }
+  std::string apply(ModelProducer& model) const { return describe(model.report(what, code)); }
+  std::string run(auto& classes) const {
+    auto& thread = classes.thread();
+    return thread.take(thread.send->report(thread.attempts, what, code, classes.now));
+  }
+  std::string show() const { return text("report ", what, " ", code); }
+};
+
+struct Timer {
+  bool is_allowed(const ModelProducer& model, Caller by) const { return model.is_sending(by); }
+  std::string apply(ModelProducer& model) const { return describe(model.timer()); }
+  std::string run(auto& classes) const {
+    return classes.thread().take(classes.thread().send->timer(classes.now));
+  }
+  std::string show() const { return "call timer"; }
+};
+
+/// The call must throw, and change nothing.
+struct BadArgument {
+  void apply(ModelProducer&) const {}
+  void run(auto& classes) const { classes.call_with_bad_argument(); }
+  std::string show() const { return "pass a bad argument"; }
+};
+
+}  // namespace sidestep::proptests::commands
