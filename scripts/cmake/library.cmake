@@ -38,7 +38,7 @@ function(sidestep_library name)
     VERIFY_INTERFACE_HEADER_SETS ${PROJECT_IS_TOP_LEVEL})
 endfunction()
 
-# sidestep_use_boost(TARGET LIBRARY…): header-only libraries of Boost. An installed Boost has them all
+# sidestep_use_boost(TARGET LIBRARY…): header-only libraries of Boost. An installed Boost has them
 # in Boost::headers, whereas a Boost that is part of the build has a target for each.
 function(sidestep_use_boost target)
   foreach(library IN ITEMS headers ${ARGN})
