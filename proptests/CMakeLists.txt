@@ -27,6 +27,5 @@ gtest_discover_tests(sidestep_core_proptests TEST_PREFIX proptests. DISCOVERY_MO
   PROPERTIES ENVIRONMENT_MODIFICATION "RC_PARAMS=string_prepend:max_success=10000 ")
 
 if(NOT SIDESTEP_SANITIZE)
-  add_subdirectory(vectors)
   add_subdirectory(mutants)
 endif()

@@ -4,8 +4,8 @@
 #include <boost/json.hpp>
 
 #include "fault_strategy.h"
-#include "members.h"
-#include "send_names.h"
+#include "tools/vectors/members.h"
+#include "tools/vectors/send_names.h"
 #include "util/files.h"
 
 namespace sidestep::testing::vectors {

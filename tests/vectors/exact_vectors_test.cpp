@@ -1,8 +1,8 @@
 // Runs the shipped exact vectors on the public classes.
 #include <gtest/gtest.h>
 
-#include "exact_case.h"
 #include "fault_strategy.h"
+#include "tools/vectors/exact_case.h"
 #include "util/files.h"
 
 namespace sidestep::testing::vectors {
