@@ -1,7 +1,13 @@
-"""Each requirement of classic.md and modern.md has an exact vector for its rule, or a reason in the
-list of untested requirements."""
+"""Checks the test vectors against their guide.
+
+- Each requirement of classic.md and modern.md has an exact vector for its rule, or a reason in the
+  list of untested requirements.
+- If the flags that a port skips leave a requirement untested, the file or the guide says so.
+- No case makes a port build a long queue list, even if its integers are wide or unsigned.
+"""
 import json
 import re
+import typing
 
 from . import citations, tree
 
@@ -9,21 +15,96 @@ PAGE = "spec/vectors/README.md"
 # modern.md takes requirements over from classic.md as in `- **As SE-3** and IX-7:`.
 HEADING = re.compile(r"^- \*\*[^:\n]+:", re.MULTILINE)
 UNTESTED = re.compile(rf"^- ({citations.ID.pattern}): \S", re.MULTILINE)
+RELEASE = r"\d\.\d+\.\d+"
+FIRST_MODERN = "5.1.4"
+QUEUE_NUMBERS = re.compile(r'"(?:\w+QueueNums|totalQueues|orderTopicConf)": ({.*?}|".*?"|-?\d+)')
+MAX_QUEUES = 100
 
 
-def tested_by(root, file):
-    cases = json.loads(tree.text(root, file))["cases"]
+class Row(typing.NamedTuple):
+    """A row of the guide's table of what to skip."""
+
+    port: str
+    flags: list
+    untested: str
+
+    def covers(self, release):
+        ranges = re.findall(rf"({RELEASE})(?: to ({RELEASE}))?", self.port)
+        return any(
+            version(first) <= version(release) <= version(last or first) for first, last in ranges
+        )
+
+
+def version(release):
+    return tuple(map(int, release.split(".")))
+
+
+def skip_table(root):
+    section = tree.text(root, PAGE).split("## What to skip")[1].split("\n## ")[0]
+    rows = re.findall(r"^\| (.+) \| (`.+) \|(.*)\|$", section, re.MULTILINE)
+    return [Row(port, re.findall(r"`(\w+)`", flags), untested) for port, flags, untested in rows]
+
+
+def files_of(release):
+    """The files that a port of this Java release runs."""
+    rule = "classic" if version(release) < version(FIRST_MODERN) else "modern"
+    names = f"{rule}_selection", f"{rule}_exact", f"{rule}_send", "route", "validation"
+    return [f"spec/vectors/{name}.json" for name in names]
+
+
+def tested_by(cases):
     return {name for case in cases for name in case["requirements"]}
 
 
-def check(root):
+def check_requirements(root, files):
     listed = set(UNTESTED.findall(tree.text(root, PAGE)))
     complaints, stale = [], set(listed)
     for rule in "classic", "modern":
         headings = " ".join(HEADING.findall(tree.text(root, f"spec/{rule}.md")))
         file = f"spec/vectors/{rule}_exact.json"
-        untested = set(citations.ID.findall(headings)) - tested_by(root, file)
+        untested = set(citations.ID.findall(headings)) - tested_by(files[file]["cases"])
         stale -= untested
         for name in sorted(untested - listed):
             complaints.append(f"{file}: no case tests {name}; add one, or give a reason in {PAGE}")
     return complaints + [f"{PAGE}: {name} is wrongly listed as untested" for name in sorted(stale)]
+
+
+def lost_without_notice(vectors, rows):
+    """Several flags together can remove more than `untestedIfSkipped` lists for each."""
+    skipped = {flag for row in rows for flag in row.flags}
+    lost = tested_by(case for case in vectors["cases"] if "javaRelease" not in case)
+    lost -= tested_by(case for case in vectors["cases"] if skipped.isdisjoint(case["flags"]))
+    lost -= {name for flag in skipped for name in vectors["untestedIfSkipped"].get(flag, [])}
+    return lost - {name for row in rows for name in citations.ID.findall(row.untested)}
+
+
+def check_skips(root, files):
+    table, ports = skip_table(root), {}
+    for row in table:
+        releases = re.findall(RELEASE, row.port)
+        for release in releases:
+            ports[release] = files_of(release), [each for each in table if each.covers(release)]
+        if not releases:
+            ports[row.port] = files, [row]
+    return [
+        f"{PAGE}: '{port}' skips each case of {file} for {name}, but the table does not say so"
+        for port, (names, rows) in ports.items()
+        for file in names
+        for name in sorted(lost_without_notice(files[file], rows))
+    ]
+
+
+def check_cases(file, vectors):
+    for case in vectors["cases"]:
+        for flag in set(case["flags"]) - set(vectors["flags"]):
+            yield f"{file}: {case['name']}: the header does not explain {flag}"
+        for number in re.findall(r"-?\d+", " ".join(QUEUE_NUMBERS.findall(json.dumps(case)))):
+            if not 0 <= int(number) <= MAX_QUEUES:
+                yield f"{file}: {case['name']}: {number} queues could harm a port; use a unit test"
+
+
+def check(root):
+    names = [name for name in tree.files(root) if re.fullmatch(r"spec/vectors/.*\.json", name)]
+    files = {name: json.loads(tree.text(root, name)) for name in names}
+    complaints = check_requirements(root, files) + check_skips(root, files)
+    return complaints + [line for name in names for line in check_cases(name, files[name])]

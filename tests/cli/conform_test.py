@@ -57,12 +57,14 @@ BUGS = {
         ("self.counter = random", "self.queues += self.queues[:1] * 2; self.counter = random")
     ],
 }
+DEADLINE_BUGS = [("if limit < 0:", "if False:"), ("deadline - start", 'options["sendMsgTimeout"]')]
 LOOP_BUGS = [
     ("range(1 + retries)", "range(max(1, retries))"),
     ('0 if options["mode"] == "oneway" else ', ""),
     ("last, attempt > 0", "None, attempt > 0"),
     ("attempt > 0", "True"),
-    ("deadline - start", 'options["sendMsgTimeout"]'),
+    *DEADLINE_BUGS,
+    ('PerRequest", limit)', 'PerRequest") or limit'),
     ("clock() - start", 'clock() - deadline + options["sendMsgTimeout"]'),
     ("if attempt < retries", "if True"),
     ("204, 205", "204"),
@@ -132,8 +134,8 @@ class Ports(Scratch):
         self.assertRegex(done.stdout + done.stderr, "passed|AssertionError|IndexError")
         return done.returncode == 0
 
-    def passes_table(self, changes, rule="modern"):
-        return self.passes(changes, "selection_test.py", f"{rule}_selection.txt")
+    def passes_selection_vectors(self, changes, rule="modern"):
+        return self.passes(changes, "strategy_test.py", f"{rule}_selection.json")
 
 
 class SendVectors(Ports):
@@ -151,6 +153,16 @@ class SendVectors(Ports):
                 self.assertFalse(self.passes_send_vectors(fix))
                 self.assertTrue(self.passes([fix], "send_test.py", "modern_send.json", flag))
 
+    def test_a_port_of_4_9_fails_if_it_ignores_its_deadline(self):
+        port = [("1, 2, 14", "1, 14"), (", 1500}", "}")]
+        port += [
+            ('failed = kind == "error_code"', 'failed = kind in ("error_code", "client_error")')
+        ]
+        vectors = "send_test.py", "classic_send.json", "TimeoutPerAttempt"
+        self.assertTrue(self.passes(port, *vectors))
+        for bug in DEADLINE_BUGS:
+            self.assertFalse(self.passes([*port, bug], *vectors), bug)
+
     def test_a_client_without_a_fault_table_drops_the_updates(self):
         no_updates = 'if kind != "invalid_response":', "if False:"
         self.assertFalse(self.passes_send_vectors(no_updates))
@@ -160,12 +172,28 @@ class SendVectors(Ports):
 class ExactVectors(Ports):
     def passes_exact_vectors(self, changes, *skipped):
         skipped += "CounterOverflow", "UnusedMethod"
-        return self.passes(changes, "exact_test.py", "modern_exact.json", *skipped)
+        return self.passes(changes, "strategy_test.py", "modern_exact.json", *skipped)
 
     def test_the_sample_passes_and_other_safe_designs_fail(self):
         self.assertTrue(self.passes_exact_vectors([]))
         for name, changes in SOUND_DESIGNS.items():
             self.assertFalse(self.passes_exact_vectors(changes), name)
+
+    def test_subtle_bugs_fail_even_if_the_port_cannot_set_its_counter(self):
+        query = "return now >= self.isolated_until[broker]"
+        forgets = "self.reachable[broker] |= now > self.isolated_until[broker]"
+        for bug in [
+            ("self.counter = random.randrange(len(self.queues))", "self.counter = 0"),
+            (RESET, "pass"),
+            (query, f"{forgets}; {query}"),
+            ("for _ in self.queues:", "for _ in range(len(self.queues) + 1):"),
+        ]:
+            self.assertFalse(self.passes_exact_vectors([bug], "SetsCounter", "SetsRandom"), bug)
+
+    def test_a_port_with_another_queue_order_skips_one_flag(self):
+        self.assertTrue(
+            self.passes_exact_vectors(SOUND_DESIGNS["brokers take turns"], "QueueOrder")
+        )
 
     def test_a_port_with_another_fallback_skips_one_flag(self):
         self.assertFalse(self.passes_exact_vectors(THREE_STEPS))
@@ -173,23 +201,23 @@ class ExactVectors(Ports):
 
 
 class Findings(Ports):
-    def test_sound_ports_conform_and_pass_the_tables(self):
+    def test_sound_ports_conform_and_pass_the_vectors(self):
         for name, changes in {"the sample": [], **SOUND_DESIGNS}.items():
             with self.subTest(name):
                 code, out = self.conform(changes, "--clock")
                 self.assertEqual((code, findings(out, r"\w+")), (0, []), out)
                 self.assertNotIn("Not checked", out)
-                self.assertTrue(self.passes_table(changes))
-        self.assertTrue(self.passes_table(CLASSIC, "classic"))
+                self.assertTrue(self.passes_selection_vectors(changes))
+        self.assertTrue(self.passes_selection_vectors(CLASSIC, "classic"))
 
-    def test_each_bug_gets_its_finding_without_a_clock_and_fails_the_table(self):
+    def test_each_bug_gets_its_finding_without_a_clock_and_fails_the_vectors(self):
         for name, changes in BUGS.items():
             with self.subTest(name):
                 code, out = self.conform(changes)
                 self.assertEqual(code, 1, out)
                 self.assertEqual(findings(out), [name], out)
                 self.assertIn("Not checked: how long an isolation lasts", out)
-                self.assertFalse(self.passes_table(changes))
+                self.assertFalse(self.passes_selection_vectors(changes))
 
     def test_subtle_bugs_of_retries_and_of_reachability_are_found(self):
         for name, bug in [
@@ -199,7 +227,7 @@ class Findings(Ports):
         ]:
             with self.subTest(bug):
                 self.assertEqual(findings(self.conform([bug], "--part=vectors")[1]), [name])
-                self.assertFalse(self.passes_table([bug]))
+                self.assertFalse(self.passes_selection_vectors([bug]))
 
     def test_hot_queues_of_the_only_broker_are_inherited_only_with_javas_stride(self):
         for stride, origin in (2, "own"), (3, "inherited"):
@@ -256,7 +284,7 @@ class Findings(Ports):
         first_queue = [("topic.next_queue(lambda b: True)", "topic.queues[0]")]
         for changes in HOT_QUEUE, first_queue:
             self.assertEqual(findings(self.conform(changes)[1]), ["shares"])
-            self.assertFalse(self.passes_table(changes))
+            self.assertFalse(self.passes_selection_vectors(changes))
         code, out = self.conform(CLASSIC + HOT_QUEUE + THREE_STEPS, rule="classic")
         self.assertEqual((code, findings(out, "inherited")), (0, ["shares"]), out)
 
@@ -273,7 +301,7 @@ class Findings(Ports):
             for rest in ("(is_off", "self")
         ]
         self.assertIn("moves-on", findings(self.conform(by_prefix, "--part=vectors")[1]))
-        self.assertFalse(self.passes_table(by_prefix))
+        self.assertFalse(self.passes_selection_vectors(by_prefix))
 
     def test_the_corpus_alone_finds_a_shortened_isolation(self):
         shortens = [

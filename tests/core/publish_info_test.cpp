@@ -163,6 +163,8 @@ TEST(PublishInfo, Report_3003_HasOnlyBrokersWithAMaster) {
 
 // [QL-14]
 TEST(PublishInfo, RefusesMoreThan65536Queues) {
+  EXPECT_TRUE(
+      std::holds_alternative<PublishInfo>(to_publish_info(route_of({{"a", 65535}, {"b", 1}}))));
   EXPECT_EQ(list_of(route_of({{"b"}, {"a", 65536}})), "too many queueDatas[0].writeQueueNums");
   EXPECT_EQ(list_of(ordered("a:65536;b:1")), "too many orderTopicConf[1]");
   EXPECT_EQ(list_of(mapped({{"a", {"a", "s", 1, 65537, Ids{}}}})),

@@ -3,6 +3,7 @@
 
 #include <boost/json.hpp>
 #include <fstream>
+#include <set>
 #include <sstream>
 
 #include "fault_strategy.h"
@@ -46,17 +47,19 @@ json::object convert(const json::object& test) {
   MQFaultStrategy<Classic> strategy;
   TopicPublishInfo topic(strategy, {});
   topic.set_queues(info->list);
-  json::array queues;
+  std::vector<std::string> queues;
   for (const MessageQueue& queue : topic.message_queue_list())
     queues.emplace_back(::testing::PrintToString(queue));
   json::object write_queue_nums;
   for (const std::string& broker : info->list.brokers)
     if (const int n = topic.get_queue_id_by_broker(broker); n > 0) write_queue_nums[broker] = n;
-  return {{"valid", true},
-          {"queues", queues},
-          {"orderTopic", info->order},
-          {"owners", json::value_from(info->list.owners)},
-          {"writeQueueNums", write_queue_nums}};
+  return {
+      {"valid", true},
+      {"queues", json::value_from(queues)},
+      {"sortedQueues", json::value_from(std::multiset<std::string>(queues.begin(), queues.end()))},
+      {"orderTopic", info->order},
+      {"owners", json::value_from(info->list.owners)},
+      {"writeQueueNums", write_queue_nums}};
 }
 
 TEST(Vectors, Validation) { check_file("validation.json", validate); }

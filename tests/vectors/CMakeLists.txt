@@ -3,7 +3,7 @@ add_test(NAME vectors.are_current
   COMMAND sidestep_write_vectors --check ${PROJECT_SOURCE_DIR}/spec/vectors)
 
 sidestep_optimize_for_tests(0)
-add_executable(sidestep_vectors_test exact_vectors_test.cpp send_vectors_test.cpp)
+add_executable(sidestep_vectors_test strategy_vectors_test.cpp send_vectors_test.cpp)
 target_compile_definitions(sidestep_vectors_test
   PRIVATE VECTORS="${PROJECT_SOURCE_DIR}/spec/vectors/")
 target_link_libraries(sidestep_vectors_test

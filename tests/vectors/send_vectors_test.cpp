@@ -116,17 +116,20 @@ class VectorRun {
 };
 
 template <class Rule>
-void check_file(const std::string& name) {
+void check_file(const std::string& name, const std::string& skipped_flag) {
   const json::array cases = json::parse(util::read_file(VECTORS + name)).at("cases").as_array();
   ASSERT_FALSE(cases.empty());
   for (const json::value& test : cases) {
+    if (member<Names>(test, "flags").contains(skipped_flag)) continue;
     SCOPED_TRACE(test.at("name"));
     for (const bool enabled : {false, true}) VectorRun<Rule>(test, enabled).check();
   }
 }
 
-TEST(SendVectors, Classic) { check_file<Classic>("classic_send.json"); }
-TEST(SendVectors, Modern) { check_file<Modern>("modern_send.json"); }
+TEST(SendVectors, Classic) { check_file<Classic>("classic_send.json", "SharedTimeout"); }
+
+// In SendOptions, an attempt_timeout of 0 means no limit.
+TEST(SendVectors, Modern) { check_file<Modern>("modern_send.json", "ZeroLimit"); }
 
 }  // namespace
 }  // namespace sidestep::testing::vectors

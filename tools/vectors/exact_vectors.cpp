@@ -1,5 +1,5 @@
 // The exact vectors: runs their handwritten steps on the model, and fills in the expectations.
-#include "exact_case.h"
+#include "steps.h"
 #include "support/random.h"
 #include "testing/java_release.h"
 #include "vectors.h"
@@ -7,10 +7,14 @@
 namespace sidestep::testing::vectors {
 namespace {
 
+enum class QueueOrder : std::uint8_t { sorted, shuffled };
+
 class ModelSubject {
  public:
-  ModelSubject(model::Behaviour rule, const json::value& options, std::uint32_t seed)
-      : random_(seed, 0),
+  ModelSubject(model::Behaviour rule, const json::value& options, std::uint32_t seed,
+               QueueOrder order)
+      : order_(order),
+        random_(seed, 0),
         strategy_{rule, member_or(options, "sendLatencyFaultEnable", false),
                   [this] { return static_cast<std::int32_t>(random_.below(1U << 30U)); },
                   [this](const std::string& broker) {
@@ -37,8 +41,7 @@ class ModelSubject {
                            member_or(step, "resetIndex", false))));
     }
     if (call == "route")
-      topics_.insert_or_assign(
-          topic, model::Topic(member<std::map<std::string, std::int32_t>>(step, "writeQueueNums")));
+      topics_.insert_or_assign(topic, new_topic(step));
     else if (call == "update")
       strategy_.update(broker, member<Millis>(step, "latencyMs"), member<bool>(step, "isolation"),
                        member_or(step, "reachable", true));
@@ -51,13 +54,33 @@ class ModelSubject {
     else if (call == "setCounter")
       topics_.at(topic).send_which_queue[0] = member<std::int32_t>(step, "value");
     else if (call == "setRandom")
-      strategy_.random = [value = member<std::int32_t>(step, "value")] { return value; };
+      strategy_.random = [value = counter_start(member<std::int32_t>(step, "value"))] {
+        return value;
+      };
     else
       throw std::runtime_error("unknown call: " + call);
     return std::nullopt;
   }
 
  private:
+  /// A shuffle mixes the brokers, but the ids of each broker still ascend.
+  model::Topic new_topic(const json::value& step) {
+    model::Topic topic(member<std::map<std::string, std::int32_t>>(step, "writeQueueNums"));
+    if (order_ == QueueOrder::shuffled) {
+      random_.shuffle(topic.queues);
+      std::map<std::string, std::int32_t> next_id;
+      for (model::Queue& queue : topic.queues) queue.id = next_id[queue.broker]++;
+    }
+    return topic;
+  }
+
+  /// [IX-2] The model asks for the start of a counter, which classic derives from a random number.
+  std::int32_t counter_start(std::int32_t random_number) const {
+    if (strategy_.behaviour != model::classic) return random_number;
+    return random_number == INT32_MIN ? 0 : std::abs(random_number);
+  }
+
+  QueueOrder order_;
   support::SeededRandom random_;
   std::map<std::string, std::uint32_t> tie_breakers_;  ///< the shuffle of the current call
   model::Strategy strategy_;
@@ -69,7 +92,7 @@ void fill_expectations(model::Behaviour rule, json::value& test) {
   std::map<std::size_t, json::array> sequences;
   for (std::uint32_t seed = 0; seed < kStartsPerCase; ++seed) {
     for (const auto& [i, results] :
-         run_steps(ModelSubject(rule, test.at("options"), seed), steps)) {
+         run_steps(ModelSubject(rule, test.at("options"), seed, QueueOrder::sorted), steps)) {
       json::value* const set = steps[i].as_object().if_contains("expectedSet");
       if (set == nullptr)
         sequences[i].push_back(results);
@@ -83,12 +106,30 @@ void fill_expectations(model::Behaviour rule, json::value& test) {
   for (const auto& [i, all] : sequences) steps[i].as_object()["expectedSequences"] = as_set(all);
 }
 
+bool depends_on_queue_order(model::Behaviour rule, const json::value& test) {
+  const json::array& steps = test.at("steps").as_array();
+  for (std::uint32_t seed = 0; seed < kStartsPerCase; ++seed) {
+    for (const auto& [i, results] :
+         run_steps(ModelSubject(rule, test.at("options"), seed, QueueOrder::shuffled), steps))
+      if (!meets_expectation(steps[i].as_object(), results)) return true;
+  }
+  return false;
+}
+
 }  // namespace
 
 json::object exact_vectors(const std::string& rule_name, json::object file) {
   const JavaRelease release = java_release(rule_name);
   file["javaRelease"] = release.name;
-  for (json::value& test : file.at("cases").as_array()) fill_expectations(release.behaviour, test);
+  for (json::value& test : file.at("cases").as_array()) {
+    const model::Behaviour rule =
+        java_release(member_or(test, "javaRelease", release.name)).behaviour;
+    fill_expectations(rule, test);
+    auto flags = member<Names>(test, "flags");
+    flags.erase("QueueOrder");
+    if (depends_on_queue_order(rule, test)) flags.insert("QueueOrder");
+    test.as_object()["flags"] = json::value_from(flags);
+  }
   return file;
 }
 

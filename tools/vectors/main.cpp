@@ -1,5 +1,6 @@
 // Writes the test vectors: sidestep_write_vectors [--check] FOLDER
 // With --check the program writes nothing, and fails if a file is out of date.
+#include <algorithm>
 #include <iostream>
 
 #include "members.h"
@@ -25,13 +26,44 @@ std::string pretty(const json::value& value, const std::string& indent = "") {
   }
   std::string body = support::join(parts, ", ");
   const bool has_objects = parts.size() > 1 && body.starts_with('{');
-  if (body.size() > kMaxLine || has_objects || body.find('\n') != std::string::npos)
+  // The selection vectors have hundreds of these steps, which are easier to scan as single lines.
+  const bool has_counts = value.is_object() && value.get_object().contains("expectedCounts");
+  if ((body.size() > kMaxLine && !has_counts) || has_objects ||
+      body.find('\n') != std::string::npos)
     body = "\n" + inner + support::join(parts, ",\n" + inner) + "\n" + indent;
   return value.is_object() ? "{" + body + "}" : "[" + body + "]";
 }
 
+/// The requirements of the cases without this flag. A case from another Java release does not
+/// count, because most ports skip it.
+Names tested_without(const json::array& cases, const std::string& flag) {
+  Names tested;
+  for (const json::value& test : cases)
+    if (!member<Names>(test, "flags").contains(flag) && !test.as_object().contains("javaRelease"))
+      tested.merge(member<Names>(test, "requirements"));
+  return tested;
+}
+
+/// Adds `untestedIfSkipped` to the header: for each flag, the requirements that only its cases
+/// test.
+json::object with_untested_requirements(json::object file) {
+  const json::array cases = file.at("cases").as_array();
+  json::object untested;
+  for (const auto& flag : file.at("flags").as_object()) {
+    std::vector<std::string> lost;
+    std::ranges::set_difference(tested_without(cases, ""), tested_without(cases, flag.key()),
+                                std::back_inserter(lost));
+    if (!lost.empty()) untested[flag.key()] = json::value_from(lost);
+  }
+  file.erase("cases");  // they stay last
+  file["untestedIfSkipped"] = untested;
+  file["cases"] = cases;
+  return file;
+}
+
 void write_vectors(const std::string& folder, bool only_checks) {
-  const auto update = [&](const std::string& name, const std::string& text) {
+  const auto update = [&](const std::string& name, const json::object& file) {
+    const std::string text = pretty(with_untested_requirements(file)) + "\n";
     if (!only_checks) util::write_file(folder + name, text);
     if (util::read_file(folder + name) != text)
       throw std::runtime_error(folder + name + " is out of date; run: ./dev update");
@@ -42,13 +74,12 @@ void write_vectors(const std::string& folder, bool only_checks) {
     return file;
   };
   for (const std::string rule : {"classic", "modern"}) {
-    update(rule + "_selection.txt", selection_vectors(rule));
-    update(rule + "_send.json", pretty(send_vectors(rule)) + "\n");
+    update(rule + "_selection.json", selection_vectors(rule));
+    update(rule + "_send.json", send_vectors(rule));
     const std::string exact = rule + "_exact.json";
-    update(exact, pretty(exact_vectors(rule, handwritten(exact))) + "\n");
+    update(exact, exact_vectors(rule, handwritten(exact)));
   }
-  for (const char* name : {"route.json", "validation.json"})
-    update(name, pretty(handwritten(name)) + "\n");
+  for (const char* name : {"route.json", "validation.json"}) update(name, handwritten(name));
 }
 
 }  // namespace

@@ -2,10 +2,15 @@
 #pragma once
 
 #include <boost/json.hpp>
+#include <set>
+#include <string>
 
 namespace sidestep::testing::vectors {
 
 namespace json = boost::json;
+
+/// The flags or the requirements of a case.
+using Names = std::set<std::string>;
 
 template <class T>
 T member(const json::value& object, const char* name) {

@@ -1,7 +1,7 @@
 // The selection vectors: scenarios with the queues that the guarantees allow.
 #include <algorithm>
 
-#include "support/text.h"
+#include "steps.h"
 #include "testing/java_release.h"
 #include "testing/scenario.h"
 #include "vectors.h"
@@ -14,121 +14,167 @@ constexpr std::size_t kRandomScenarios = 50;
 constexpr std::size_t kMaxQueues = 10;
 constexpr int kStartsOfJava = 100;
 
-/// A line `select` of the table. Only the answers for the first topic count.
-struct Expectation {
-  std::vector<std::string> topics;
-  std::vector<std::string> last_brokers;  ///< "-" for a first attempt
-  std::size_t turns = 0, least = 0, most = 0;
-  std::vector<std::string> queues{};
-  std::vector<std::vector<std::string>> share_groups{};  ///< a line `shares` for each
+static_assert(ExpectedCounts::kMaxImbalance == kSlack);
 
-  std::string lines() const {
-    std::string text = "select " + support::join(topics, ",") + " " +
-                       support::join(last_brokers, ",") + " " + std::to_string(turns) + " " +
-                       std::to_string(least) + " " + std::to_string(most) + " " +
-                       support::join(queues, " ") + "\n";
-    for (const auto& group : share_groups) text += "shares " + support::join(group, " ") + "\n";
-    return text;
-  }
+/// Selections that repeat, and what the guarantees demand of those in the first topic.
+struct Series {
+  std::vector<Select> turn;
+  std::size_t turns = 0;
+  ExpectedCounts expected;
+  Names requirements{"GU-1", "GU-2"};
 
-  /// Consumes this line's answers, and returns whether they meet the expectation.
+  bool counts(const Select& select) const { return select.topic == turn.front().topic; }
+
+  /// Consumes the answers to this series.
   bool is_met(Answers::const_iterator& answer) const {
-    std::multiset<std::string> got;
-    for (std::size_t i = 0; i < turns * last_brokers.size() * topics.size(); ++i, ++answer)
-      if (i % topics.size() == 0) got.insert(*answer);
-    for (const auto& group : share_groups) {
-      std::set<std::size_t> counts;
-      for (const std::string& queue : group) counts.insert(got.count(queue));
-      if (*counts.rbegin() - *counts.begin() > kSlack) return false;
-    }
-    for (const std::string& queue : queues) {
-      const std::size_t messages = got.erase(queue);
-      if (messages < least || messages > most) return false;
-    }
-    return got.empty();
+    std::multiset<std::string> selected;
+    for (std::size_t i = 0; i < turns * turn.size(); ++i, ++answer)
+      if (counts(turn[i % turn.size()])) selected.insert(*answer);
+    return expected.is_met_by(std::move(selected));
   }
 };
 
-Expectation expectation_for(const Cluster& cluster, const Rounds& rounds) {
-  const Select select{rounds.topics.front(), rounds.last};
-  const std::vector<Broker>& route = cluster.route(select.topic);
-  std::vector<Broker> allowed = route;
-  std::erase_if(allowed, [&](const Broker& broker) {
-    return cluster.forbids(select, broker.name).has_value();
-  });
-
-  // A retry may start at a random queue, so it takes more turns to show a bug reliably.
-  const bool is_retry = !select.last.empty();
-  const std::size_t turns = queues_of(route).size() * (is_retry ? kRoundsWithRetries : kRounds);
-  if (rounds.alternates)
-    return {rounds.topics, {"-", rounds.last}, turns, 1, 2 * turns, queues_of(allowed)};
-  Expectation expected{rounds.topics,     {is_retry ? rounds.last : "-"}, turns, 0, turns,
-                       queues_of(allowed)};
-  if (is_retry) return expected;
-  if (cluster.alternatives(select) == route) {
-    expected.least = kRounds - kSlack / 2;
-    expected.most = kRounds + kSlack / 2;
-    return expected;
-  }
-  if (allowed == cluster.not_isolated(select.topic)) expected.least = 1;
-  expected.share_groups = cluster.share_groups(select.topic);
-  std::erase_if(expected.share_groups, [](const auto& group) { return group.size() == 1; });
-  return expected;
+json::object step_of(const SetRoute& route) {
+  json::object numbers;
+  for (const Broker& broker : route.brokers) numbers[broker.name] = broker.queues;
+  return {{"call", "route"}, {"topic", route.topic}, {"writeQueueNums", numbers}};
 }
 
-/// One case of the table.
-class TableCase {
+json::object step_of(const Update& update) {
+  return {{"call", "update"},
+          {"broker", update.broker},
+          {"latencyMs", update.latency},
+          {"isolation", update.failed},
+          {"reachable", update.reachable}};
+}
+
+json::object step_of(const Wait& wait) { return {{"call", "wait"}, {"ms", wait.time}}; }
+
+json::object step_of(const Select& select) {
+  json::object step{{"call", "select"}, {"topic", select.topic}};
+  if (!select.last.empty()) {
+    step["lastBroker"] = select.last;
+    step["resetIndex"] = true;
+  }
+  return step;
+}
+
+json::object step_of(const Series& series) {
+  json::array turn;
+  for (const Select& select : series.turn) {
+    turn.push_back(step_of(select));
+    if (!series.counts(select)) turn.back().as_object()["ignoreResult"] = true;
+  }
+  json::object step =
+      turn.size() == 1 ? turn[0].as_object() : json::object{{"call", "repeat"}, {"steps", turn}};
+  step["times"] = series.turns;
+  step["expectedCounts"] = series.expected.to_json();
+  return step;
+}
+
+/// The specification numbers the guarantees in the order of their enumeration.
+std::string requirement_of(Guarantee guarantee) {
+  return "GU-" + std::to_string(static_cast<int>(guarantee) + 1);
+}
+
+Series series_for(const Cluster& cluster, const Rounds& rounds) {
+  const Select select{rounds.topics.front(), rounds.last};
+  const std::vector<Broker>& route = cluster.route(select.topic);
+  Series series;
+  if (rounds.alternates)
+    for (const std::string& topic : rounds.topics) series.turn.push_back({topic, ""});
+  for (const std::string& topic : rounds.topics) series.turn.push_back({topic, rounds.last});
+  // A retry may start at a random queue, so it takes more turns to show a bug reliably.
+  const bool is_retry = !select.last.empty();
+  series.turns = queues_of(route).size() * (is_retry ? kRoundsWithRetries : kRounds);
+
+  std::vector<Broker> allowed;
+  for (const Broker& broker : route) {
+    if (const auto broken = cluster.forbids(select, broker.name))
+      series.requirements.insert(requirement_of(*broken));
+    else
+      allowed.push_back(broker);
+  }
+
+  ExpectedCounts& expected = series.expected;
+  expected = {queues_of(allowed), 0, series.turns};
+  if (rounds.alternates) {
+    expected.min = 1;
+    expected.max = 2 * series.turns;
+  } else if (!is_retry && cluster.alternatives(select) == route) {
+    expected.min = kRounds - kSlack / 2;
+    expected.max = kRounds + kSlack / 2;
+  } else if (!is_retry) {
+    if (allowed == cluster.not_isolated(select.topic)) expected.min = 1;
+    expected.balanced = cluster.share_groups(select.topic);
+    std::erase_if(expected.balanced, [](const auto& group) { return group.size() == 1; });
+  }
+  if (expected.min > 0) series.requirements.insert(requirement_of(Guarantee::returns));
+  if (expected.max < series.turns || !expected.balanced.empty())
+    series.requirements.insert(requirement_of(Guarantee::shares));
+  return series;
+}
+
+class SelectionCase {
  public:
-  TableCase(const Scenario& scenario, const IsolationRule& rule)
+  SelectionCase(const Scenario& scenario, const IsolationRule& rule)
       : script_{scenario.send_latency_fault_enable, {}} {
     Cluster cluster(rule, scenario.send_latency_fault_enable);
     for (const Step& step : scenario.steps) {
       const auto* call = std::get_if<Call>(&step);
       if (call == nullptr) {
-        add(expectation_for(cluster, std::get<Rounds>(step)));
+        add(series_for(cluster, std::get<Rounds>(step)));
       } else if (const auto* select = std::get_if<Select>(call)) {
-        add(expectation_for(cluster, {{select->topic}, select->last}));
+        add(series_for(cluster, {{select->topic}, select->last}));
       } else {
         cluster.apply(script_.calls.emplace_back(*call));
-        lines_ += line_of(*call) + "\n";
+        steps_.push_back(std::visit([](const auto& one) { return step_of(one); }, *call));
       }
     }
   }
 
-  std::string text(const std::string& name, const std::map<model::Behaviour, Runner>& java) const {
-    const bool passes =
-        std::ranges::all_of(java, [&](const auto& one) { return is_passed_by(one.second); });
-    return std::string("case ") + (script_.send_latency_fault_enable ? "on " : "off ") +
-           (passes ? "java-passes " : "java-fails ") + name + "\n" + lines_;
+  json::object to_json(const std::string& name,
+                       const std::map<model::Behaviour, Runner>& java) const {
+    json::array flags;
+    if (script_.send_latency_fault_enable) flags.emplace_back("FaultTable");
+    if (!std::ranges::all_of(java, [&](const auto& one) { return is_passed_by(one.second); }))
+      flags.emplace_back("JavaFails");
+    json::object options;
+    options["sendLatencyFaultEnable"] = script_.send_latency_fault_enable;
+    return {{"name", name},
+            {"requirements", json::value_from(requirements_)},
+            {"flags", flags},
+            {"options", options},
+            {"steps", steps_}};
   }
 
  private:
-  void add(const Expectation& expected) {
-    for (std::size_t turn = 0; turn < expected.turns; ++turn)
-      for (const std::string& last : expected.last_brokers)
-        for (const std::string& topic : expected.topics)
-          script_.calls.emplace_back(Select{topic, last == "-" ? "" : last});
-    expectations_.push_back(expected);
-    lines_ += expected.lines();
+  void add(const Series& series) {
+    for (std::size_t turn = 0; turn < series.turns; ++turn)
+      script_.calls.insert(script_.calls.end(), series.turn.begin(), series.turn.end());
+    series_.push_back(series);
+    steps_.push_back(step_of(series));
+    requirements_.insert(series.requirements.begin(), series.requirements.end());
   }
 
   bool is_passed_by(const Runner& java) const {
     for (int start = 0; start < kStartsOfJava; ++start) {
       const Answers answers = java(script_).value();
       auto answer = answers.begin();
-      for (const Expectation& expected : expectations_)
-        if (!expected.is_met(answer)) return false;
+      for (const Series& series : series_)
+        if (!series.is_met(answer)) return false;
     }
     return true;
   }
 
   Script script_;
-  std::vector<Expectation> expectations_;
-  std::string lines_;
+  std::vector<Series> series_;
+  Names requirements_;
+  json::array steps_;
 };
 
-/// The table format allows neither large topics nor updates between the selections of a line.
-bool fits_table_format(const Scenario& scenario) {
+/// Whether the scenario has neither a large topic nor updates within a series.
+bool is_simple(const Scenario& scenario) {
   return std::ranges::all_of(scenario.steps, [](const Step& step) {
     if (const auto* rounds = std::get_if<Rounds>(&step)) return rounds->responding.empty();
     const auto* route = std::get_if<SetRoute>(&std::get<Call>(step));
@@ -138,26 +184,33 @@ bool fits_table_format(const Scenario& scenario) {
 
 }  // namespace
 
-std::string selection_vectors(const std::string& rule_name) {
+json::object selection_vectors(const std::string& rule_name) {
   const model::Behaviour release = java_release(rule_name).behaviour;
   const IsolationRule rule = isolation_rule_of(release);
   std::vector<NamedScenario> scenarios = fixed_scenarios(rule, true);
   support::SeededRandom random(1, 0);
   for (std::size_t number = 1; number <= kRandomScenarios;) {
     const Scenario scenario = random_scenario(random, rule, true);
-    if (fits_table_format(scenario))
+    if (is_simple(scenario))
       scenarios.push_back({"random scenario " + std::to_string(number++), scenario});
   }
-  std::string table = "# Test vectors for the queue selection of the rule " + rule_name +
-                      "\n# version: " + kVersion + "\n# license: " + kLicense +
-                      "\n# format: " + kFormat + "\n";
   std::map<model::Behaviour, Runner> java;  // all releases whose ports run this file
   for (const JavaRelease& other : java_releases())
     if (isolation_rule_of(other.behaviour) == rule)
       java[other.behaviour] = java_runner(other.behaviour, rule);
+  json::array cases;
   for (const auto& [name, scenario] : scenarios)
-    table += TableCase(scenario, rule).text(name, java);
-  return table;
+    cases.push_back(SelectionCase(scenario, rule).to_json(name, java));
+  const json::object notes{
+      {"FaultTable", "The case turns sendLatencyFaultEnable on."},
+      {"JavaFails", "Some Java release with this latency table breaks a guarantee in this case."}};
+  return {{"description", "Test vectors for the guarantees of the rule " + rule_name},
+          {"version", kVersion},
+          {"license", kLicense},
+          {"format", kFormat},
+          {"runs", 1},
+          {"flags", notes},
+          {"cases", cases}};
 }
 
 }  // namespace sidestep::testing::vectors

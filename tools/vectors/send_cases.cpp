@@ -64,6 +64,7 @@ Cases each_outcome(model::Behaviour rule) {
 Cases retries() {
   return {
       {"no retries are allowed", {"SL-20"}, {kUnavailable}, {.retries = 0}},
+      {"a client error without retries", {"SL-50"}, {{"client_error"}}, {.retries = 0}, true},
       {"one retry is allowed", {"SL-20"}, {kRefused}, {.retries = 1}},
       {"there are more retries than brokers", {"SL-20"}, {kRefused}, {.retries = 4}},
       {"a broker without an address does not end the send",
@@ -108,8 +109,21 @@ Cases time_limits() {
   };
 }
 
+/// For a port of classic that skips TimeoutPerAttempt, these replace the cases with that flag.
+Cases shared_timeouts() {
+  Cases cases = time_limits();
+  std::erase_if(cases, [](const SendCase& test) { return test.outcomes.size() == 1; });
+  for (SendCase& test : cases) {
+    test.name = "shared timeout: " + test.name;
+    test.shares_timeout = true;
+  }
+  return cases;
+}
+
 Cases limits_per_request() {
   return {
+      {"a limit per request of 0 ms", {"SL-23"}, {timed_out(0)}, {.attempt_timeout = 0}},
+      {"a limit per request of 1 ms", {"SL-23"}, {timed_out(1)}, {.attempt_timeout = 1}},
       {"the limit per request spares the last attempt",
        {"SL-23"},
        {timed_out(700)},
@@ -157,7 +171,7 @@ std::vector<SendCase> send_cases(model::Behaviour rule) {
   Cases cases;
   for (const Cases& group :
        {each_outcome(rule), retries(), time_limits(),
-        rule == model::modern ? limits_per_request() : Cases{}, single_attempts()})
+        rule == model::modern ? limits_per_request() : shared_timeouts(), single_attempts()})
     cases.insert(cases.end(), group.begin(), group.end());
   return cases;
 }

@@ -21,6 +21,8 @@ struct SendCase {
   /// them has few cases to skip.
   bool expects_all_arguments = false;
   std::int32_t brokers = 3;  ///< the selections take them in turn
+  /// For the file of classic: the attempts share one timeout, as in Java 4.3.0 to 5.1.3.
+  bool shares_timeout = false;
 };
 
 std::vector<SendCase> send_cases(model::Behaviour rule);

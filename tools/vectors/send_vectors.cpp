@@ -13,14 +13,25 @@ const std::map<std::string, std::string> kFlagNotes{
     {"AttemptWithoutTime",
      "Java makes an attempt with 0 ms left, which isolates a healthy broker."},
     {"ClientErrorIsolates", "Java isolates a broker for an error inside the client."},
+    {"Interruption", "The sending thread is interrupted."},
     {"InvalidResponseEscapes", "Java neither retries nor isolates after an invalid response."},
+    {"LimitPerRequest", "The case sets sendMsgMaxTimeoutPerRequest."},
     {"MessageErrorIsolates", "Java isolates a broker that rejects one invalid message."},
+    {"NamedQueue", "The user names the queue."},
+    {"Oneway", "The send expects no response."},
     {"ReachableInverted",
      "Java marks a broker unreachable if it responds with an error, but not if it is down."},
     {"ReachableWithoutResponse", "Java marks a broker reachable without having heard from it."},
+    {"RetryNotStoreOK", "The case needs retryAnotherBrokerWhenNotStoreOK."},
+    {"SelectsAfterTimeout",
+     "Java selects before it checks the timeout. If your port checks first, do not skip the case, "
+     "but drop its last expected call."},
+    {"SharedTimeout", "The attempts share one timeout, as in Java since 4.3.0."},
     {"StoreStatusLost", "Java reports an error although it knows that a broker has the message."},
+    {"SystemBusyRetried", "SYSTEM_BUSY is retried, as in Java since 5.3.0."},
     {"TimeoutPerAttempt", "Java gives each attempt the whole timeout, so a send can exceed it."},
-    {"TransientCodeNotRetried", "Java gives up although another broker could take the message."}};
+    {"TransientCodeNotRetried", "Java gives up although another broker could take the message."},
+    {"ZeroLimit", "In Java, a limit per request of 0 ms is a limit, and does not mean none."}};
 
 /// One send of the model. Isolation is off, so that the selections return a, b, c in turn.
 class RecordedSend {
@@ -32,7 +43,9 @@ class RecordedSend {
     std::map<std::string, std::int32_t> route;
     for (std::int32_t i = 0; i < test.brokers; ++i) route[broker(i)] = 1;
     model::Topic topic(route);
-    model::Strategy strategy{rule, false, [&] { return test.brokers - 1; }, {}};
+    // A shared timeout works as in modern, and its cases avoid the other differences.
+    model::Strategy strategy{
+        test.shares_timeout ? model::modern : rule, false, [&] { return test.brokers - 1; }, {}};
     strategy.on_select = std::bind_front(&RecordedSend::record_select, this);
     strategy.on_update = std::bind_front(&RecordedSend::record_update, this);
 
@@ -44,9 +57,10 @@ class RecordedSend {
       send.report(strategy, topic, kOutcomesByName.at(outcome_.kind), outcome_.code);
     }
     record_result(*send.end);
+    flag_options();
   }
 
-  const std::set<std::string>& flags() const { return flags_; }
+  const Names& flags() const { return flags_; }
 
   json::object to_json() const {
     json::object test{{"name", test_.name},
@@ -58,6 +72,7 @@ class RecordedSend {
                       {"expectedCalls", calls_},
                       {"expectedResult", result_}};
     if (!java_error_.empty()) test["javaError"] = java_error_;
+    if (test_.shares_timeout) test["javaRelease"] = "4.9.8";
     return test;
   }
 
@@ -78,6 +93,16 @@ class RecordedSend {
     return all;
   }
 
+  void flag_options() {
+    const model::SendOptions& given = test_.options;
+    if (given.oneway) flags_.insert("Oneway");
+    if (given.queue) flags_.insert("NamedQueue");
+    if (given.retry_not_ok && !given.queue) flags_.insert("RetryNotStoreOK");
+    if (given.attempt_timeout) flags_.insert("LimitPerRequest");
+    if (given.attempt_timeout == 0) flags_.insert("ZeroLimit");
+    if (test_.shares_timeout) flags_.insert("SharedTimeout");
+  }
+
   void record_select(const std::string& last, bool reset) {
     json::object call{{"call", "select"}, {"lastBroker", nullptr}};
     if (!last.empty()) call["lastBroker"] = last;
@@ -93,7 +118,7 @@ class RecordedSend {
     if (!exceeds_timeout || expects_defect("TimeoutPerAttempt"))
       call["timeLimitMs"] = attempt.timeout;
     if (attempt.start >= test_.options.timeout)
-      flags_.insert(is_modern_ ? "AttemptWithoutTime" : "TimeoutPerAttempt");
+      flags_.insert(attempt.timeout == 0 ? "AttemptWithoutTime" : "TimeoutPerAttempt");
     calls_.push_back(call);
 
     json::object outcome{{"kind", outcome_.kind}};
@@ -101,6 +126,8 @@ class RecordedSend {
     outcome["latencyMs"] = outcome_.latency;
     outcomes_.push_back(outcome);
     if (outcome_.kind == "stored") is_stored_ = true;
+    if (outcome_.kind == "interrupted") flags_.insert("Interruption");
+    if (is_modern_ && outcome_.code == core::kSystemBusy) flags_.insert("SystemBusyRetried");
   }
 
   void record_update(const std::string& name, Millis latency, bool isolation, bool reachable) {
@@ -120,6 +147,7 @@ class RecordedSend {
     if (has_code(end.outcome)) result_["code"] = end.code;
     if (end.outcome != stored && end.outcome != written)
       java_error_ = std::exchange(result_, json::object{{"kind", "failed"}});
+    if (calls_.back().at("call") == "select") flags_.insert("SelectsAfterTimeout");
     if (end.outcome == unchecked) flags_.insert("InvalidResponseEscapes");
     if (end.outcome != stored && is_stored_) flags_.insert("StoreStatusLost");
     const std::set transient{core::kSystemBusy, core::kFlowControl, core::kGoAway};
@@ -137,7 +165,7 @@ class RecordedSend {
   bool is_modern_;
   ScriptedOutcome outcome_;  ///< of the latest attempt
   bool is_stored_ = false;
-  std::set<std::string> requirements_, flags_;
+  Names requirements_, flags_;
   json::array selections_, outcomes_, calls_;
   json::object result_, java_error_;
 };

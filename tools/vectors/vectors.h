@@ -12,9 +12,10 @@ inline constexpr const char* kLicense = "Apache-2.0";
 inline constexpr const char* kFormat = "see spec/vectors/README.md in sidestep";
 
 /// `rule_name` is "classic" or "modern".
-std::string selection_vectors(const std::string& rule_name);
+boost::json::object selection_vectors(const std::string& rule_name);
 boost::json::object send_vectors(const std::string& rule_name);
-/// Returns the file of exact vectors with each expectation replaced by the model's.
+/// Returns the file of exact vectors with each expectation replaced by the model's, and with the
+/// flag QueueOrder on each case that another order of the queue list would fail.
 boost::json::object exact_vectors(const std::string& rule_name, boost::json::object file);
 
 }  // namespace sidestep::testing::vectors

@@ -6,7 +6,6 @@ import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,31 +70,32 @@ final class Adapter {
                 break;
             case "item": return faultItem(strategy, words[1], Injected.now);
             case "send": return new ScriptedSend(words).run(producer);
-            case "vectors": return checkVectors(words[1], List.of(words).subList(2, words.length));
+            case "vectors": return failedVectors(words[1]);
             default: throw new IllegalArgumentException("unknown line: " + words[0]);
         }
         return null;
     }
 
-    private String checkVectors(String file, List<String> skippedFlags) throws Exception {
-        List<JSONObject> cases = JSON.parseObject(Files.readString(Path.of(file)))
-                                         .getJSONArray("cases")
-                                         .toJavaList(JSONObject.class);
-        int total = cases.size();
-        cases.removeIf(test -> !Collections.disjoint(test.getJSONArray("flags"), skippedFlags));
-        for (JSONObject test : cases) {
+    /** Returns a JSON object with the error of each failed case, by its name. */
+    private String failedVectors(String path) throws Exception {
+        JSONObject file = JSON.parseObject(Files.readString(Path.of(path)));
+        JSONObject failures = new JSONObject();
+        for (JSONObject test : file.getJSONArray("cases").toJavaList(JSONObject.class)) {
             newProducer(false);
-            if (test.containsKey("steps")) {
-                ExactVector.check(test);
-            } else if (test.containsKey("expectedCalls")) {
-                execute("route T a 1".split(" "));
-                new SendVector(test).check(producer);
-            } else {
-                InputVector.check(test, producer);
+            try {
+                if (test.containsKey("steps")) {
+                    StrategyVector.check(test, file.getInteger("runs"));
+                } else if (test.containsKey("expectedCalls")) {
+                    execute("route T a 1".split(" "));
+                    new SendVector(test).check(producer);
+                } else {
+                    InputVector.check(test, producer);
+                }
+            } catch (AssertionError | Exception e) {
+                failures.put(test.getString("name"), e.toString());
             }
         }
-        return "the jar passes " + cases.size() + " cases of " + file + ", and skips "
-                + (total - cases.size());
+        return failures.toJSONString();
     }
 
     /** The producer only believes that it was started. It opens no socket and runs no timer. */

@@ -30,7 +30,7 @@ final class InputVector {
         Map<String, ?> got = test.containsKey("route") ? convert(test, producer, expected)
                                                        : Map.of("valid", isValid(test, producer));
         if (!got.entrySet().containsAll(expected.entrySet())) {
-            throw new AssertionError(test.get("name") + ": expected " + expected + ", got " + got);
+            throw new AssertionError("expected " + expected + ", got " + got);
         }
     }
 
@@ -70,7 +70,8 @@ final class InputVector {
             }
         }
         return Map.of("valid", true, "queues",
-                queues.stream().map(Adapter::nameOf).collect(toList()), "orderTopic",
+                queues.stream().map(Adapter::nameOf).collect(toList()), "sortedQueues",
+                queues.stream().map(Adapter::nameOf).sorted().collect(toList()), "orderTopic",
                 info.isOrderTopic(), "owners", owners, "writeQueueNums", writeQueueNums(info));
     }
 

@@ -51,8 +51,7 @@ final class SendVector {
     private void compare(Object expected, Map<String, Object> actual) {
         ((Map<?, ?>) expected).forEach((name, value) -> {
             if (!String.valueOf(value).equals(String.valueOf(actual.get(name)))) {
-                throw new AssertionError(
-                        test.get("name") + ": expected " + expected + ", got " + actual);
+                throw new AssertionError("expected " + expected + ", got " + actual);
             }
         });
     }

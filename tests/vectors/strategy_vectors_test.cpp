@@ -1,8 +1,8 @@
-// Runs the shipped exact vectors on the public classes.
+// Runs the shipped selection and exact vectors on the public classes.
 #include <gtest/gtest.h>
 
 #include "fault_strategy.h"
-#include "tools/vectors/exact_case.h"
+#include "tools/vectors/steps.h"
 #include "util/files.h"
 
 namespace sidestep::testing::vectors {
@@ -81,18 +81,16 @@ class PublicSubject {
   Time now_{milliseconds(kClockStartMs)};
 };
 
-bool meets_expectation(const json::object& step, const json::array& results) {
-  if (step.contains("expectedSet")) return step.at("expectedSet").as_array() == as_set(results);
-  return std::ranges::count(step.at("expectedSequences").as_array(), json::value(results)) > 0;
-}
-
 template <class Rule>
-void check_exact_vectors(const std::string& name) {
+void check_steps(const std::string& name, std::uint32_t runs,
+                 const std::string& skipped_flag = "") {
   const json::array cases = json::parse(util::read_file(VECTORS + name)).at("cases").as_array();
   ASSERT_FALSE(cases.empty());
   for (const json::value& test : cases) {
+    if (test.as_object().contains("javaRelease")) continue;  // neither classic nor modern
+    if (member<Names>(test, "flags").contains(skipped_flag)) continue;
     const json::array& steps = test.at("steps").as_array();
-    for (std::uint32_t seed = 0; seed < kStartsPerCase; ++seed) {
+    for (std::uint32_t seed = 0; seed < runs; ++seed) {
       for (const auto& [i, got] : run_steps(PublicSubject<Rule>(test.at("options"), seed), steps))
         ASSERT_TRUE(meets_expectation(steps[i].as_object(), got))
             << test.at("name") << ": " << steps[i] << " got " << got;
@@ -100,8 +98,14 @@ void check_exact_vectors(const std::string& name) {
   }
 }
 
-TEST(ExactVectors, Classic) { check_exact_vectors<Classic>("classic_exact.json"); }
-TEST(ExactVectors, Modern) { check_exact_vectors<Modern>("modern_exact.json"); }
+TEST(SelectionVectors, Classic) { check_steps<Classic>("classic_selection.json", 1, "JavaFails"); }
+TEST(SelectionVectors, Modern) { check_steps<Modern>("modern_selection.json", 1); }
+
+// The option `random` supplies the start of a counter itself, so nothing takes its absolute value.
+TEST(ExactVectors, Classic) {
+  check_steps<Classic>("classic_exact.json", kStartsPerCase, "NegativeRandom");
+}
+TEST(ExactVectors, Modern) { check_steps<Modern>("modern_exact.json", kStartsPerCase); }
 
 }  // namespace
 }  // namespace sidestep::testing::vectors

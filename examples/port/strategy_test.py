@@ -1,4 +1,4 @@
-"""Runs the exact vectors: exact_test.py FILE [FLAG_TO_SKIP…]
+"""Runs the selection or exact vectors: strategy_test.py FILE [FLAG_TO_SKIP…]
 
 The sample port skips CounterOverflow and UnusedMethod in spec/vectors/modern_exact.json.
 """
@@ -9,7 +9,6 @@ import sys
 
 from port import MQFaultStrategy, TopicPublishInfo
 
-RUNS = 20  # some bugs show only for some start values of the counters
 REAL_RANDRANGE = random.randrange
 
 
@@ -23,9 +22,17 @@ class Run:
             self.strategy.table = list(zip(options["latencyMax"], options["notAvailableDuration"]))
 
     def execute(self, step):
-        """Yields the result of the call, if it has one."""
+        """Returns the results of a step."""
+        results = [result for _ in range(step.get("times", 1)) for result in self.call(step)]
+        return [] if step.get("ignoreResult") else results
+
+    def call(self, step):
+        """Makes the step's call once, and yields its results."""
         call, broker, topic = step["call"], step.get("broker"), self.topics.get(step.get("topic"))
-        if call == "route":
+        if call == "repeat":
+            for inner in step["steps"]:
+                yield from self.execute(inner)
+        elif call == "route":
             self.topics[step["topic"]] = TopicPublishInfo(step["writeQueueNums"])
         elif call == "update":
             arguments = step["latencyMs"], step["isolation"], step.get("reachable")
@@ -54,22 +61,36 @@ class Run:
             raise ValueError(f"unknown call: {call}")
 
 
+def has_counts(results, expected):
+    counts = {queue: results.count(queue) for queue in expected["queues"]}
+    groups = [[results.count(queue) for queue in group] for group in expected.get("balanced", [])]
+    return (
+        set(results) <= set(counts)
+        and all(expected["min"] <= count <= expected["max"] for count in counts.values())
+        and all(max(group) - min(group) <= 2 for group in groups)
+    )
+
+
+EXPECTATIONS = {
+    "expectedSet": lambda results, expected: set(results) == set(expected),
+    "expectedSequences": lambda results, expected: results in expected,
+    "expectedCounts": has_counts,
+}
+
+
 def check(case):
     run, results = Run(case["options"]), []
     for step in case["steps"]:
-        for _ in range(step.get("times", 1)):
-            results += run.execute(step)
-        if "expectedSet" in step:
-            assert set(results) == set(step["expectedSet"]), f"{step}: got {results}"
-            results = []
-        elif "expectedSequences" in step:
-            assert results in step["expectedSequences"], f"{step}: got {results}"
-            results = []
+        results += run.execute(step)
+        for name, is_met in EXPECTATIONS.items():
+            if name in step:
+                assert is_met(results, step[name]), f"{step}: got {results}"
+                results = []
 
 
-def passes(case):
+def passes(case, runs):
     try:
-        for _ in range(RUNS):
+        for _ in range(runs):
             check(case)
     except Exception as error:  # a crash of the port fails only this case
         print(f"{case['name']}\n    {error!r}")
@@ -77,8 +98,8 @@ def passes(case):
     return True
 
 
-cases = json.loads(pathlib.Path(sys.argv[1]).read_text())["cases"]
-cases = [case for case in cases if set(case["flags"]).isdisjoint(sys.argv[2:])]
-failed = [case for case in cases if not passes(case)]
+vectors = json.loads(pathlib.Path(sys.argv[1]).read_text())
+cases = [case for case in vectors["cases"] if set(case["flags"]).isdisjoint(sys.argv[2:])]
+failed = [case for case in cases if not passes(case, vectors["runs"])]
 assert not failed, f"{len(failed)} of {len(cases)} cases failed"
 print("passed")

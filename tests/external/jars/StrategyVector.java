@@ -1,18 +1,17 @@
 import com.alibaba.fastjson.JSONObject;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import org.apache.rocketmq.client.impl.producer.TopicPublishInfo;
 import org.apache.rocketmq.client.latency.MQFaultStrategy;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 
-/** Runs one case of the exact vectors in spec/vectors on the real fault strategy. */
-final class ExactVector {
-    /** Each run starts the counters at other values. */
-    private static final int RUNS = 30;
-
+/** Runs one case of the selection or exact vectors on the real fault strategy. */
+final class StrategyVector {
     @SuppressWarnings("deprecation")
     private final MQFaultStrategy strategy = (MQFaultStrategy) Reflect.field(
             new DefaultMQProducer("sidestep").getDefaultMQProducerImpl(), "mqFaultStrategy");
@@ -20,20 +19,18 @@ final class ExactVector {
     private final Map<String, TopicPublishInfo> topics = new HashMap<>();
     private final List<Object> results = new ArrayList<>();
 
-    /** Throws AssertionError at the first difference. */
-    static void check(JSONObject test) throws Exception {
-        for (int i = 0; i < RUNS; i++) {
-            ExactVector run = new ExactVector(test.getJSONObject("options"));
+    /** Each run has other random numbers. Throws AssertionError at the first difference. */
+    static void check(JSONObject test, int runs) throws Exception {
+        for (int i = 0; i < runs; i++) {
+            StrategyVector run = new StrategyVector(test.getJSONObject("options"));
             for (JSONObject step : test.getJSONArray("steps").toJavaList(JSONObject.class)) {
-                for (int times = (int) step.getOrDefault("times", 1); times > 0; times--) {
-                    run.execute(step);
-                }
-                run.compare(test.getString("name"), step);
+                run.execute(step);
+                run.compare(step);
             }
         }
     }
 
-    private ExactVector(JSONObject options) {
+    private StrategyVector(JSONObject options) {
         Injected.reset();
         if (options.containsKey("sendLatencyFaultEnable")) {
             strategy.setSendLatencyFaultEnable(options.getBoolean("sendLatencyFaultEnable"));
@@ -46,10 +43,25 @@ final class ExactVector {
     }
 
     private void execute(JSONObject step) throws Exception {
+        int before = results.size();
+        for (int times = (int) step.getOrDefault("times", 1); times > 0; times--) {
+            call(step);
+        }
+        if (step.getBooleanValue("ignoreResult")) {
+            results.subList(before, results.size()).clear();
+        }
+    }
+
+    private void call(JSONObject step) throws Exception {
         String call = step.getString("call");
         String broker = step.getString("broker");
         String topic = step.getString("topic");
         switch (call) {
+            case "repeat":
+                for (JSONObject inner : step.getJSONArray("steps").toJavaList(JSONObject.class)) {
+                    execute(inner);
+                }
+                break;
             case "route":
                 List<String> line = new ArrayList<>(List.of(call, topic));
                 step.getJSONObject("writeQueueNums")
@@ -77,17 +89,36 @@ final class ExactVector {
         }
     }
 
-    private void compare(String name, JSONObject step) {
-        List<Object> set = step.getJSONArray("expectedSet");
-        List<Object> sequences = step.getJSONArray("expectedSequences");
-        if (set == null && sequences == null) {
+    private void compare(JSONObject step) {
+        boolean passes;
+        if (step.containsKey("expectedSet")) {
+            passes = new HashSet<>(step.getJSONArray("expectedSet")).equals(new HashSet<>(results));
+        } else if (step.containsKey("expectedSequences")) {
+            passes = step.getJSONArray("expectedSequences").contains(results);
+        } else if (step.containsKey("expectedCounts")) {
+            passes = hasCounts(step.getJSONObject("expectedCounts"));
+        } else {
             return;
         }
-        boolean passes = set == null ? sequences.contains(results)
-                                     : new HashSet<>(set).equals(new HashSet<>(results));
         if (!passes) {
-            throw new AssertionError(name + ": " + step + " got " + results);
+            throw new AssertionError(step + " got " + results);
         }
         results.clear();
+    }
+
+    private boolean hasCounts(JSONObject expected) {
+        for (Object group : (List<?>) expected.getOrDefault("balanced", List.of())) {
+            IntSummaryStatistics counts = countsOf((List<?>) group);
+            if (counts.getMax() - counts.getMin() > 2) {
+                return false;
+            }
+        }
+        IntSummaryStatistics counts = countsOf(expected.getJSONArray("queues"));
+        return counts.getSum() == results.size() && counts.getMin() >= expected.getInteger("min")
+                && counts.getMax() <= expected.getInteger("max");
+    }
+
+    private IntSummaryStatistics countsOf(List<?> queues) {
+        return queues.stream().mapToInt(q -> Collections.frequency(results, q)).summaryStatistics();
     }
 }
