@@ -1,0 +1,117 @@
+// Package vectors runs the test vectors of sidestep, which it reads from testdata in the root of
+// the module. That folder also has known_failures.txt, with a line "FILE: CASE" for each case that
+// is expected to fail.
+package vectors
+
+import (
+	"encoding/json"
+	"fmt"
+	"io/ioutil"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// Object is a JSON object.
+type Object = map[string]interface{}
+
+// Check runs one case, given as JSON, and returns the first difference.
+type Check func(data []byte) error
+
+// Run makes a subtest of each case of a file. A known failure that passes, is skipped or does not
+// exist fails the test, so the list cannot become stale.
+func Run(t *testing.T, file string, check Check, skippedFlags ...string) {
+	var vectors struct{ Cases []json.RawMessage }
+	if err := json.Unmarshal(read(t, file), &vectors); err != nil {
+		t.Fatal(err)
+	}
+	known := knownFailures(t, file)
+	for _, data := range vectors.Cases {
+		var header struct {
+			Name  string
+			Flags []string
+		}
+		if err := json.Unmarshal(data, &header); err != nil {
+			t.Fatal(err)
+		}
+		if intersects(header.Flags, skippedFlags) {
+			continue
+		}
+		t.Run(header.Name, func(t *testing.T) {
+			switch err := recovering(check, data); {
+			case known[header.Name] && err == nil:
+				t.Error("the case passes; remove it from known_failures.txt")
+			case known[header.Name]:
+				t.Skip("known failure:", err)
+			case err != nil:
+				t.Errorf("%s: %s\n%v", file, header.Name, err)
+			}
+		})
+		delete(known, header.Name)
+	}
+	for name := range known {
+		t.Errorf("no case %q has run; remove it from known_failures.txt", name)
+	}
+}
+
+// Compare looks only at the members that expected has. It compares their JSON, in which all types
+// of numbers and lists are alike.
+func Compare(expected, got Object) error {
+	for name := range expected {
+		want, _ := json.Marshal(expected[name])
+		have, _ := json.Marshal(got[name])
+		if string(want) != string(have) {
+			return fmt.Errorf("expected %v, got %v", expected, got)
+		}
+	}
+	return nil
+}
+
+// Expectation is that of a route or validation case.
+type Expectation struct{ Expected, ExpectedInJava Object }
+
+// Compare accepts both the specification's result and Java's.
+func (e Expectation) Compare(got Object) error {
+	if e.ExpectedInJava != nil && Compare(e.ExpectedInJava, got) == nil {
+		return nil
+	}
+	return Compare(e.Expected, got)
+}
+
+func recovering(check Check, data []byte) (err error) {
+	defer func() {
+		if cause := recover(); cause != nil {
+			err = fmt.Errorf("panic: %v", cause)
+		}
+	}()
+	return check(data)
+}
+
+func knownFailures(t *testing.T, file string) map[string]bool {
+	names := map[string]bool{}
+	for _, line := range strings.Split(string(read(t, "known_failures.txt")), "\n") {
+		if name := strings.TrimPrefix(line, file+": "); name != line {
+			names[strings.TrimSpace(name)] = true
+		}
+	}
+	return names
+}
+
+func read(t *testing.T, file string) []byte {
+	data, err := ioutil.ReadFile(filepath.Join("..", "testdata", file))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return data
+}
+
+func intersects(left, right []string) bool {
+	for _, a := range left {
+		for _, b := range right {
+			if a == b {
+				return true
+			}
+		}
+	}
+	return false
+}

@@ -1,0 +1,156 @@
+package producer
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"testing"
+	"time"
+
+	"github.com/apache/rocketmq-client-go/v2/internal"
+	"github.com/apache/rocketmq-client-go/v2/internal/remote"
+	"github.com/apache/rocketmq-client-go/v2/internal/vectors"
+	"github.com/apache/rocketmq-client-go/v2/primitive"
+)
+
+// The loop gives each attempt the whole timeout, so it needs no fake clock.
+func TestSendVectors(t *testing.T) {
+	vectors.Run(t, "classic_send.json", checkSendVector,
+		"Interruption", "NamedQueue", "RetryNotStoreOK", "SharedTimeout", // the client lacks these
+		"InvalidResponseEscapes") // a defect of Java
+}
+
+type sendVector struct {
+	Options struct {
+		Mode                                     string
+		SendMsgTimeout, RetryTimesWhenSendFailed int
+	}
+	Selections     []string
+	Outcomes       []attemptOutcome
+	ExpectedCalls  []vectors.Object
+	ExpectedResult vectors.Object
+}
+
+type attemptOutcome struct {
+	Kind string
+	Code int16
+}
+
+// sendStub is the selector and the transport of one send. The real client decodes the responses.
+type sendStub struct {
+	internal.RMQClient
+	expected   []vectors.Object // the remaining calls, and then the result
+	difference error            // the first one
+	selections []string
+	outcomes   []attemptOutcome
+	outcome    attemptOutcome // of the current attempt
+}
+
+func (s *sendStub) record(got vectors.Object) {
+	if s.difference == nil {
+		s.difference = vectors.Compare(s.expected[0], got)
+		s.expected = s.expected[1:]
+	}
+}
+
+func (s *sendStub) Select(
+	_ *primitive.Message, _ []*primitive.MessageQueue, lastBroker string,
+) *primitive.MessageQueue {
+	call := vectors.Object{"call": "select"}
+	if lastBroker != "" {
+		call["lastBroker"] = lastBroker
+	}
+	if s.record(call); s.difference != nil {
+		return nil
+	}
+	queue := &primitive.MessageQueue{Topic: "T", BrokerName: s.selections[0]}
+	s.outcome = s.outcomes[0]
+	s.selections, s.outcomes = s.selections[1:], s.outcomes[1:]
+	return queue
+}
+
+func (s *sendStub) InvokeSync(
+	_ context.Context, address string, _ *remote.RemotingCommand, limit time.Duration,
+) (*remote.RemotingCommand, error) {
+	s.record(vectors.Object{"call": "send", "broker": address, "timeLimitMs": limit.Milliseconds()})
+	switch s.outcome.Kind {
+	case "stored", "error_code", "written":
+		return &remote.RemotingCommand{Code: s.outcome.Code}, nil
+	default:
+		return nil, errors.New(s.outcome.Kind)
+	}
+}
+
+func (s *sendStub) InvokeOneWay(
+	ctx context.Context, address string, request *remote.RemotingCommand, limit time.Duration,
+) error {
+	_, err := s.InvokeSync(ctx, address, request, limit)
+	return err
+}
+
+func (s *sendStub) GetNameSrv() internal.Namesrvs { return addressStub{send: s} }
+
+// addressStub uses a broker's name as its address, and has none if the outcome is a client error.
+type addressStub struct {
+	internal.Namesrvs
+	send *sendStub
+}
+
+func (a addressStub) FindBrokerAddrByName(broker string) string {
+	if a.send.outcome.Kind != "client_error" {
+		return broker
+	}
+	delete(a.send.expected[0], "timeLimitMs") // the attempt ends before it gets one
+	a.send.record(vectors.Object{"call": "send", "broker": broker})
+	return ""
+}
+
+func checkSendVector(data []byte) error {
+	var test sendVector
+	if err := json.Unmarshal(data, &test); err != nil {
+		return err
+	}
+	stub := &sendStub{selections: test.Selections, outcomes: test.Outcomes}
+	for _, call := range test.ExpectedCalls {
+		if call["call"] != "update" { // the client has no fault table
+			stub.expected = append(stub.expected, call)
+		}
+	}
+	stub.expected = append(stub.expected, test.ExpectedResult)
+
+	p, err := NewDefaultProducer(
+		WithInstanceName("vectors"),
+		WithNameServer([]string{"127.0.0.1:9"}),
+		WithQueueSelector(stub),
+		WithRetry(test.Options.RetryTimesWhenSendFailed),
+		WithSendMsgTimeout(time.Duration(test.Options.SendMsgTimeout)*time.Millisecond))
+	if err != nil {
+		return err
+	}
+	stub.RMQClient, p.client = p.client, stub
+	p.state = int32(internal.StateRunning) // Start would contact the name server
+	p.publishInfo.Store("T", &internal.TopicPublishInfo{
+		HaveTopicRouterInfo: true, MqList: []*primitive.MessageQueue{{}},
+	})
+	stub.record(resultOfSend(p, test.Options.Mode))
+	return stub.difference
+}
+
+var storeStatusCodes = map[primitive.SendStatus]interface{}{
+	primitive.SendOK:                0,
+	primitive.SendFlushDiskTimeout:  10,
+	primitive.SendSlaveNotAvailable: 11,
+	primitive.SendFlushSlaveTimeout: 12,
+}
+
+func resultOfSend(p *defaultProducer, mode string) vectors.Object {
+	message := primitive.NewMessage("T", []byte("body"))
+	if mode == "oneway" {
+		if p.SendOneWay(context.Background(), message) == nil {
+			return vectors.Object{"kind": "written"}
+		}
+	} else if result, err := p.SendSync(context.Background(), message); err == nil {
+		return vectors.Object{"kind": "stored", "code": storeStatusCodes[result.Status]}
+	}
+	return vectors.Object{"kind": "failed"}
+}
