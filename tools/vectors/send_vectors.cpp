@@ -26,7 +26,9 @@ const std::map<std::string, std::string> kFlagNotes{
     {"SelectsAfterTimeout",
      "Java selects before it checks the timeout. If your port checks first, do not skip the case, "
      "but drop its last expected call."},
-    {"SharedTimeout", "The attempts share one timeout, as in Java since 4.3.0."},
+    {"SharedTimeout",
+     "The attempts share one timeout, as in Java since 4.3.0. Replaces TimeoutPerAttempt: if you "
+     "skip both, nothing tests the time limit of a retry."},
     {"StoreStatusLost", "Java reports an error although it knows that a broker has the message."},
     {"SystemBusyRetried", "SYSTEM_BUSY is retried, as in Java since 5.3.0."},
     {"TimeoutPerAttempt", "Java gives each attempt the whole timeout, so a send can exceed it."},
@@ -40,6 +42,7 @@ class RecordedSend {
       : test_(test),
         is_modern_(rule == model::modern),
         requirements_(test.requirements.begin(), test.requirements.end()) {
+    if (!is_modern_ && !test.shares_timeout) requirements_.erase("SL-22");  // it has no deadline
     std::map<std::string, std::int32_t> route;
     for (std::int32_t i = 0; i < test.brokers; ++i) route[broker(i)] = 1;
     model::Topic topic(route);
