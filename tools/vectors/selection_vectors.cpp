@@ -1,0 +1,216 @@
+// The selection vectors: scenarios with the queues that the guarantees allow.
+#include <algorithm>
+
+#include "steps.h"
+#include "testing/java_release.h"
+#include "testing/scenario.h"
+#include "vectors.h"
+
+namespace sidestep::testing::vectors {
+namespace {
+
+constexpr std::size_t kRandomScenarios = 50;
+/// Per topic of a random scenario, to keep the lines short.
+constexpr std::size_t kMaxQueues = 10;
+constexpr int kStartsOfJava = 100;
+
+static_assert(ExpectedCounts::kMaxImbalance == kSlack);
+
+/// Selections that repeat, and what the guarantees demand of those in the first topic.
+struct Series {
+  std::vector<Select> turn;
+  std::size_t turns = 0;
+  ExpectedCounts expected;
+  Names requirements{"GU-1", "GU-2"};
+
+  bool counts(const Select& select) const { return select.topic == turn.front().topic; }
+
+  /// Consumes the answers to this series.
+  bool is_met(Answers::const_iterator& answer) const {
+    std::multiset<std::string> selected;
+    for (std::size_t i = 0; i < turns * turn.size(); ++i, ++answer)
+      if (counts(turn[i % turn.size()])) selected.insert(*answer);
+    return expected.is_met_by(std::move(selected));
+  }
+};
+
+json::object step_of(const SetRoute& route) {
+  json::object numbers;
+  for (const Broker& broker : route.brokers) numbers[broker.name] = broker.queues;
+  return {{"call", "route"}, {"topic", route.topic}, {"writeQueueNums", numbers}};
+}
+
+json::object step_of(const Update& update) {
+  return {{"call", "update"},
+          {"broker", update.broker},
+          {"latencyMs", update.latency},
+          {"isolation", update.failed},
+          {"reachable", update.reachable}};
+}
+
+json::object step_of(const Wait& wait) { return {{"call", "wait"}, {"ms", wait.time}}; }
+
+json::object step_of(const Select& select) {
+  json::object step{{"call", "select"}, {"topic", select.topic}};
+  if (!select.last.empty()) {
+    step["lastBroker"] = select.last;
+    step["resetIndex"] = true;
+  }
+  return step;
+}
+
+json::object step_of(const Series& series) {
+  json::array turn;
+  for (const Select& select : series.turn) {
+    turn.push_back(step_of(select));
+    if (!series.counts(select)) turn.back().as_object()["ignoreResult"] = true;
+  }
+  json::object step =
+      turn.size() == 1 ? turn[0].as_object() : json::object{{"call", "repeat"}, {"steps", turn}};
+  step["times"] = series.turns;
+  step["expectedCounts"] = series.expected.to_json();
+  return step;
+}
+
+/// The specification numbers the guarantees in the order of their enumeration.
+std::string requirement_of(Guarantee guarantee) {
+  return "GU-" + std::to_string(static_cast<int>(guarantee) + 1);
+}
+
+Series series_for(const Cluster& cluster, const Rounds& rounds) {
+  const Select select{rounds.topics.front(), rounds.last};
+  const std::vector<Broker>& route = cluster.route(select.topic);
+  Series series;
+  if (rounds.alternates)
+    for (const std::string& topic : rounds.topics) series.turn.push_back({topic, ""});
+  for (const std::string& topic : rounds.topics) series.turn.push_back({topic, rounds.last});
+  // A retry may start at a random queue, so it takes more turns to show a bug reliably.
+  const bool is_retry = !select.last.empty();
+  series.turns = queues_of(route).size() * (is_retry ? kRoundsWithRetries : kRounds);
+
+  std::vector<Broker> allowed;
+  for (const Broker& broker : route) {
+    if (const auto broken = cluster.forbids(select, broker.name))
+      series.requirements.insert(requirement_of(*broken));
+    else
+      allowed.push_back(broker);
+  }
+
+  ExpectedCounts& expected = series.expected;
+  expected = {queues_of(allowed), 0, series.turns};
+  if (rounds.alternates) {
+    expected.min = 1;
+    expected.max = 2 * series.turns;
+  } else if (!is_retry && cluster.alternatives(select) == route) {
+    expected.min = kRounds - kSlack / 2;
+    expected.max = kRounds + kSlack / 2;
+  } else if (!is_retry) {
+    if (allowed == cluster.not_isolated(select.topic)) expected.min = 1;
+    expected.balanced = cluster.share_groups(select.topic);
+    std::erase_if(expected.balanced, [](const auto& group) { return group.size() == 1; });
+  }
+  if (expected.min > 0) series.requirements.insert(requirement_of(Guarantee::returns));
+  if (expected.max < series.turns || !expected.balanced.empty())
+    series.requirements.insert(requirement_of(Guarantee::shares));
+  return series;
+}
+
+class SelectionCase {
+ public:
+  SelectionCase(const Scenario& scenario, const IsolationRule& rule)
+      : script_{scenario.send_latency_fault_enable, {}} {
+    Cluster cluster(rule, scenario.send_latency_fault_enable);
+    for (const Step& step : scenario.steps) {
+      const auto* call = std::get_if<Call>(&step);
+      if (call == nullptr) {
+        add(series_for(cluster, std::get<Rounds>(step)));
+      } else if (const auto* select = std::get_if<Select>(call)) {
+        add(series_for(cluster, {{select->topic}, select->last}));
+      } else {
+        cluster.apply(script_.calls.emplace_back(*call));
+        steps_.push_back(std::visit([](const auto& one) { return step_of(one); }, *call));
+      }
+    }
+  }
+
+  json::object to_json(const std::string& name,
+                       const std::map<model::Behaviour, Runner>& java) const {
+    json::array flags;
+    if (script_.send_latency_fault_enable) flags.emplace_back("FaultTable");
+    if (!std::ranges::all_of(java, [&](const auto& one) { return is_passed_by(one.second); }))
+      flags.emplace_back("JavaFails");
+    json::object options;
+    options["sendLatencyFaultEnable"] = script_.send_latency_fault_enable;
+    return {{"name", name},
+            {"requirements", json::value_from(requirements_)},
+            {"flags", flags},
+            {"options", options},
+            {"steps", steps_}};
+  }
+
+ private:
+  void add(const Series& series) {
+    for (std::size_t turn = 0; turn < series.turns; ++turn)
+      script_.calls.insert(script_.calls.end(), series.turn.begin(), series.turn.end());
+    series_.push_back(series);
+    steps_.push_back(step_of(series));
+    requirements_.insert(series.requirements.begin(), series.requirements.end());
+  }
+
+  bool is_passed_by(const Runner& java) const {
+    for (int start = 0; start < kStartsOfJava; ++start) {
+      const Answers answers = java(script_).value();
+      auto answer = answers.begin();
+      for (const Series& series : series_)
+        if (!series.is_met(answer)) return false;
+    }
+    return true;
+  }
+
+  Script script_;
+  std::vector<Series> series_;
+  Names requirements_;
+  json::array steps_;
+};
+
+/// Whether the scenario has neither a large topic nor updates within a series.
+bool is_simple(const Scenario& scenario) {
+  return std::ranges::all_of(scenario.steps, [](const Step& step) {
+    if (const auto* rounds = std::get_if<Rounds>(&step)) return rounds->responding.empty();
+    const auto* route = std::get_if<SetRoute>(&std::get<Call>(step));
+    return route == nullptr || queues_of(route->brokers).size() <= kMaxQueues;
+  });
+}
+
+}  // namespace
+
+json::object selection_vectors(const std::string& rule_name) {
+  const model::Behaviour release = java_release(rule_name).behaviour;
+  const IsolationRule rule = isolation_rule_of(release);
+  std::vector<NamedScenario> scenarios = fixed_scenarios(rule, true);
+  support::SeededRandom random(1, 0);
+  for (std::size_t number = 1; number <= kRandomScenarios;) {
+    const Scenario scenario = random_scenario(random, rule, true);
+    if (is_simple(scenario))
+      scenarios.push_back({"random scenario " + std::to_string(number++), scenario});
+  }
+  std::map<model::Behaviour, Runner> java;  // all releases whose ports run this file
+  for (const JavaRelease& other : java_releases())
+    if (isolation_rule_of(other.behaviour) == rule)
+      java[other.behaviour] = java_runner(other.behaviour, rule);
+  json::array cases;
+  for (const auto& [name, scenario] : scenarios)
+    cases.push_back(SelectionCase(scenario, rule).to_json(name, java));
+  const json::object notes{
+      {"FaultTable", "The case turns sendLatencyFaultEnable on."},
+      {"JavaFails", "Some Java release with this latency table breaks a guarantee in this case."}};
+  return {{"description", "Test vectors for the guarantees of the rule " + rule_name},
+          {"version", kVersion},
+          {"license", kLicense},
+          {"format", kFormat},
+          {"runs", 1},
+          {"flags", notes},
+          {"cases", cases}};
+}
+
+}  // namespace sidestep::testing::vectors
