@@ -35,7 +35,7 @@ nav:
       - README.md
       - 简介: README.zh-CN.md
       - CHANGELOG.md
-  - Playground: docs/playground.md
+  - Stepper: docs/playground.md
   - Guides:
       - docs/building.md
       - docs/use-the-core.md
@@ -44,9 +44,6 @@ nav:
       - docs/test-your-port.md
       - docs/test-in-cpp.md
       - docs/test-your-client.md
-      - docs/run-a-simulation.md
-      - docs/java-advice.md
-      - docs/java-advice.zh-CN.md
   - API:  # scripts/site/api.py generates api/NAME.md from src/sidestep/NAME.h
       - Core:
           - api/fault_strategy.md
@@ -93,10 +90,8 @@ nav:
       - docs/wire-format.md
       - spec/check.md
   - Results:
-      - docs/findings.md
       - docs/clients.md
       - docs/java-bugs.md
-      - docs/simulator.md
       - docs/real-servers.md
       - docs/speed.md
   - Verification:

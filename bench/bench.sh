@@ -19,18 +19,23 @@ time_include() {
         END { printf "%.2f s to include %s\n", least, headers }'
 }
 
-measure_detector() {
-  need python java faults
-  tests/external/jars/build.sh 5.5.1
-  javac --release 11 -d build/java/programs \
-    -cp "build/java/jars/5.5.1/*" tests/external/detector/Producers.java
-  python3 -Bm tests.external.detector.measure
+compare_rules() {
+  local root=$PWD
+  need build test plot
+  build test sidestep_bench_faults
+  say "blocking sends of our producer in virtual time: failed % · duplicates % · mean latency in ms"
+  (
+    cd "$REPORT"
+    "$root/$BIN/sidestep_bench_faults" | tee faults.md
+    gnuplot "$root/bench/faults.gp" >faults.svg
+  )
+  say "the picture is $REPORT/faults.svg; docs/rule.md explains both"
 }
 
 cmd_bench() {
   case $* in
     "" | --write) ;;
-    --detector) measure_detector; return ;;
+    --faults) compare_rules; return ;;
     *) die "bench: unknown option $*" ;;
   esac
   need build test bench java

@@ -6,8 +6,6 @@
 #include <string_view>
 #include <utility>
 
-#include "core/common/outcomes.h"
-
 namespace sidestep {
 
 /// One enumerator and its name.
@@ -17,13 +15,6 @@ using EnumName = std::pair<E, std::string_view>;
 /// Every enumerator of E with its name.
 template <class E>
 inline constexpr auto kEnumNames = nullptr;
-
-template <>
-inline constexpr auto kEnumNames<core::Mode> = std::to_array<EnumName<core::Mode>>({
-    {core::Mode::sync, "sync"},
-    {core::Mode::async, "async"},
-    {core::Mode::oneway, "oneway"},
-});
 
 /// The name of an enumerator.
 template <class E>

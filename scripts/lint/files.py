@@ -80,7 +80,7 @@ def check_orphans(root, sources):
             for name in re.findall(r'#\s*include\s+["<]([^">]+)[">]', tree.text(root, file))
         }
     complaints = []
-    # scripts/site/site.sh builds the playground.
+    # scripts/site/site.sh builds the stepper.
     for file in (f for f in sources if f.startswith(BUILT) and "/playground/" not in f):
         if file.endswith(".cpp") and not is_listed(root, file):
             complaints.append(f"{file}: in no CMakeLists.txt")

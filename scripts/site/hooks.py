@@ -5,8 +5,6 @@
   copy of the file, or a listing of the folder, in source/. A link to a missing file fails the build.
 - api.py generates the pages in api/.
 - A line that ends with `<!-- form: NAME -->` becomes tools/playground/NAME.html.
-- A line `[TEXT](PAGE) <!-- table: HEAD -->` is a link on GitHub. The site shows the table of PAGE
-  whose first cell is HEAD instead.
 """
 import logging
 import os
@@ -28,24 +26,16 @@ ASSETS = {
     **{
         "assets/playground/" + posixpath.basename(path): path
         for path in (
-            "tools/playground/playground.css",
-            "tools/playground/playground.js",
-            "tools/playground/plots.js",
             "tools/playground/producer.js",
             "tools/playground/stepper.css",
             "tools/playground/stepper.js",
             "tools/playground/scenarios.js",
-            "tools/playground/worker.js",
-            "build/site/simulator.wasm",
             "build/site/stepper.wasm",
-            "build/site/uplot/dist/uPlot.esm.js",
-            "build/site/uplot/dist/uPlot.min.css",
         )
     },
 }
 FENCE = re.compile(r"^( *```[^\n]*\n.*?^ *```)$", re.MULTILINE | re.DOTALL)
 LINK = re.compile(r"(?<=\]\()(?!\w+:|#)([^)#\s]+)(#[^)\s]*)?(?=\))")
-INCLUDE = re.compile(r"^\[[^\]]+\]\(([^)#]+)[^)]*\) <!-- table: (.+) -->$", re.MULTILINE)
 FORM = re.compile(r"<p>.*<!-- form: (\w+) --></p>")
 ITEM = re.compile(r" *(?:[-*]|\d+\.) ")
 
@@ -81,12 +71,6 @@ def resolve(page, link):
     return posixpath.normpath(posixpath.join(posixpath.dirname(page), link))
 
 
-def included_table(page, link, head):
-    pattern = rf"^\| {re.escape(head)} +\|.*\n\|[ :]*-.*\n(?:\|.*\n)*"
-    table = re.search(pattern, tree.text(ROOT, resolve(page, link)), re.MULTILINE)[0]
-    return re.sub(r"(?<=\]\()(?=#)", link, table)
-
-
 def site_link(page, found, files, repository):
     path, anchor = resolve(page, found[1]), found[2] or ""
     if path in files.src_uris:
@@ -120,7 +104,7 @@ def python_markdown(text):
 
 def on_page_markdown(markdown, page, config, files):
     path = page.file.src_uri
-    parts = FENCE.split(INCLUDE.sub(lambda found: included_table(path, *found.groups()), markdown))
+    parts = FENCE.split(markdown)
     parts[0::2] = [
         python_markdown(
             LINK.sub(lambda found: site_link(path, found, files, config.extra["repository"]), prose)

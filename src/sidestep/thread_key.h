@@ -14,7 +14,7 @@ class ThreadCounters;
 }
 
 /// [IX-10] Identifies the counters that a call uses, by default the calling thread's. You need it
-/// only if one thread works on behalf of others, as an I/O thread or a simulator does.
+/// only if one thread works on behalf of others, as an I/O thread does.
 class ThreadKey {
  public:
   /// A key with counters of its own. Its copies share them.

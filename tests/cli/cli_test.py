@@ -20,9 +20,7 @@ class CommandLine(Scratch):
         self.assertEqual((code, out), run("--help")[:2])
         self.assertEqual(code, 0)
         commands = re.findall(r"^  (\w+)  ", out, re.MULTILINE)
-        self.assertCountEqual(
-            commands, "check conform explain list simulate send serve demo".split()
-        )
+        self.assertCountEqual(commands, "check conform explain list send serve demo".split())
         for command in commands:
             code, out, _ = run(command, "--help")
             self.assertEqual(code, 0)
@@ -66,7 +64,7 @@ class CommandLine(Scratch):
                 self.assertIn("cannot be written", done.stderr)
 
     def test_a_mistyped_verb_gets_a_suggestion(self):
-        for typed, verb in ("confrom", "conform"), ("simulat", "simulate"), ("chek", "check"):
+        for typed, verb in ("confrom", "conform"), ("explai", "explain"), ("chek", "check"):
             code, _, err = run(typed, "--rule", "modern")
             self.assertEqual(
                 (code, err), (2, f"sidestep: {typed}: no such command; did you mean {verb}?\n")
@@ -115,9 +113,7 @@ class CommandLine(Scratch):
     def test_the_demo_isolates_as_long_as_the_rule_says(self):
         def seconds_without_b(rule):
             rows = re.findall(
-                r"^(\d+) s .* (\d+) +(\d+) +\d+ +\d+ +0$",
-                run("demo", "--rule", rule)[1],
-                re.MULTILINE,
+                r"^(\d+) s .* (\d+) +(\d+) +\d+ +\d+$", run("demo", "--rule", rule)[1], re.MULTILINE
             )
             self.assertEqual(len(rows), 10)
             return [int(second) for second, to_a, to_b in rows if int(to_b) * 4 < int(to_a)]
@@ -182,6 +178,7 @@ class CommandLine(Scratch):
             (["conform", "--rule", "9.9", "--", "true"], "the newest known release is"),
             (["explain", "nothing"], "sidestep list"),
             (["demo", "--rule", ""], "--rule: must not be empty"),
+            (["serve"], "--topic is required"),
             (["fly"], "fly"),
             (["list", "colours"], "colours: no such list"),
         ]:

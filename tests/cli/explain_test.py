@@ -42,9 +42,6 @@ class Explain(Scratch):
             ("chosen queue exists", "The chosen queue exists"),
             ("strict", "docs/rule.md"),
             ("classic", "Java client 4.2.0"),
-            ("round-robin", "a load balancer"),
-            ("pause", '"faults"'),
-            ("random-12", '"faults"'),
         ]:
             with self.subTest(subject):
                 code, out, err = run("explain", subject)

@@ -401,6 +401,21 @@ class Sends(Scratch):
         self.assertGreaterEqual(int(re.search(r"0 failed; p50 (\d+)", out)[1]), 50)
         self.assertRegex(server.end()[1], r"a +0\nb +0\nc +6\n")
 
+    def test_each_fault_fails_a_send_in_its_own_way(self):
+        for how, words in (
+            ("killed", "refused"),
+            ("busy", "busy"),
+            *((how, "no response in time") for how in ("silent", "frozen", "grey", "slow:60000")),
+        ):
+            with self.subTest(how):
+                server = Server("--brokers", "1", "--fault", f"a={how}")
+                self.addCleanup(server.end)
+                code, out, _ = run(
+                    "send", "--name-server", server.address, *"--topic T --timeout 1000".split()
+                )
+                self.assertEqual(code, 1, out)
+                self.assertIn(words, out)
+
     def test_an_invalid_fault_is_named(self):
         for fault in "frozen", "d=frozen", "b=tired", "b=slow", "b=slow:-1", "b=busy:1":
             code, _, err = run("serve", "--topic", "T", "--fault", fault)
@@ -437,107 +452,6 @@ class Sends(Scratch):
         )
         self.assertEqual(code, 1)
         self.assertIn("no_route", out)
-
-
-class Control(unittest.TestCase):
-    """sidestep serve --control"""
-
-    def setUp(self):
-        self.servers = subprocess.Popen(
-            [SIDESTEP, "serve", "--control"],
-            stdin=subprocess.PIPE,
-            stdout=subprocess.PIPE,
-            text=True,
-        )
-        self.addCleanup(self.servers.communicate)
-        self.address = self.servers.stdout.readline().strip()
-        brokers = [{"brokerName": name, "brokerAddrs": {"0": "127.0.0.1:1"}} for name in "ab"]
-        queues = [
-            {"brokerName": name, "readQueueNums": 1, "writeQueueNums": 1, "perm": 6}
-            for name in "ab"
-        ]
-        response = self.tell(
-            {"do": "route", "topic": "T", "route": {"queueDatas": queues, "brokerDatas": brokers}}
-        )
-        self.brokers = response["addresses"]
-        self.assertEqual(list(self.brokers), ["a", "b"])
-
-    def tell(self, event):
-        self.servers.stdin.write(json.dumps(event) + "\n")
-        self.servers.stdin.flush()
-        return json.loads(self.servers.stdout.readline())
-
-    def sends(self):
-        return run(
-            "send", "--name-server", self.address, *"--topic T --count 2 --timeout 400".split()
-        )[:2]
-
-    def test_the_route_in_the_help_works(self):
-        example = re.search(r"ROUTE is .*?(\{.*?)\n\n", run("serve", "--help")[1], re.DOTALL)[1]
-        self.tell({"do": "route", "topic": "U", "route": json.loads(example)})
-        self.assertEqual(run("send", "--name-server", self.address, "--topic", "U")[0], 0)
-
-    def test_brokers_fail_as_told_and_recover(self):
-        self.assertEqual(self.sends()[0], 0)
-        for how, seen in (
-            ("killed", "refused"),
-            ("busy", "busy"),
-            ("silent", "no response in time"),
-        ):
-            self.assertEqual(self.tell({"do": "down", "brokers": ["a", "b"], "how": how}), {})
-            code, out = self.sends()
-            self.assertEqual(code, 1, out)
-            self.assertIn("2 sent: 0 stored, 2 failed", out)
-            self.assertIn(seen, out)
-            self.assertEqual(self.tell({"do": "up", "brokers": ["a", "b"]}), {})
-            self.assertEqual(self.sends()[0], 0)
-        self.tell({"do": "down", "brokers": ["a"], "how": "killed"})
-        self.assertEqual(self.sends()[0], 0, "b is up")
-
-    def test_a_paused_broker_responds_later(self):
-        self.assertEqual(self.tell({"do": "down", "brokers": ["a", "b"], "how": "frozen"}), {})
-        code, out = self.sends()
-        self.assertEqual(code, 1, out)
-        self.assertIn("no response in time", out)
-        header = json.dumps(
-            {"code": 310, "opaque": 77, "flag": 0, "extFields": {"b": "T", "e": "0"}}
-        ).encode()
-        with socket.create_connection(self.brokers["a"].split(":"), timeout=0.3) as connection:
-            connection.sendall(struct.pack(">II", 5 + len(header), len(header)) + header + b"x")
-            self.assertRaises(TimeoutError, connection.recv, 1)
-            self.assertEqual(self.tell({"do": "up", "brokers": ["a", "b"]}), {})
-            connection.settimeout(30)
-            self.assertIn(
-                b'"msgId"', connection.recv(4096), "the broker stores what has arrived in between"
-            )
-        self.assertEqual(self.sends()[0], 0)
-
-    def test_a_grey_or_slow_broker_lets_sends_time_out(self):
-        for how in ({"how": "grey"}, {"how": "slow", "delay": 5000}):
-            self.assertEqual(self.tell({"do": "down", "brokers": ["a", "b"], **how}), {})
-            self.assertIn("2 sent: 0 stored, 2 failed", self.sends()[1])
-            self.assertEqual(self.tell({"do": "up", "brokers": ["a", "b"]}), {})
-            self.assertEqual(self.sends()[0], 0)
-
-    def test_a_wrong_event_is_reported(self):
-        for event, words in (
-            ({"do": "dance"}, "there is no event 'dance'"),
-            ({"do": "down", "brokers": ["a"], "how": "paused"}, "'paused' is not killed, silent"),
-            ({"do": "down", "brokers": ["a"], "how": "slow"}, "needs a delay"),
-            ({"do": "down", "brokers": ["a"], "how": "slow", "delay": "5"}, "delay: must be an"),
-            ({"do": "down", "brokers": ["a"]}, "how: is missing"),
-            ({"do": "down", "brokers": ["a"], "how": "killed", "delay": 5}, "takes a delay"),
-            ({"do": "down", "brokers": ["a", "b", "z"], "how": "killed"}, "a broker 'z'"),
-            ({"do": "down", "brokers": ["a", "b"], "how": "killed", "ms": 5}, "ms: unknown member"),
-            ({"do": "route", "topic": "T", "route": {"queueDatas": 1}}, "queueDatas"),
-        ):
-            self.assertIn(words, self.tell(event)["error"])
-        self.assertEqual(self.sends()[0], 0, "nothing changed")
-
-    def test_a_wrong_event_does_not_end_a_fault(self):
-        self.tell({"do": "down", "brokers": ["a", "b"], "how": "killed"})
-        self.assertIn("error", self.tell({"do": "down", "brokers": ["a"], "how": "paused"}))
-        self.assertIn("2 sent: 0 stored, 2 failed", self.sends()[1])
 
 
 if __name__ == "__main__":

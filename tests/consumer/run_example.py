@@ -4,7 +4,6 @@
 
 FOLDER has the compiled examples.
 """
-import json
 import os
 import re
 import signal
@@ -28,35 +27,22 @@ STORED = 25 + 10000 + len(service.LINES)  # the manual also sends in bulk
 
 def check_blocking_producer(sidestep, program):
     """With each rule, broker b must store all messages while broker a is down."""
-    route = {
-        "queueDatas": [
-            {"brokerName": name, "readQueueNums": 2, "writeQueueNums": 2, "perm": 6}
-            for name in "ab"
-        ],
-        "brokerDatas": [{"brokerName": name, "brokerAddrs": {"0": "127.0.0.1:1"}} for name in "ab"],
-    }
-    with subprocess.Popen(
-        [sidestep, "serve", "--control"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
-    ) as servers:
-        address = servers.stdout.readline().strip()
-        for event in {"do": "route", "topic": "T", "route": route}, {
-            "do": "down",
-            "how": "killed",
-            "brokers": ["a"],
-        }:
-            print(json.dumps(event), file=servers.stdin, flush=True)
-            if error := json.loads(servers.stdout.readline()).get("error"):
-                yield error
-        for rule in "classic", "modern", "strict":
-            done = subprocess.run(
-                [program, address, "T", rule],
-                input="hello\n" * 20,
-                capture_output=True,
-                text=True,
-                timeout=60,
-            )
-            if done.returncode != 0 or not re.fullmatch(r"(b/[01]\n){20}", done.stdout):
-                yield f"blocking_producer printed with {rule}: {done.stdout}{done.stderr}"
+    serve = [sidestep, *"serve --topic T --brokers 2 --queues 2 --fault a=killed".split()]
+    with subprocess.Popen(serve, stdout=subprocess.PIPE, text=True) as servers:
+        try:
+            address = servers.stdout.readline().strip()
+            for rule in "classic", "modern", "strict":
+                done = subprocess.run(
+                    [program, address, "T", rule],
+                    input="hello\n" * 20,
+                    capture_output=True,
+                    text=True,
+                    timeout=60,
+                )
+                if done.returncode != 0 or not re.fullmatch(r"(b/[01]\n){20}", done.stdout):
+                    yield f"blocking_producer printed with {rule}: {done.stdout}{done.stderr}"
+        finally:
+            servers.kill()
 
 
 def check_service(program, address):

@@ -133,7 +133,7 @@ TEST(Harm, TwoSteadyBrokersWithTheDefaultTimeout) {
   EXPECT_EQ(count_harm(is_included), 0);
 }
 
-// The rule counts speed, but not reliability. docs/simulator.md lists this loss.
+// The rule counts speed, but not reliability. docs/rule.md lists this loss.
 TEST(Harm, IsFoundWithALossyFastBrokerAndASlowOne) {
   const Cluster cluster{{Broker::loses_responses, 5ms}, {Broker::stores, 1s}};
   const std::vector<std::string> reports = harm_in({cluster, cluster, Workload::eight_threads});

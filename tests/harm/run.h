@@ -1,5 +1,5 @@
 // One producer and a small cluster, in virtual time. The brokers have unlimited capacity;
-// `sidestep simulate` covers overloads.
+// tests/fleet covers overloads.
 #pragma once
 
 #include <chrono>

@@ -13,10 +13,7 @@ add_executable(sidestep
   send_command.cpp
   send_tally.cpp
   serve_command.cpp
-  serve_control.cpp
-  simulate_command.cpp
   terminal.cpp)
-sidestep_embed(sidestep cli/built_in.h cli::built_in_scenarios tools/simulator/scenarios/*.json)
 sidestep_embed(sidestep cli/built_in.h cli::built_in_check_cases tools/check/cases.json)
 sidestep_embed(sidestep cli/built_in.h cli::built_in_pages spec/*.md)
 sidestep_embed(sidestep cli/built_in.h cli::built_in_strict_pages spec/strict/*.md)
@@ -24,5 +21,5 @@ sidestep_embed(sidestep cli/built_in.h cli::built_in_properties_page docs/proper
 target_compile_options(sidestep PRIVATE $<$<CONFIG:Release>:-O1>)  # the libraries do the work
 target_compile_definitions(sidestep PRIVATE PROJECT_VERSION="${PROJECT_VERSION}")
 target_link_libraries(sidestep PRIVATE
-  sidestep_conform sidestep_check sidestep_simulator sidestep_test_cluster
+  sidestep_conform sidestep_check sidestep_test_cluster
   CLI11::CLI11 sidestep_warnings)

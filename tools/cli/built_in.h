@@ -9,7 +9,6 @@
 
 namespace sidestep::cli {
 
-std::vector<util::TextFile> built_in_scenarios();
 std::vector<util::TextFile> built_in_check_cases();
 std::vector<util::TextFile> built_in_pages();         ///< of spec/
 std::vector<util::TextFile> built_in_strict_pages();  ///< of spec/strict/

@@ -20,6 +20,5 @@ void add_list(CLI::App& app, int& exit_code);
 void add_send(CLI::App& app, int& exit_code);
 void add_demo(CLI::App& app, int& exit_code);
 void add_serve(CLI::App& app, int& exit_code);
-void add_simulate(CLI::App& app, int& exit_code);
 
 }  // namespace sidestep::cli

@@ -1,68 +1,86 @@
-// sidestep demo: traffic leaves a slow broker and returns. The simulator runs it in virtual time,
+// sidestep demo: traffic leaves a slow broker and returns. The public classes run in virtual time,
 // so a rule can use its real tables.
 #include <CLI/CLI.hpp>
 #include <iostream>
+#include <map>
 #include <memory>
 
 #include "cli/classic_trace.h"
 #include "cli/commands.h"
 #include "cli/options.h"
-#include "simulator/simulate.h"
+#include "fault_strategy.h"
+#include "strict.h"
 #include "util/text_layout.h"
 
 namespace sidestep::cli {
 namespace {
 
-constexpr std::size_t kRowSeconds = 5;
-constexpr std::size_t kSlowFrom = 5, kSlowTo = 15, kEnd = 50;  ///< seconds
-constexpr std::int64_t kDelay = 600;                           ///< ms
+using namespace std::chrono_literals;
 
-simulator::Scenario slow_broker_scenario() {
-  const simulator::Fault slow{.kind = simulator::FaultKind::slow,
-                              .brokers = {"b"},
-                              .from = kSlowFrom * 1000,
-                              .to = kSlowTo * 1000,
-                              .delay = kDelay};
-  // One thread, because Java's rules spread messages evenly only within each thread [IX-10].
-  return {.about = "the demo",
-          .round_trip_us = 8000,
-          .producers = 1,
-          .threads = 1,
-          .end = kEnd * 1000,
-          .faults = {slow}};
+constexpr auto kRowDuration = 5s, kSlowFrom = 5s, kSlowTo = 15s, kDemoEnd = 50s;
+constexpr auto kUsualLatency = 10ms, kDelay = 600ms;
+
+Route demo_route() { return {{"a", 4}, {"b", 4}, {"c", 4}}; }
+
+std::string phase_label(std::chrono::seconds from) {
+  if (from == kSlowFrom) return "b responds " + std::to_string(kDelay.count()) + " ms late";
+  return from == kSlowTo ? "b responds promptly again" : "";
 }
 
-std::string phase_label(std::size_t second) {
-  if (second == kSlowFrom) return "b responds " + std::to_string(kDelay) + " ms late";
-  return second == kSlowTo ? "b responds promptly again" : "";
-}
-
-/// Counts the messages of kRowSeconds seconds.
-std::vector<std::string> row(const std::vector<simulator::SecondStats>& seconds, std::size_t from) {
-  std::array<std::int64_t, 3> attempts{};
-  std::size_t slow = 0, failed = 0;
-  for (std::size_t i = from; i < from + kRowSeconds; ++i) {
-    for (std::size_t b = 0; b < attempts.size(); ++b) attempts[b] += seconds[i].attempts[b];
-    for (const simulator::Micros time : seconds[i].stored)
-      slow += time >= kDelay * simulator::kMillisecond ? 1U : 0U;
-    failed += seconds[i].failed.size();
+/// Sends one message after the other, and counts them by broker. `make_send` returns a new Send of
+/// any rule. The delay is far below the timeout, so each send needs only one attempt.
+std::string traffic_table(const auto& make_send) {
+  std::vector<std::vector<std::string>> rows{
+      {"from", "what happens", "to a", "to b", "to c", "slow"}};
+  Time now;
+  for (auto from = 0s; from < kDemoEnd; from += kRowDuration) {
+    std::map<std::string, int> messages;
+    int slow = 0;
+    while (now < Time(from + kRowDuration)) {
+      auto send = make_send();
+      const Step step = send.start(now);
+      ++messages[step.broker];
+      now += kUsualLatency;
+      if (step.broker == "b" && from >= kSlowFrom && from < kSlowTo) {
+        now += kDelay;
+        ++slow;
+      }
+      send.report(step.attempt, AttemptOutcome::response, 0, now);
+    }
+    rows.push_back({std::to_string(from.count()) + " s", phase_label(from)});
+    for (const int count : {messages["a"], messages["b"], messages["c"], slow})
+      rows.back().push_back(std::to_string(count));
   }
-  std::vector<std::string> cells{std::to_string(from) + " s", phase_label(from)};
-  for (const std::int64_t count : attempts) cells.push_back(std::to_string(count));
-  cells.insert(cells.end(), {std::to_string(slow), std::to_string(failed)});
-  return cells;
+  return util::table(rows, 2);
+}
+
+std::string strict_demo() {
+  strict::Strategy strategy({.seed = 1});
+  strategy.set_route("Orders", demo_route());
+  return traffic_table([&] { return strict::Send(strategy, "Orders"); });
+}
+
+template <class Algorithm>
+std::string java_demo(bool isolates) {
+  MQFaultStrategy<Algorithm> strategy({.send_latency_fault_enable = isolates, .seed = 1});
+  TopicPublishInfo<Algorithm> orders(strategy, demo_route());
+  const std::string note = isolates ? "sendLatencyFaultEnable is on (Java's default: off).\n" : "";
+  return note + traffic_table([&] { return Send(strategy, orders); });
+}
+
+std::string demo_of(const std::string& rule) {
+  const bool isolates = !rule.ends_with("-off");
+  if (rule == "strict") return strict_demo();
+  if (rule == "classic" || rule == "classic-off") return java_demo<Classic>(isolates);
+  if (rule == "modern" || rule == "modern-off") return java_demo<Modern>(isolates);
+  throw std::invalid_argument(
+      rule + ": no such rule; use classic, classic-off, modern, modern-off or strict");
 }
 
 void run_demo(const std::string& rule) {
-  const simulator::ClientConfig client = simulator::client_named(rule);
-  const simulator::Statistics statistics = simulator::simulate(slow_broker_scenario(), client, 1);
-  std::vector<std::vector<std::string>> rows{
-      {"from", "what happens", "to a", "to b", "to c", "slow", "failed"}};
-  for (std::size_t from = 0; from < kEnd; from += kRowSeconds)
-    rows.push_back(row(statistics.seconds(), from));
-  std::cout << "One thread sends to three brokers with the rule " << rule
-            << ", in simulated time.\n"
-            << simulator::isolation_note(client) << util::table(rows, 2);
+  const std::string text = demo_of(rule);
+  std::cout << "One thread sends to three brokers with the rule " << rule << ", in virtual time.\n"
+            << text;
 }
 
 }  // namespace
@@ -71,7 +89,8 @@ void add_demo(CLI::App& app, int& /*exit_code*/) {
   CLI::App* command = app.add_subcommand("demo", "Watch traffic leave a slow broker and return");
   const auto rule = std::make_shared<std::string>("strict");
   command
-      ->add_option("--rule", *rule, "classic, modern, strict, or another rule from `sidestep list`")
+      ->add_option("--rule", *rule,
+                   "classic, modern, strict; without isolation: classic-off, modern-off")
       ->check(not_empty())
       ->capture_default_str()
       ->type_name("NAME");

@@ -13,8 +13,6 @@
 #include "cli/plain_text.h"
 #include "cli/properties.h"
 #include "cli/rules.h"
-#include "cli/scenarios.h"
-#include "simulator/balancers.h"
 #include "support/text.h"
 #include "testing/judge.h"
 #include "util/text_layout.h"
@@ -28,11 +26,6 @@ constexpr const char* kExplainFooter =
           sidestep explain pickOneAtLeast
 
 Exit code: 0 on success; 2 if the subject is unknown or cannot be read.)";
-
-struct ExplainArguments {
-  std::string subject;
-  std::uint64_t seed = 1;
-};
 
 std::string requirement_text(std::string id) {
   boost::algorithm::to_upper(id);
@@ -81,7 +74,7 @@ std::vector<std::string> java_name_texts(const std::string& subject) {
 }
 
 /// One explanation for each item with this id.
-std::vector<std::string> texts_about(const std::string& id, std::uint64_t seed) {
+std::vector<std::string> texts_about(const std::string& id) {
   std::vector<std::string> texts;
   for (const testing::GuaranteeText& guarantee : testing::kGuarantees)
     if (guarantee.name == id) texts.push_back(requirement_text(std::string(guarantee.id)));
@@ -91,14 +84,8 @@ std::vector<std::string> texts_about(const std::string& id, std::uint64_t seed) 
   for (const Property& property : documented_properties())
     if (to_text(property.name) == to_text(id))
       texts.push_back(plain_text("Property " + property.text));
-  if (const std::optional<simulator::NamedScenario> named = find_scenario(id, seed))
-    texts.push_back(
-        util::wrapped(id + ", a scenario of sidestep simulate: " + named->scenario.about) +
-        simulator::write_scenario(named->scenario) + "\n");
   for (const auto& [name, about, page] : kRules)
     if (name == id) texts.push_back(id + ", a rule: " + about + ". See " + page + ".\n");
-  if (std::ranges::count(simulator::balancer_names(), id) > 0)
-    texts.push_back(id + ", a load balancer in sidestep simulate. See docs/simulator.md.\n");
   return texts.empty() ? java_name_texts(id) : texts;
 }
 
@@ -119,12 +106,11 @@ int explain_file(const std::string& name) {
   return kExitSuccess;
 }
 
-int run_explain(const ExplainArguments& arguments) {
-  if (names_a_file(arguments.subject)) return explain_file(arguments.subject);
-  const std::vector<std::string> texts = texts_about(arguments.subject, arguments.seed);
+int run_explain(const std::string& subject) {
+  if (names_a_file(subject)) return explain_file(subject);
+  const std::vector<std::string> texts = texts_about(subject);
   if (texts.empty())
-    throw InvalidInput(arguments.subject +
-                       ": unknown file, id or Java name; see: sidestep list --help");
+    throw InvalidInput(subject + ": unknown file, id or Java name; see: sidestep list --help");
   std::cout << support::join(texts, "\n");
   return kExitSuccess;
 }
@@ -135,14 +121,13 @@ void add_explain(CLI::App& app, int& exit_code) {
   CLI::App* command =
       app.add_subcommand("explain", "Explain an id from a report, a Java name or a saved case");
   command->footer(kExplainFooter);
-  const auto arguments = std::make_shared<ExplainArguments>();
+  const auto subject = std::make_shared<std::string>();
   command
-      ->add_option("SUBJECT", arguments->subject,
+      ->add_option("SUBJECT", *subject,
                    "a file, an id from `sidestep list`, a guarantee, or a Java name")
       ->required()
       ->type_name("");
-  add_seed(*command, arguments->seed);
-  command->callback([arguments, &exit_code] { exit_code = run_explain(*arguments); });
+  command->callback([subject, &exit_code] { exit_code = run_explain(*subject); });
 }
 
 }  // namespace sidestep::cli

@@ -13,10 +13,7 @@
 #include "cli/plain_text.h"
 #include "cli/properties.h"
 #include "cli/rules.h"
-#include "cli/scenarios.h"
-#include "simulator/balancers.h"
 #include "support/json/printable.h"
-#include "support/text.h"
 #include "testing/judge.h"
 #include "util/text_layout.h"
 
@@ -25,12 +22,6 @@ namespace {
 
 /// The first row is the header.
 using TextTable = std::vector<std::vector<std::string>>;
-
-constexpr const char* kRulesNote = R"(
-`conform` also accepts round-robin, or a Java release such as 4.9.8.
-`demo` and `simulate` also accept classic-off and modern-off, which turn
-sendLatencyFaultEnable off, and these load balancers:
-)";
 
 TextTable rules_table() {
   TextTable rows{{"rule", "about", "page"}};
@@ -70,12 +61,6 @@ TextTable cases_table() {
   return rows;
 }
 
-TextTable scenarios_table() {
-  TextTable rows{{"id", "about"}};
-  for (const auto& [name, scenario] : all_scenarios()) rows.push_back({name, scenario.about});
-  return rows;
-}
-
 /// An object for each row of a table, with the column headers as keys.
 boost::json::array objects(const TextTable& text) {
   boost::json::array rows;
@@ -98,8 +83,7 @@ void run_list(const ListArguments& arguments) {
       {"guarantees", guarantees_table},
       {"requirements", requirements_table},
       {"properties", properties_table},
-      {"cases", cases_table},
-      {"scenarios", scenarios_table}};
+      {"cases", cases_table}};
   if (!tables.contains(arguments.what))
     throw InvalidInput(arguments.what + ": no such list; see: sidestep list --help");
   const TextTable rows = tables.at(arguments.what)();
@@ -109,7 +93,7 @@ void run_list(const ListArguments& arguments) {
   }
   std::cout << util::table(rows, rows.front().size());
   if (arguments.what == "rules")
-    std::cout << kRulesNote << support::join(simulator::balancer_names(), ", ") << "\n";
+    std::cout << "\n`conform` also accepts round-robin, or a Java release such as 4.9.8.\n";
 }
 
 }  // namespace
@@ -117,11 +101,10 @@ void run_list(const ListArguments& arguments) {
 void add_list(CLI::App& app, int& exit_code) {
   CLI::App* command =
       app.add_subcommand("list", "List rules, guarantees, requirements and test cases");
-  command->footer("`check` runs the cases, and `simulate` the scenarios.");
+  command->footer("`check` runs the cases.");
   const auto arguments = std::make_shared<ListArguments>();
   command
-      ->add_option("WHAT", arguments->what,
-                   "rules, guarantees, requirements, properties, cases or scenarios")
+      ->add_option("WHAT", arguments->what, "rules, guarantees, requirements, properties or cases")
       ->capture_default_str()
       ->type_name("");
   command->add_flag("--json", arguments->json, "print a JSON array with an object for each row");

@@ -80,7 +80,7 @@ Run `sidestep help COMMAND` for the options of a command.)");
   app.require_subcommand(0, 1);
   int exit_code = kExitSuccess;
   for (const auto add :
-       {add_demo, add_check, add_conform, add_explain, add_list, add_simulate, add_send, add_serve})
+       {add_demo, add_check, add_conform, add_explain, add_list, add_send, add_serve})
     add(app, exit_code);
   try {
     const std::vector<std::string> words = with_help_as_option({argv + 1, argv + argc});

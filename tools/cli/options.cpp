@@ -33,13 +33,6 @@ CLI::Option* add_file(CLI::App& command, const std::string& name, std::string& f
       ->type_name("FILE");
 }
 
-CLI::Option* add_seed(CLI::App& command, std::uint64_t& seed) {
-  return command.add_option("--seed", seed, "the seed of all random choices")
-      ->check(within<std::uint64_t>(0, UINT64_MAX, "a seed"))
-      ->capture_default_str()
-      ->type_name("N");
-}
-
 CLI::Option* add_random(CLI::App& command, std::uint64_t& cases, std::uint64_t least,
                         std::uint64_t most, const std::string& description) {
   return command.add_option("--random", cases, description)
@@ -55,7 +48,10 @@ void JudgeArguments::add_to(CLI::App& app) {
   add_file(app, "--junit", junit, "write a JUnit report");
   add_file(app, "--known-failures", known_failures_file,
            "names of expected failures, one per line; # starts a comment");
-  add_seed(app, seed);
+  app.add_option("--seed", seed, "the seed of all random choices")
+      ->check(within<std::uint64_t>(0, UINT64_MAX, "a seed"))
+      ->capture_default_str()
+      ->type_name("N");
   const auto set_time = [this](int seconds) { time = std::chrono::seconds(seconds); };
   app.add_option_function<int>("--time", set_time, "stop starting random cases after this time")
       ->check(within(1, 31'536'000, "a number of seconds"))

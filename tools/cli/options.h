@@ -46,7 +46,6 @@ inline CLI::Option* add_repeated(CLI::App& command, const std::string& name,
 }
 CLI::Option* add_file(CLI::App& command, const std::string& name, std::string& file,
                       const std::string& description);
-CLI::Option* add_seed(CLI::App& command, std::uint64_t& seed);
 /// --random: a number of random cases, from `least` to `most`.
 CLI::Option* add_random(CLI::App& command, std::uint64_t& cases, std::uint64_t least,
                         std::uint64_t most, const std::string& description);

@@ -11,7 +11,6 @@
 
 #include "cli/commands.h"
 #include "cli/options.h"
-#include "cli/serve_control.h"
 #include "cli/terminal.h"
 #include "protocol/text.h"
 #include "test_cluster/cluster.h"
@@ -21,6 +20,8 @@
 namespace sidestep::cli {
 namespace {
 
+using test_cluster::Reaction;
+
 struct ServeArguments {
   std::string topic;
   std::size_t brokers = 3;
@@ -28,7 +29,6 @@ struct ServeArguments {
   std::uint16_t port = 0;
   double rate = 0;
   producer::Millis busy_after = test_cluster::kMaxQueueWait;
-  bool control = false;
   std::vector<std::string> faults;
 };
 
@@ -44,15 +44,38 @@ CLI::Validator topic() {
 
 std::unique_ptr<test_cluster::Cluster> start_cluster(const ServeArguments& arguments) {
   try {
-    auto cluster = std::make_unique<test_cluster::Cluster>(arguments.brokers, arguments.port);
-    cluster->with([&](test_cluster::Cluster& servers) {
-      servers.limit(arguments.rate, arguments.busy_after);
-    });
-    return cluster;
+    return std::make_unique<test_cluster::Cluster>(arguments.brokers, arguments.port);
   } catch (const std::system_error& error) {
     throw std::runtime_error("cannot listen on 127.0.0.1:" + std::to_string(arguments.port) + ": " +
                              error.code().message());
   }
+}
+
+Reaction stays_silent(const protocol::Command&) { return {.kind = Reaction::Kind::silence}; }
+
+Reaction is_busy(const protocol::Command& request) {
+  return test_cluster::is_send(request) ? test_cluster::busy() : Reaction{};
+}
+
+Reaction is_grey(const protocol::Command& request) {
+  return test_cluster::is_send(request) ? stays_silent(request) : Reaction{};
+}
+
+/// `how` names a fault of spec/vocabulary.md.
+void cause_fault(test_cluster::Broker& broker, const std::string& how) {
+  if (how == "killed") return broker.stop();
+  if (how == "silent") return broker.react(stays_silent);
+  if (how == "busy") return broker.react(is_busy);
+  if (how == "frozen") return broker.freeze(true);
+  if (how == "grey") return broker.react(is_grey);
+  const std::string slow = "slow:";
+  if (!how.starts_with(slow))
+    throw std::invalid_argument("the fault '" + how +
+                                "' is not killed, silent, busy, frozen, grey or slow:MS");
+  const auto delay = protocol::to_integer<std::int32_t>(how.substr(slow.size()));
+  if (!delay || *delay < 1)
+    throw std::invalid_argument("the fault 'slow' needs a delay: a whole number of ms, from 1");
+  broker.slow_down(*delay);
 }
 
 /// `fault`: BROKER=FAULT, or BROKER=slow:MS.
@@ -64,30 +87,19 @@ void apply_fault(test_cluster::Cluster& servers, const std::string& fault) {
   if (separator != 1 || broker >= servers.size())
     throw std::invalid_argument("the brokers are a to " +
                                 servers.broker(servers.size() - 1).name());
-  const std::string how = fault.substr(2), slow = "slow:";
-  const BrokerAction cause_fault =
-      how.starts_with(slow)
-          ? make_fault("slow", protocol::to_integer<std::int32_t>(how.substr(slow.size())))
-          : make_fault(how, std::nullopt);
-  cause_fault(servers.broker(broker));
-}
-
-int run_controlled(ServeArguments arguments) {
-  arguments.brokers = 0;  // each starts when an event names it
-  const std::unique_ptr<test_cluster::Cluster> servers = start_cluster(arguments);
-  std::cout << servers->name_servers() << "\n" << std::flush;
-  run_control_loop(*servers);
-  return kExitSuccess;
+  cause_fault(servers.broker(broker), fault.substr(2));
 }
 
 int run_serve(const ServeArguments& arguments) {
-  if (arguments.control) return run_controlled(arguments);
   catch_interrupts(SecondInterrupt::is_ignored);
   const std::unique_ptr<test_cluster::Cluster> cluster = start_cluster(arguments);
   test_cluster::Cluster& servers = *cluster;
   servers.with([&](test_cluster::Cluster& s) {
     s.publish(arguments.topic, arguments.queues);
-    for (std::size_t i = 0; i < s.size(); ++i) s.broker(i).discard_messages(true);
+    for (std::size_t i = 0; i < s.size(); ++i) {
+      s.broker(i).discard_messages(true);
+      s.broker(i).limit(arguments.rate, arguments.busy_after);
+    }
   });
   std::set<char> faulty;
   for (const std::string& fault : arguments.faults) {
@@ -116,23 +128,19 @@ void add_serve(CLI::App& app, int& exit_code) {
   CLI::App* command =
       app.add_subcommand("serve", "Run local test servers, and print their address");
   const auto arguments = std::make_shared<ServeArguments>();
-  CLI::App* what = command->add_option_group("what to serve")->require_option(1);
-  what->add_option("--topic", arguments->topic, "the topic")->check(topic())->type_name("TOPIC");
-  CLI::Option* control =
-      what->add_flag("--control", arguments->control,
-                     "start without topics; read one JSON event per line from stdin");
+  command->add_option("--topic", arguments->topic, "the topic")
+      ->required()
+      ->check(topic())
+      ->type_name("TOPIC");
   command
       ->add_option("--fault", arguments->faults,
                    "a fault, such as b=frozen or c=slow:600; repeatable")
-      ->excludes(control)
       ->type_name("BROKER=HOW");
   command->add_option("--brokers", arguments->brokers, "number of brokers, from 1 to 26")
-      ->excludes(control)
       ->capture_default_str()
       ->check(within(1, 26, "a number of brokers"))
       ->type_name("N");
   command->add_option("--queues", arguments->queues, "queues of the topic on each broker")
-      ->excludes(control)
       ->capture_default_str()
       ->check(within(1, 1024, "a number of queues"))
       ->type_name("N");
@@ -154,26 +162,15 @@ void add_serve(CLI::App& app, int& exit_code) {
       ->type_name("MS");
   command->footer(
       R"(The servers listen on this machine only. They count messages but do not store them.
-With --topic, the brokers are named a, b, c and so on. Ctrl-C stops them and prints their counts.
-
-With --control, the servers run until stdin ends, and print no counts. The response to each event
-is a JSON object: {}, the brokers' "addresses", or an "error". The events are:
-  {"do":"route","topic":"T","route":ROUTE}
-  {"do":"up","brokers":["a"]}
-  {"do":"down","brokers":["a"],"how":HOW}
-
-ROUTE is a topic's route in the name server's format. Each broker in it is started, and its
-address is replaced with the real one. Even a route that no client can use is served. Example:
-  {"brokerDatas":[{"brokerName":"a","brokerAddrs":{"0":""}}],
-   "queueDatas":[{"brokerName":"a","readQueueNums":4,"writeQueueNums":4,"perm":6}]}
+The brokers are named a, b, c and so on. Ctrl-C stops them and prints their counts.
 
 HOW is one of:
-  "killed"   the broker refuses connections
-  "silent"   it reads requests but never responds
-  "busy"     it rejects sends as busy
-  "frozen"   it stops reading, and processes the backlog after "up"
-  "grey"     it responds to everything except sends
-  "slow"     it confirms each message late; write --fault b=slow:MS, or "delay":MS in an event)");
+  killed    the broker refuses connections
+  silent    it reads requests but never responds
+  busy      it rejects sends as busy
+  frozen    it accepts connections, but processes nothing
+  grey      it responds to everything except sends
+  slow:MS   it confirms each message MS milliseconds late)");
   command->callback([arguments, &exit_code] { exit_code = run_serve(*arguments); });
 }
 

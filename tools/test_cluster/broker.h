@@ -45,6 +45,8 @@ class Broker final : public Server {
 
   // The queue of limit(). A function given to react() bypasses it, unless it calls these.
 
+  /// Queues a send, or rejects it as busy.
+  Reaction default_reaction(const protocol::Command& request) override;
   /// Whether a new message would wait longer than `max_wait`.
   bool is_overloaded() const;
   /// The time in ms until the queue is empty.
@@ -56,7 +58,6 @@ class Broker final : public Server {
 
  private:
   std::optional<protocol::Command> serve(const protocol::Command& request) override;
-  Reaction default_reaction(const protocol::Command& request) override;
   protocol::Command store(const protocol::Command& request);
   /// When the work on a new message would begin, in ms.
   double next_start() const;

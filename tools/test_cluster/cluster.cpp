@@ -1,24 +1,12 @@
 #include "test_cluster/cluster.h"
 
-#include <algorithm>
 #include <future>
-#include <random>
 
 namespace sidestep::test_cluster {
 
 namespace {
 
 constexpr const char* kHost = "127.0.0.1";
-
-/// A random loopback address, so that other programs are unlikely to take a stopped broker's port.
-std::string random_loopback_host() {
-#ifdef __linux__
-  std::random_device random;
-  return "127." + std::to_string(1 + random() % 254) + "." + std::to_string(random() % 256) + ".1";
-#else
-  return kHost;  // the only one that macOS has
-#endif
-}
 
 }  // namespace
 
@@ -54,31 +42,6 @@ void Cluster::publish(const std::string& topic, std::int32_t queues) {
   addresses.reserve(brokers_.size());
   for (const auto& broker : brokers_) addresses.emplace_back(broker->name(), broker->address());
   name_server_.set_route(topic, make_route(addresses, queues));
-}
-
-void Cluster::publish(const std::string& topic, RouteData route) {
-  if (!route.broker_datas) route.broker_datas.emplace();
-  for (BrokerData& data : *route.broker_datas) {
-    if (!data.broker_name || !data.broker_addrs) continue;
-    const std::string address = producer::text(broker(*data.broker_name).address());
-    for (auto& entry : *data.broker_addrs) entry.second = address;
-  }
-  name_server_.set_route(topic, std::move(route));
-}
-
-Broker& Cluster::broker(const std::string& name) {
-  const auto found = std::ranges::find(brokers_, name, &Broker::name);
-  if (found != brokers_.end()) return **found;
-  Broker& added = *brokers_.emplace_back(
-      std::make_unique<Broker>(environment_, name, Address{random_loopback_host(), 0}));
-  added.limit(rate_, max_wait_);
-  return added;
-}
-
-void Cluster::limit(double rate, Millis max_wait) {
-  rate_ = rate;
-  max_wait_ = max_wait;
-  for (const auto& broker : brokers_) broker->limit(rate, max_wait);
 }
 
 }  // namespace sidestep::test_cluster

@@ -33,15 +33,8 @@ class Cluster {
 
   /// Creates or replaces the route of a topic: `queues` message queues on each broker.
   void publish(const std::string& topic, std::int32_t queues);
-  /// Creates or replaces the route of a topic. The addresses of this cluster's brokers replace
-  /// those in `route`.
-  void publish(const std::string& topic, RouteData route);
   Broker& broker(std::size_t i) { return *brokers_.at(i); }
-  /// The broker with this name; starts it if it does not exist.
-  Broker& broker(const std::string& name);
   std::size_t size() const { return brokers_.size(); }
-  /// Calls Broker::limit() for all brokers, also for those that start later.
-  void limit(double rate, Millis max_wait);
 
  private:
   void close_idle();
@@ -52,8 +45,6 @@ class Cluster {
   AsioEnvironment environment_{context_};
   NameServer name_server_;
   std::vector<std::unique_ptr<Broker>> brokers_;
-  double rate_ = 0;
-  Millis max_wait_ = kMaxQueueWait;
   Millis idle_timeout_;
   std::unique_ptr<producer::Timer> idle_timer_;
   std::thread thread_;

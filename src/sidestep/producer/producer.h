@@ -209,6 +209,7 @@ class Producer {
   std::size_t pending() const;
 
  private:
+  friend struct SendStarter;  // of the tests, whose blocking sends overlap in virtual time
   class Impl;
   using FlushHandler = std::function<void()>;  ///< empty once it was called
 

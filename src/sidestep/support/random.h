@@ -14,7 +14,7 @@ namespace sidestep::support {
 class Random {
  public:
   virtual ~Random() = default;
-  /// 0 .. n-1; n > 0. It has 64 bits also in WebAssembly, whose size_t has 32.
+  /// 0 .. n-1; n > 0.
   virtual std::uint64_t below(std::uint64_t n) = 0;
 
   std::int64_t between(std::int64_t low, std::int64_t high) {

@@ -1,6 +1,6 @@
 """Opens the built site in Chromium, and saves screenshots of the main pages.
 
-    site_test.py SITE SCREENSHOTS FOLDER_OF_SIDESTEP
+    site_test.py SITE SCREENSHOTS
 """
 import functools
 import http.server
@@ -8,19 +8,16 @@ import os
 import pathlib
 import re
 import shutil
-import subprocess
 import sys
-import tempfile
 import threading
 import unittest
 import urllib.parse
 
 from playwright.sync_api import expect, sync_playwright
 
-SITE, SCREENSHOTS, BIN = (pathlib.Path(sys.argv.pop(1)).resolve() for _ in range(3))
+SITE, SCREENSHOTS = (pathlib.Path(sys.argv.pop(1)).resolve() for _ in range(2))
 PHONE, DESKTOP = {"width": 360, "height": 740}, {"width": 1400, "height": 900}
 LAPTOP = {"width": 1280, "height": 650}  # what a browser leaves of 768 lines
-PLAYGROUND = pathlib.Path(__file__).resolve().parents[3] / "docs/playground.md"
 PAGES = sorted(
     str(file.relative_to(SITE))
     for file in SITE.rglob("*.html")
@@ -30,9 +27,8 @@ SHOWN = (
     "index.html",
     "README.zh-CN.html",
     "docs/rule.html",
-    "docs/findings.html",
+    "docs/clients.html",
     "docs/test-your-client.html",
-    "docs/java-advice.html",
     "api/producer/settings.html",
 )
 # The theme draws each diagram into a closed shadow tree, which a test cannot read.
@@ -124,25 +120,21 @@ class Site(unittest.TestCase):
                 )
                 self.assertEqual(RAW_MARKDOWN.findall(tab.evaluate(PROSE)), [])
 
-    def test_the_scorecard_and_the_java_advice_need_no_horizontal_scrolling(self):
-        for page, viewport in (
-            ("docs/findings.html", LAPTOP),
-            ("docs/clients.html", LAPTOP),
-            ("docs/java-advice.html", PHONE),
-        ):
+    def test_the_results_need_no_horizontal_scrolling(self):
+        tab = self.tab(LAPTOP)
+        for page in "docs/clients.html", "docs/rule.html":
             with self.subTest(page):
-                tab = self.tab(viewport)
                 self.show(tab, page)
                 for table in tab.locator("article table").all():
                     self.assertEqual(table.evaluate("(e) => e.scrollWidth - e.clientWidth"), 0)
                     box = table.bounding_box()
-                    self.assertLessEqual(box["x"] + box["width"], viewport["width"])
+                    self.assertLessEqual(box["x"] + box["width"], LAPTOP["width"])
 
     def test_main_pages_have_their_pictures_and_tables(self):
         wanted = {
             "index.html": "img",
             "docs/rule.html": ".mermaid svg",
-            "docs/findings.html": ":has(table) ~ * img",
+            "docs/clients.html": "table",
         }
         for name, viewport in {"phone": PHONE, "desktop": DESKTOP}.items():
             tab = self.tab(viewport)
@@ -255,7 +247,7 @@ class Site(unittest.TestCase):
         press("Wait 30 s")
         self.assertEqual(cells("tr.isolated"), [])
 
-        tab.get_by_role("checkbox", name="sendLatencyFaultEnable").first.press("Space")
+        tab.get_by_role("checkbox", name="sendLatencyFaultEnable").press("Space")
         for name in "a is fast", "a is slow", "Send a message", "Retry the message":
             press(name)
         self.assertEqual(tab.locator(".chosen").text_content(), "a/0 b/0")
@@ -277,95 +269,10 @@ class Site(unittest.TestCase):
                     tab.locator("#stepper").screenshot(path=SCREENSHOTS / "stepper.png")
                 tab.close()
 
-    def settled(self, tab):
-        """Waits for the run of the playground, and returns its sentence."""
-        expect(tab.locator("#playground")).to_have_attribute("aria-busy", "false")
-        return tab.locator(".sentence").text_content()
-
-    def native(self, tab):
-        """What the commands that the playground shows print."""
-        with tempfile.TemporaryDirectory() as folder:
-            return subprocess.run(
-                ["bash", "-c", tab.locator(".command").text_content()],
-                cwd=folder,
-                env={"PATH": f"{BIN}:{os.defpath}"},
-                capture_output=True,
-                text=True,
-                check=False,
-            )
-
-    def test_the_playground_has_the_figures_of_the_native_command(self):
-        tab = self.tab(DESKTOP)
-        tab.goto(self.address + "docs/playground.html")
-        sentences = [self.settled(tab)]
-        for change in (
-            lambda: tab.get_by_role("slider", name="Load").fill("70"),
-            lambda: tab.fill("#left_cap", "0"),
-            lambda: tab.select_option("#fault", "slow"),
-            lambda: tab.select_option("#left", "classic"),
-            lambda: tab.fill("#left_isolation", "0 0 500 500 500 500 500"),
-            lambda: tab.select_option("#right", "classic"),
-            lambda: tab.uncheck("#right_switch"),
-        ):
-            change()
-            self.assertNotIn(self.settled(tab), sentences)
-            sentences.append(self.settled(tab))
-            self.assertEqual(tab.locator(".report").text_content() + "\n", self.native(tab).stdout)
-            expect(tab.locator(".plots canvas")).to_have_count(6)
-        link = self.tab(DESKTOP)
-        link.goto(tab.url)
-        self.assertEqual(self.settled(link), sentences[-1])
-
-    def test_the_playground_starts_with_the_figures_of_its_page(self):
-        tab = self.tab(DESKTOP)
-        tab.goto(self.address + "docs/playground.html")
-        java, strict = re.findall(r"\(0\.00 %\) and a send takes (\S+ ms)", self.settled(tab))
-        self.assertIn(
-            f"{java} for Java and {strict} for `strict`", PLAYGROUND.read_text(encoding="utf-8")
-        )
-        expect(tab.locator("#right_cap")).to_be_hidden()
-        expect(tab.locator("#left_latency")).to_be_visible()
-        expect(tab.locator("#right_latency")).to_be_hidden()
-        expect(tab.locator("#right_switch")).to_be_hidden()
-
-    def test_the_playground_shows_the_errors_of_the_simulator(self):
-        tab = self.tab(DESKTOP)
-        for settings in (
-            "brokers=0",
-            "load=x",
-            "duration=",
-            "left=9.9",
-            "left_latency=5+1",
-            "fault=x",
-        ):
-            with self.subTest(settings):
-                tab.goto(f"{self.address}docs/playground.html?{settings}")
-                # The command adds the path to a strategy's error, which WebAssembly cannot catch.
-                path = "[0].settings." if settings.startswith("left_latency") else ""
-                self.assertIn(f".json: {path}{self.settled(tab)}\n", self.native(tab).stderr)
-                expect(tab.locator(".plots canvas")).to_have_count(0)
-
-    def test_a_change_ends_a_long_run_of_the_playground(self):
-        tab = self.tab(DESKTOP)
-        tab.goto(self.address + "docs/playground.html?brokers=100&duration=3000")
-        expect(tab.locator(".command")).to_contain_text("3030000")
-        tab.fill("#brokers", "2")
-        tab.fill("#duration", "1")
-        self.assertIn("messages fail", self.settled(tab))
-
-    def test_the_playground_fits_in_light_and_dark(self):
-        for name, viewport, scheme in ("phone", PHONE, "dark"), ("desktop", DESKTOP, "light"):
-            tab = self.tab(viewport, scheme)
-            tab.goto(self.address + "docs/playground.html")
-            self.settled(tab)
-            self.assertEqual(tab.evaluate(TOO_WIDE), [])
-            tab.screenshot(path=SCREENSHOTS / f"playground-{name}.png", full_page=True)
-
     def test_search(self):
         tab = self.tab(DESKTOP)
         for query, page in {
             "pickOneAtLeast": "spec/classic.html",
-            "sendDefaultImpl call timeout": "docs/java-advice.html",
             "async_send_batch": "api/producer/producer.html",
             "隔离": "README.zh-CN.html",
         }.items():

@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
 # Starts the adapter with the published client of one release.
-# With further arguments, it starts a class of this folder or of build/java/programs with the
-# unchanged jars instead.
+# With further arguments, it starts a class of this folder with the unchanged jars instead.
 set -euo pipefail
 out=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)/build/java
 
@@ -11,9 +10,10 @@ shift
   echo "run this first: tests/external/jars/build.sh $version" >&2
   exit 2
 }
-classes=$out/programs
+jars="$out/jars/$version/*:$out/jars/shared/*"
+classes=$jars:$out/adapter/$version
 if [ $# = 0 ]; then
-  classes=$out/adapter/$version
+  classes=$out/adapter/$version:$jars
   set -- Adapter
 fi
 
@@ -23,4 +23,4 @@ fi
 exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms64m -Xmx512m \
   -Duser.home="$out/home" -Drocketmq.client.logUseSlf4j=true \
   -Drocketmq.client.log.loadconfig=false \
-  -cp "$classes:$out/jars/$version/*:$out/jars/shared/*:$out/adapter/$version" "$@"
+  -cp "$classes" "$@"

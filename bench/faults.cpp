@@ -1,0 +1,61 @@
+// Compares the rules on blocking sends in the scenarios of tests/fleet. Prints a Markdown table,
+// and writes the input of faults.gp to faults.dat in the current folder.
+#include <cstdio>
+#include <sstream>
+
+#include "tests/fleet/fleet.h"
+#include "util/files.h"
+
+namespace {
+
+using namespace sidestep;
+using namespace std::chrono_literals;
+
+constexpr std::uint32_t kSeeds = 3;
+const producer::ModernRule kModern{.send_latency_fault_enable = true};
+const std::vector<std::pair<const char*, producer::Settings>> kRules = {
+    {"`modern`, isolation off", {.rule = producer::ModernRule{}}},
+    {"`classic`", {.rule = producer::ClassicRule{.send_latency_fault_enable = true}}},
+    {"`modern`", {.rule = kModern}},
+    {"`modern`, 1 s limit", {.attempt_timeout = 1s, .rule = kModern}},
+    {"`strict`", {}},
+};
+
+void print_row(const fleet::Scenario& scenario) {
+  std::printf("| `%s`: %s |", scenario.name.c_str(), scenario.description.c_str());
+  for (const auto& [title, settings] : kRules) {
+    std::vector<fleet::SendRecord> sends;
+    for (std::uint32_t seed = 1; seed <= kSeeds; ++seed)
+      std::ranges::move(run(scenario, settings, core::Mode::sync, seed), std::back_inserter(sends));
+    const auto [failed, duplicates, latency] = measure(sends);
+    // No-break spaces keep a cell on one line.
+    std::printf(" %.1f\u00a0·\u00a0%.1f\u00a0·\u00a0%.0f |", failed, duplicates, latency);
+  }
+  std::printf("\n");
+}
+
+/// A block for each rule, with a line for each second: its time, and the messages for a, b and c.
+std::string traffic(const fleet::Scenario& scenario) {
+  std::ostringstream out;
+  for (const auto& [title, settings] : kRules) {
+    std::map<fleet::Millis, std::map<std::string, int>> seconds;
+    for (const fleet::SendRecord& send : run(scenario, settings, core::Mode::sync, /*seed=*/1))
+      ++seconds[send.start / 1000][send.broker];
+    for (auto& [second, stored] : seconds)
+      out << second << " " << stored["a"] << " " << stored["b"] << " " << stored["c"] << "\n";
+    out << "\n\n";
+  }
+  return out.str();
+}
+
+}  // namespace
+
+int main() {
+  std::printf("| scenario |");
+  for (const auto& [title, settings] : kRules) std::printf(" %s |", title);
+  std::printf("\n|---|--:|--:|--:|--:|--:|\n");
+  for (const fleet::Scenario& scenario : fleet::kScenarios) {
+    print_row(scenario);
+    if (scenario.name == "one_slow") util::write_file("faults.dat", traffic(scenario));
+  }
+}

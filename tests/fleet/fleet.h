@@ -1,0 +1,58 @@
+// Many real producers send to a loaded cluster with faults, in virtual time. fleet_test.cpp holds
+// `strict` to limits in these scenarios, and bench/faults.cpp compares the rules in them.
+#pragma once
+
+#include "producer/settings.h"
+#include "test_cluster/broker.h"
+
+namespace sidestep::fleet {
+
+using producer::Millis;
+using Action = std::function<void(test_cluster::Broker&)>;
+
+/// Earlier sends only let the producers get to know the brokers, and are not measured.
+inline constexpr Millis kWarmUp = 10000;
+
+struct Setup {
+  std::size_t brokers = 3, producers = 20;
+  double rate = 100;  ///< messages per second that a broker can store
+  double load = 0.6;  ///< the share of the cluster's capacity that the producers use
+  Millis busy_after = test_cluster::kMaxQueueWait;
+  Millis end = 40000;  ///< no send starts later
+};
+
+struct Event {
+  std::string brokers;  ///< such as "ab"
+  Action action;
+  Millis at = kWarmUp;
+};
+
+struct Metrics {
+  double failed = 0;      ///< % of the sends
+  double duplicates = 0;  ///< extra copies on the brokers, in % of the sends
+  double latency = 0;     ///< the mean in ms; a failed send counts as at least its timeout
+};
+
+struct Scenario {
+  std::string name, description;
+  Setup setup{};
+  std::vector<Event> events{};
+  Metrics blocking_limits, async_limits;  ///< for `strict`
+};
+
+extern const std::vector<Scenario> kScenarios;
+
+struct SendRecord {
+  Millis start = 0, latency = 0;
+  std::string broker{};  ///< the one that confirmed the message; empty if the send failed
+  int copies = 0;
+};
+
+/// Returns a record of each send. Sends start at random times, which depend only on `seed`. So
+/// blocking sends (Mode::sync) overlap, as in an application with enough threads.
+std::vector<SendRecord> run(const Scenario& scenario, const producer::Settings& settings,
+                            core::Mode mode, std::uint32_t seed);
+/// Summarizes the sends after the warm-up, of one or more runs.
+Metrics measure(const std::vector<SendRecord>& sends);
+
+}  // namespace sidestep::fleet

@@ -1,0 +1,27 @@
+// With the default settings, a fleet must get past a fault without turning it into an overload.
+#include "tests/fleet/fleet.h"
+
+#include <gtest/gtest.h>
+
+namespace sidestep::fleet {
+namespace {
+
+class Fleet : public testing::TestWithParam<std::size_t> {
+ protected:
+  void expect_within(const Metrics& limits, core::Mode mode) const {
+    const Metrics measured = measure(run(scenario, {}, mode, /*seed=*/1));
+    EXPECT_LE(measured.failed, limits.failed);
+    EXPECT_LE(measured.duplicates, limits.duplicates);
+    EXPECT_LE(measured.latency, limits.latency);
+  }
+  const Scenario& scenario = kScenarios[GetParam()];
+};
+
+TEST_P(Fleet, Blocking) { expect_within(scenario.blocking_limits, core::Mode::sync); }
+TEST_P(Fleet, Async) { expect_within(scenario.async_limits, core::Mode::async); }
+
+INSTANTIATE_TEST_SUITE_P(, Fleet, testing::Range(std::size_t{0}, kScenarios.size()),
+                         [](const auto& test) { return kScenarios[test.param].name; });
+
+}  // namespace
+}  // namespace sidestep::fleet
