@@ -41,6 +41,7 @@ nav:
       - docs/use-the-core.md
       - docs/rule.md
       - docs/producer.md
+      - docs/producer-reference.md
       - docs/test-your-port.md
       - docs/test-in-cpp.md
       - docs/test-your-client.md

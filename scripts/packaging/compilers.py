@@ -1,7 +1,7 @@
 """Builds the library, and a program that uses it, with old and new compilers and releases of Boost.
 
 Compilers and libraries come from conda-forge, and from bare roots of Debian. With --write, the
-results replace the table of docs/producer.md.
+results replace the table of docs/building.md.
 """
 import argparse
 import collections
@@ -14,7 +14,7 @@ import sys
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../.."))
 WORK = os.path.join(ROOT, "build/compilers")
-PAGE = os.path.join(ROOT, "docs/producer.md")
+PAGE = os.path.join(ROOT, "docs/building.md")
 TABLE = re.compile(r"(?<=\n)\| compiler \| Boost \|\n\|---\|---\|\n(?:\|.*\n)*")
 # to build the library and the programs
 NEEDED = ("CMakeLists.txt", "scripts/cmake", "src", "tests/consumer", "examples/core")
@@ -197,7 +197,7 @@ def main():
     parser.add_argument(
         "--write",
         action="store_true",
-        help="write the table of docs/producer.md; needs all combinations",
+        help="write the table of docs/building.md; needs all combinations",
     )
     args = parser.parse_args()
     if args.write and args.only:

@@ -16,7 +16,7 @@ struct Property {
 /// Each item of the list names its properties in parentheses.
 inline std::vector<Property> documented_properties() {
   const std::string page = built_in_properties_page().front().text;
-  const std::regex item(R"(\n((\d+)\. \*\*.*(\n .*)*))"), name(R"(`(\w+)`(?=[^()]*\)))");
+  const std::regex item(R"(\n((\d+)\. \*\*.*(\n .*)*))"), name(R"(\(\[?`(\w+)`)");
   std::vector<Property> all;
   for (std::sregex_iterator i(page.begin(), page.end(), item), end; i != end; ++i)
     for (std::sregex_iterator n((*i)[1].first, (*i)[1].second, name); n != end; ++n)

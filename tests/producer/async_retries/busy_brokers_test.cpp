@@ -166,7 +166,7 @@ TEST(BusyBrokers, SendsWithAnOpenAttemptDoNotReturnTogether) {
   for (const auto& [time, count] : requests) EXPECT_LE(count, 40) << time;
 }
 
-// [PR-71] docs/producer.md lists this limitation.
+// [PR-71] docs/producer-reference.md lists this limitation.
 TEST(BusyBrokers, AnErrorNextToABusyBrokerUsesUpTheRetries) {
   for (const std::int32_t code : {kSystemError, kNoPermission}) {
     Flood flood(0);
