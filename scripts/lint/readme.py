@@ -6,9 +6,8 @@ its commands.
 
 A fenced `text` block is the output of the `sh` block before it, or a part of the output. Runs of
 blanks count as one, empty lines do not count. In a line `…` stands for any characters but blanks; a
-line `…` alone stands for any lines. A fenced `cpp FILE` block is that file, as in the other
-LANGUAGES; `cpp FILE part` is some of its lines, which may be indented there. Every block has a
-mark, so that none is overlooked; `plain` marks what is neither code nor output.
+line `…` alone stands for any lines. A block of code names its file, which excerpts.py compares it
+with. Every block has a mark, so that none is overlooked; `plain` marks all other text.
 """
 import argparse
 import os
@@ -61,25 +60,10 @@ def run(folder, path, commands, fails):
     )
 
 
-def not_indented(text):
-    return "\n" + "\n".join(line.strip() for line in text.splitlines()) + "\n"
-
-
-def is_file(root, marks, content):
-    file, part = [mark for mark in marks if mark != "part"], "part" in marks
-    try:
-        with open(os.path.join(root, *file), encoding="utf-8") as stream:
-            text = stream.read()
-    except OSError:
-        return False
-    return not_indented(content) in not_indented(text) if part else text == content
-
-
-def check(root, path, folder, page):
+def check(path, folder, page):
     complaints, commands, output = [], None, None
     for info, content in FENCE.findall(page):
         kind, *marks = info.split() or [""]
-        names_file = kind in LANGUAGES or (kind == "cmake" and marks)
         if kind == "sh":
             commands, output = content, None
             if "slow" not in marks:
@@ -90,10 +74,8 @@ def check(root, path, folder, page):
             complaints += (
                 [f"does not print '{missing}' there:\n{commands}{output}"] if missing else []
             )
-        elif names_file and not is_file(root, marks, content):
-            complaints.append(
-                f"a block of {kind} that is not the file {' '.join(marks)}: {content.strip()[:60]}"
-            )
+        elif kind in LANGUAGES and not marks:
+            complaints.append(f"a block of {kind} that names no file: {content.strip()[:60]}")
         elif kind in ("", "text"):
             complaints.append(
                 "a block"
@@ -119,7 +101,7 @@ def main():
     args = parser.parse_args()
     with open(os.path.join(args.root, args.page), encoding="utf-8") as stream:
         complaints = check(
-            args.root, os.path.abspath(args.bin), args.cwd or args.root, stream.read()
+            os.path.abspath(args.bin), args.cwd or args.root, stream.read()
         )
     print("\n".join(complaints))
     print(f"readme: {len(complaints)} complaints")
