@@ -100,9 +100,7 @@ def main():
     parser.add_argument("--cwd", metavar="FOLDER", help="where the commands run; default: ROOT")
     args = parser.parse_args()
     with open(os.path.join(args.root, args.page), encoding="utf-8") as stream:
-        complaints = check(
-            os.path.abspath(args.bin), args.cwd or args.root, stream.read()
-        )
+        complaints = check(os.path.abspath(args.bin), args.cwd or args.root, stream.read())
     print("\n".join(complaints))
     print(f"readme: {len(complaints)} complaints")
     sys.exit(1 if complaints else 0)
