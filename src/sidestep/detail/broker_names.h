@@ -44,12 +44,14 @@ class BrokerNames {
   /// The number of a name. A new name gets the smallest free number.
   BrokerId id(std::string_view name) {
     if (const std::optional<BrokerId> known = find(name)) return *known;
-    const BrokerId id = free_.extract(free_.begin()).value();
-    names_.resize(std::max<std::size_t>(names_.size(), id + 1));
-    holds_.resize(names_.size());
+    const BrokerId id = *free_.begin();
+    holds_.resize(std::max<std::size_t>(holds_.size(), id + 1));
+    names_.resize(holds_.size());
     free_.insert(static_cast<BrokerId>(names_.size()));
     names_[id] = name;
-    return ids_[names_[id]] = id;
+    ids_.emplace(name, id);
+    free_.erase(id);  // last, so that a failed allocation leaves the number free
+    return id;
   }
 
   std::map<std::string, BrokerId, std::less<>> ids_;
