@@ -42,8 +42,7 @@ endfunction()
 # in Boost::headers, whereas a Boost that is part of the build has a target for each.
 function(sidestep_use_boost target)
   foreach(library IN ITEMS headers ${ARGN})
-    target_link_libraries(${target}
-      PUBLIC $<BUILD_INTERFACE:$<TARGET_NAME_IF_EXISTS:Boost::${library}>>)
+    target_link_libraries(${target} PUBLIC $<TARGET_NAME_IF_EXISTS:Boost::${library}>)
   endforeach()
 endfunction()
 
