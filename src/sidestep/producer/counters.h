@@ -96,7 +96,7 @@ struct Counters {
   /// [PR-131] Failed sends, except those that their caller cancelled. An entry is dropped
   /// kMetricsRetention after its last increase.
   std::map<TopicAndKind, std::uint64_t> failed_by_topic{};
-  /// [PR-111] Whether no name server responded to the latest route query; updated once a second.
+  /// [PR-111] Whether no name server could serve the latest route query; updated once a second.
   bool name_servers_unreachable = false;
 };
 

@@ -36,6 +36,12 @@ bool Brokers::update(const std::string& topic, const RouteData& route) {
   return has_moved;
 }
 
+Brokers Brokers::of_route(const RouteData& route) const {
+  Brokers listed(address_map_);
+  listed.update("", route);
+  return listed;
+}
+
 std::string Brokers::mapped(const std::string& address) const {
   if (const auto exact = address_map_.find(address); exact != address_map_.end())
     return exact->second;

@@ -30,6 +30,8 @@ class Brokers {
   std::set<std::string> names() const;
   /// The addresses of all masters.
   std::set<Address> masters() const;
+  /// The brokers of this route alone, with the same address map.
+  Brokers of_route(const RouteData& route) const;
 
  private:
   struct Broker {

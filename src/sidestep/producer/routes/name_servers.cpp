@@ -1,6 +1,7 @@
 #include "producer/routes/name_servers.h"
 
 #include <algorithm>
+#include <set>
 
 #include "core/common/codes.h"
 #include "support/json/printable.h"
@@ -31,12 +32,13 @@ struct NameServers::Query {
   std::unique_ptr<Timer> start;
   std::optional<Request> current;  ///< to `server`; absent before the first try
   std::string errors;              ///< what was wrong with each server so far
-  /// a response of a server that knows no queue of the topic …
+  /// the best response that is valid, but not good …
   std::optional<protocol::Command> fallback_response;
   Address fallback_server;  ///< … and the address of that server
   /// that response does no harm, so unresponsive servers are not asked again
   bool may_skip_retries = false;
   std::optional<protocol::Command> invalid_response;  ///< the last invalid response
+  std::set<RouteResponse> seen;                       ///< the kinds of the responses so far
 
   void add_error(const std::string& what) {
     errors += (errors.empty() ? "" : "; ") + producer::text(server) + ": " + printable_line(what);
@@ -193,20 +195,20 @@ void NameServers::on_result(Query& query, Request::Result result) {
 /// Returns whether the response is good. Other responses are kept in case no server gives a good
 /// one.
 bool NameServers::accept(Query& query, const protocol::Command& response) {
-  const Classification classification = query.classify(response);
-  if (classification.kind == RouteResponse::invalid) {
-    query.add_error(classification.error);
+  using enum RouteResponse;
+  const auto [kind, error] = query.classify(response);
+  if (kind == good) return true;
+  const bool is_first_of_kind = query.seen.insert(kind).second;
+  if (kind == invalid || kind == unavailable) {
+    query.add_error(error);
     query.invalid_response = response;
-  }
-  const bool is_incomplete = classification.kind == RouteResponse::topic_not_found ||
-                             classification.kind == RouteResponse::would_remove_all_queues;
-  if (classification.kind == RouteResponse::no_queues ||
-      (is_incomplete && !query.fallback_response)) {
-    query.may_skip_retries = classification.kind != RouteResponse::would_remove_all_queues;
+  } else if (!query.fallback_response || kind == no_queues ||
+             (kind == doubtful && is_first_of_kind)) {
+    query.may_skip_retries = kind != would_remove_all_queues;
     query.fallback_response = response;
     query.fallback_server = query.server;
   }
-  return classification.kind == RouteResponse::good;
+  return false;
 }
 
 void NameServers::rotate_addresses(const std::string& host) {
@@ -257,7 +259,9 @@ void NameServers::finish_try(Query& query, NameServerResult response) {
     if (query.invalid_response) response = std::move(*query.invalid_response);
   }
   const auto* failure = std::get_if<RouteQueryFailure>(&response);
-  are_unreachable_ = failure && is_unreachable(*failure);
+  const bool is_valid = is_good || query.fallback_response;
+  are_unreachable_ = failure ? is_unreachable(*failure)
+                             : !is_valid && query.seen.contains(RouteResponse::unavailable);
   if (are_unreachable_) last_unreachable_at_ = environment_.now();
   const auto done = std::move(query.done);
   std::erase_if(queries_, [&](const Query& other) { return &other == &query; });

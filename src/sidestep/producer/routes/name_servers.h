@@ -28,6 +28,8 @@ enum class RouteResponse : std::uint8_t {
   no_queues,  ///< the route has no queues, and the topic has none so far
   /// the topic would lose its last queue, so slow servers get all the time that is left
   would_remove_all_queues,
+  doubtful,     ///< [PR-132] the route is usable, but contradicts the brokers' own responses
+  unavailable,  ///< the server is not ready, or busy
   invalid,
 };
 
@@ -48,8 +50,9 @@ class NameServers {
   using Classifier = std::function<Classification(const protocol::Command&)>;
 
   /// Asks one server after the other until one gives a good response. All of this takes at most
-  /// `limit` ms. If no response is good, `done` gets one without queues, or else the first valid
-  /// one, or else the last invalid one. `done` is called once, never from within async_query().
+  /// `limit` ms. If no response is good, `done` gets the first doubtful one, or else one without
+  /// queues, or else the first valid one, or else the last invalid one. `done` is called once,
+  /// never from within async_query().
   void async_query(protocol::Command request, Classifier classify,
                    std::function<void(NameServerResult)> done);
   /// [PR-12] A send with a timeout of `send_timeout` ms needs a route. During that time, each
@@ -67,9 +70,9 @@ class NameServers {
   /// What was wrong with each server during the last query, if no server gave a good response.
   /// Empty if all servers responded, but do not know the topic.
   const std::string& errors() const { return errors_; }
-  /// Whether no server responded to the latest query.
+  /// Whether no server responded to the latest query, except that it is unavailable.
   bool are_unreachable() const { return are_unreachable_; }
-  /// When the latest query ended to which no server responded.
+  /// When the latest such query ended.
   std::optional<Millis> last_unreachable_at() const { return last_unreachable_at_; }
 
  private:

@@ -18,29 +18,33 @@ namespace {
 constexpr Millis kRegistrationTime = 60000;
 /// A topic counts as deleted after so many failed route queries in a row that span that time.
 constexpr int kMissesUntilDeleted = 3;
+/// [PR-132] A name server lists a silent broker for up to 130 s.
+constexpr Millis kFailureMemory = 150000;
 
-/// Whether the route offers a queue on a broker with a master. Ordered and static topics also list
-/// the queues of absent brokers.
-bool is_usable(const RouteData& route) {
-  std::set<std::string> with_master;
+/// The brokers that have both a queue and a master. Ordered and static topics also list the queues
+/// of absent brokers.
+std::set<std::string> writable_brokers(const RouteData& route) {
+  std::set<std::string> with_master, writable;
   for (const BrokerData& broker : route.broker_datas.value_or(std::vector<BrokerData>())) {
     if (broker.broker_name && broker.broker_addrs && broker.broker_addrs->contains(0))
       with_master.insert(*broker.broker_name);
   }
-  const auto has_master = [&with_master](const std::string& broker) {
-    return with_master.contains(broker);
+  const auto add = [&](const std::string& broker) {
+    if (with_master.contains(broker)) writable.insert(broker);
   };
   if (detail::source_of(route) == detail::ListSource::queue_datas) {
-    return route.queue_datas &&
-           std::ranges::any_of(*route.queue_datas, [&has_master](const QueueData& queues) {
-             return (queues.perm & kWritable) != 0 && queues.write_queue_nums > 0 &&
-                    has_master(queues.broker_name.value_or(""));
-           });
+    for (const QueueData& queues : route.queue_datas.value_or(std::vector<QueueData>())) {
+      if ((queues.perm & kWritable) != 0 && queues.write_queue_nums > 0)
+        add(queues.broker_name.value_or(""));
+    }
+    return writable;
   }
   const auto built = to_publish_info(route);
-  const auto* info = std::get_if<PublishInfo>(&built);
-  return info && (std::ranges::any_of(info->list.owners, has_master) ||
-                  std::ranges::any_of(info->list.queues, has_master, &MessageQueue::broker_name));
+  if (const auto* info = std::get_if<PublishInfo>(&built)) {
+    std::ranges::for_each(info->list.owners, add);
+    std::ranges::for_each(info->list.queues, add, &MessageQueue::broker_name);
+  }
+  return writable;
 }
 
 /// [PR-16] Whether the order configuration gives its brokers no queue, as `a:0` does.
@@ -49,25 +53,6 @@ bool has_empty_order(const RouteData& route) {
   const auto built = to_publish_info(route);
   const auto* info = std::get_if<PublishInfo>(&built);
   return info && info->list.queues.empty();
-}
-
-/// If a server does not know the topic, another one may: brokers register at each name server, and
-/// may not reach all of them. An invalid response may also be the problem of one server, and so may
-/// a route above our limits [PR-51]. `has_queues`: the topic has queues so far. A server that was
-/// just restarted may know too little about them [PR-47].
-NameServers::Classifier make_classifier(bool has_queues, const Signer& signer) {
-  return [has_queues, &signer](const protocol::Command& response) -> NameServers::Classification {
-    if (response.code == core::kTopicNotExist) return {RouteResponse::topic_not_found, ""};
-    const auto route = protocol::read_route_response(response);
-    if (!route) {
-      // a proxy checks the keys of route queries [PR-67]
-      const std::optional<std::string> cause = signer.explain(route.error().text);
-      return {RouteResponse::invalid,
-              (cause ? *cause + "; " : "") + protocol::describe(route.error())};
-    }
-    if (is_usable(*route)) return {RouteResponse::good, ""};
-    return {has_queues ? RouteResponse::would_remove_all_queues : RouteResponse::no_queues, ""};
-  };
 }
 
 RouteResult to_route_result(const NameServerResult& response) {
@@ -118,19 +103,9 @@ void Routes::fresh_queues(const std::string& topic, QueuesCallback done) {
   if (!entry.in_flight) start_for_sends(entry);
 }
 
-/// [RT-2] A cached list needs no query, but must not let a caller overtake those already waiting.
-void Routes::queues(const std::string& topic, QueuesCallback done) {
-  if (has_queues(topic) && !queue_waiters_.contains(topic)) return done(published_[topic].queues);
-  auto& waiters = queue_waiters_[topic];
-  waiters.push_back(std::move(done));
-  if (waiters.size() > 1) return;
-  const auto on_found = [this, topic](const QueuesResult& found) {
-    const auto waiting = queue_waiters_.extract(topic);
-    for (const auto& next : waiting.mapped())
-      next(has_queues(topic) ? published_[topic].queues : found);
-  };
-  query_route(topic, [this, topic, on_found](const RouteResult& found) {
-    resolve(topic, found, on_found);
+void Routes::query_queues(const std::string& topic, QueuesCallback done) {
+  query_route(topic, [this, topic, done = std::move(done)](const RouteResult& found) {
+    resolve(topic, found, done);
   });
 }
 
@@ -175,6 +150,7 @@ bool Routes::is_outage(const std::string& topic, const QueuesResult& found) cons
   if (has_own_route(topic)) return true;
   const auto* failure = std::get_if<RouteQueryFailure>(&found);
   if (!failure) return false;
+  if (*failure == RouteQueryFailure::bad_response) return name_servers_.are_unreachable();
   if (*failure != RouteQueryFailure::unknown_topic) return is_unreachable(*failure);
   // A restarted name server knows no topic until the brokers have registered.
   const std::optional<Millis> down_at = name_servers_.last_unreachable_at();
@@ -294,12 +270,13 @@ void Routes::start_query(TopicState& entry) {
   const bool is_refresh = std::exchange(entry.refresh_requested, false);
   if (is_refresh && entry.route_unchanged)
     name_servers_.rotate_servers();  // it may be stale [PR-65]
-  const auto on_response = [this, topic = entry.topic,
-                            classify = make_classifier(has_queues(entry.topic), signer_)](
-                               const protocol::Command& response) {
+  std::erase_if(entry.failed_at, [this](const auto& failure) {
+    return environment_.now() - failure.second >= kFailureMemory;
+  });
+  const auto on_response = [this, topic = entry.topic](const protocol::Command& response) {
     limiter_.release(topic);  // the query may go on to a server that hangs
     start_queued_queries();
-    return classify(response);
+    return classify(topic, response);
   };
   const auto on_end = [this, topic = entry.topic, is_refresh](const NameServerResult& result) {
     limiter_.release(topic);
@@ -311,6 +288,57 @@ void Routes::start_query(TopicState& entry) {
   };
   name_servers_.async_query(protocol::to_command(protocol::RouteRequest{entry.topic}), on_response,
                             on_end);
+}
+
+/// If a server does not know the topic, another one may: brokers register at each name server, and
+/// may not reach all of them. An invalid response may also be the problem of one server, and so may
+/// a route above our limits [PR-51]. A server that was just restarted may know too little [PR-47].
+NameServers::Classification Routes::classify(const std::string& topic,
+                                             const protocol::Command& response) {
+  if (response.code == core::kTopicNotExist) return {RouteResponse::topic_not_found, ""};
+  const auto route = protocol::read_route_response(response);
+  if (!route) {
+    const std::string& remark = route.error().text;
+    if (response.code == core::kSystemBusy || remark.find("name server not ready") != remark.npos)
+      return {RouteResponse::unavailable, protocol::describe(route.error())};  // [PR-72]
+    // a proxy checks the keys of route queries [PR-67]
+    const std::optional<std::string> cause = signer_.explain(remark);
+    return {RouteResponse::invalid,
+            (cause ? *cause + "; " : "") + protocol::describe(route.error())};
+  }
+  if (writable_brokers(*route).empty())
+    return {has_queues(topic) ? RouteResponse::would_remove_all_queues : RouteResponse::no_queues,
+            ""};
+  return {is_doubtful(state_of(topic), *route) ? RouteResponse::doubtful : RouteResponse::good, ""};
+}
+
+/// [PR-132] A restarted name server omits a working master, and a stale one restores a failed one.
+bool Routes::is_doubtful(const TopicState& entry, const RouteData& route) const {
+  const Brokers listed = brokers_.of_route(route);
+  const auto works = [&](const std::string& broker) {
+    const std::optional<Address> master = brokers_.master(broker);
+    return master && !entry.failed_at.contains(*master);
+  };
+  const auto omits_working = [&](const std::string& broker) {
+    return works(broker) && !listed.master(broker);
+  };
+  const auto restores_failed = [&](const std::string& broker) {
+    const std::optional<Address> master = listed.master(broker);
+    const bool is_in_use = entry.writable.contains(broker) && master == brokers_.master(broker);
+    return master && entry.failed_at.contains(*master) && !is_in_use;
+  };
+  if (std::ranges::none_of(entry.writable, works)) return false;  // there is nothing to lose
+  return std::ranges::any_of(entry.writable, omits_working) ||
+         std::ranges::any_of(writable_brokers(route), restores_failed);
+}
+
+void Routes::observe(const std::string& topic, const Address& master, bool works) {
+  const auto found = topics_.find(topic);
+  if (found == topics_.end()) return;
+  if (works)
+    found->second.failed_at.erase(master);
+  else
+    found->second.failed_at[master] = environment_.now();
 }
 
 void Routes::on_route_response(const std::string& topic, const NameServerResult& response,
@@ -359,6 +387,7 @@ Routes::Update Routes::apply(TopicState& entry, const RouteResult& found) {
     if (has_queues(entry.topic) && has_empty_order(*route)) return {};
     if (!publish(entry.topic, *route)) return {};
     entry.polled = true;
+    entry.writable = writable_brokers(*route);
   }
   const bool has_moved = brokers_.update(entry.topic, *route);
   if (!entry.is_template()) log_.on_route(entry.topic, *route, brokers_);
@@ -385,6 +414,7 @@ void Routes::drop(TopicState& entry) {
   rule_.remove_topic(entry.topic);
   published_.erase(entry.topic);
   brokers_.update(entry.topic, {});
+  entry.writable.clear();
   entry.polled = false;
   entry.misses = 0;
   entry.next.reset();

@@ -57,10 +57,9 @@ class Routes {
   /// rule gets a found route before `done` is called. From then on, the topic is polled. A topic
   /// that was unknown a moment ago is not looked up again [PR-66].
   void query_route(const std::string& topic, RouteCallback done);
-  /// Passes a topic's message queues to `done`. Known queues are passed
-  /// at once. Otherwise the topic is looked up, and the template replaces an unknown topic [PR-25].
-  /// The callers get their results in the order of their calls [PR-43].
-  void queues(const std::string& topic, QueuesCallback done);
+  /// Looks up a topic, and passes its message queues to `done`. The template replaces an unknown
+  /// topic [PR-25].
+  void query_queues(const std::string& topic, QueuesCallback done);
   /// The same for a send whose route may be out of date. A route query that is already in progress
   /// may bring the outdated route, so the send waits for the next one [PR-27].
   void fresh_queues(const std::string& topic, QueuesCallback done);
@@ -78,6 +77,8 @@ class Routes {
   Watch watch(const std::string& topic);
   /// Requests an early route query of a topic. No send waits for the result.
   void refresh(const std::string& topic);
+  /// [PR-132] Records whether the latest attempt for the topic found this master working.
+  void observe(const std::string& topic, const Address& master, bool works);
   /// Brings the next poll of each topic with queues forward.
   void poll_now();
   /// [PR-12] A send with a timeout of so many ms begins, and may need a route query.
@@ -112,6 +113,8 @@ class Routes {
     Millis first_miss = 0;  ///< … and the time of the first one
     std::unique_ptr<Timer> next;  ///< for the next route query
     std::weak_ptr<void> watch;
+    std::set<std::string> writable;  ///< the brokers with a master and a queue in its own route
+    std::map<Address, Millis> failed_at;  ///< the masters whose latest attempt has failed
 
     bool is_template() const { return topic == core::kTemplateTopic; }
     bool has_own_route() const { return polled && !uses_template; }
@@ -130,6 +133,8 @@ class Routes {
 
   TopicState& state_of(const std::string& topic);
   bool has_own_route(const std::string& topic) const;
+  NameServers::Classification classify(const std::string& topic, const protocol::Command& response);
+  bool is_doubtful(const TopicState& entry, const RouteData& route) const;
   /// Passes the result of a topic's query to `done`, or that of the template if it is unknown.
   void resolve(const std::string& topic, const RouteResult& found, const QueuesCallback& done);
   void notify_if_changed(const std::string& topic, const SharedQueues& before);
@@ -175,8 +180,6 @@ class Routes {
   std::int32_t template_queues_;
   std::map<std::string, TopicState> topics_;
   std::map<std::string, Published> published_;  ///< by topic
-  /// By topic: the callers of queues() that wait.
-  std::map<std::string, std::vector<QueuesCallback>> queue_waiters_;
   bool stopped_ = false;
   QueryLimiter limiter_;
   RouteLog log_;

@@ -13,10 +13,24 @@ namespace sidestep::producer {
 
 namespace {
 
-/// [PR-74] A busy broker refuses a message at once. A 4.x DLedger group gives the same response for
-/// a message that it has stored, but only after waiting 2.5 s for its followers. This was read from
-/// the bytecode, not observed on a running group.
-constexpr milliseconds kMaxBusyLatency{1000};
+/// [PR-74] A response with the code 1 that a broker gives before it stores anything.
+struct Refusal {
+  std::string_view remark;
+  std::int32_t counts_as;
+  milliseconds within = milliseconds::max();
+};
+/// A DLedger group also uses two of the remarks for a message that it has stored, but only after
+/// waiting for its followers, by default for 2.5 s.
+constexpr milliseconds kMinQuorumWait{1000};
+constexpr Refusal kRefusals[] = {
+    {"broker busy", core::kSystemBusy, kMinQuorumWait},
+    {"in-sync replicas not enough", core::kServiceNotAvailable, kMinQuorumWait},
+    {"create mapped file failed", core::kServiceNotAvailable},
+    {"broker unable to service", core::kServiceNotAvailable},
+    {"timer message is under flow control", core::kFlowControl},
+    {"request queueId[", core::kInvalidParameter},
+    {"accurate timer message is not enabled", core::kInvalidParameter},
+    {"[LMQ_CONSUME_QUEUE_NUM_EXCEEDED]", core::kInvalidParameter}};
 
 bool was_closed(const AttemptRecord& attempt) {
   return attempt.outcome == AttemptOutcome::closed_fresh ||
@@ -132,17 +146,20 @@ void Attempt::on_response(const ResponseOrError& reply) {
   const auto& command = std::get<protocol::Command>(reply);
   if (command.code == core::kGoAway && rule.resends_after_go_away) return resend_after_go_away();
   auto response = protocol::read_send_response(command, std::move(connection_->response_fields()));
+  const std::size_t messages = std::max(send_.messages().size(), Batch::members_of(send_).size());
   if (!response) {
     const protocol::Error& error = response.error();
     if (!error.code) return fail(AttemptOutcome::undecodable, truncated(protocol::describe(error)));
     remark_ = deps_.signer.explain(error.text).value_or(explain_proxy(error.text));
+    // [PR-31] A DLedger leader also says this if it fails in the middle of a batch.
+    if (messages > 1 && error.text.find("[PC_SYNCHRONIZED]") != std::string::npos)
+      send_.result.may_be_stored = true;
     return report(AttemptOutcome::broker_error, effective_code(command.code, error.text));
   }
   // [ST-27] [PR-59] The message is stored, so the send will succeed.
   SendResult& result = send_.result;
   result.queue = {record().queue.broker_name, response->queue_id};
   result.queue_offset = response->queue_offset;
-  const std::size_t messages = std::max(send_.messages().size(), Batch::members_of(send_).size());
   const std::size_t max_ids = messages * kMaxServerId;
   assign_unless_longer(result.offset_message_id, std::move(response->message_id), max_ids);
   assign_unless_longer(result.transaction_id, std::move(response->transaction_id), max_ids);
@@ -169,10 +186,13 @@ std::int32_t Attempt::effective_code(std::int32_t code, std::string_view remark)
   if (send_.is_auto_batch() && remark.find("size exceeded") != remark.npos)
     return core::kMessageIllegal;
   // [PR-74] Java's rules get the code that the Java client gets.
-  const bool is_busy = traits_of(deps_.settings.rule).reads_busy_remark &&
-                       remark.find("broker busy") != remark.npos &&
-                       age_of_send() - record().started < kMaxBusyLatency;
-  return is_busy ? core::kSystemBusy : code;
+  if (!traits_of(deps_.settings.rule).reads_remarks) return code;
+  const milliseconds latency = age_of_send() - record().started;
+  for (const Refusal& refusal : kRefusals) {
+    if (remark.find(refusal.remark) != remark.npos && latency < refusal.within)
+      return refusal.counts_as;
+  }
+  return code;
 }
 
 void Attempt::report(AttemptOutcome what, std::int32_t code) {
@@ -201,6 +221,10 @@ std::optional<std::string> Attempt::close(AttemptOutcome what, std::int32_t code
     remark_ = (own.connected ? "no response within " : "no connection within ") + wait;
   }
   metrics_.on_attempt_end(own, remark_, now);
+  const bool works = what == AttemptOutcome::response || code == core::kSystemBusy ||
+                     code == core::kFlowControl || code == core::kMessageIllegal;
+  const bool has_result = works || what == AttemptOutcome::broker_error || !remark_.empty();
+  if (address_ && has_result) deps_.routes.observe(send_.topic(), *address_, works);
   abandon();
   if (what == AttemptOutcome::broker_error) return remark_;
   if (remark_.empty()) return std::nullopt;
@@ -224,6 +248,7 @@ void Attempt::probe_connections() const {
 }
 
 void Attempt::watch_route() {
+  if (address_) deps_.routes.observe(send_.topic(), *address_, /*works=*/false);
   if (!route_watch_) route_watch_ = deps_.routes.watch(send_.topic());
 }
 

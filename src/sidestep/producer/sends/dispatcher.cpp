@@ -102,7 +102,7 @@ void Dispatcher::on_new_queues(const std::string& topic) {
       mark_if_overtaken(*send, *queues);
   }
   follow_keys(std::move(keyed));
-  router_.end_outage(topic, queues);
+  router_.resume_all(topic, queues);
 }
 
 /// Takes a send or a batch from its owners, and returns the sends by key among it.

@@ -48,7 +48,17 @@ class DeadlineEntry : public boost::intrusive::set_base_hook<> {
   LateTimerGrace grace_;
 };
 
-using OutageEntry = boost::intrusive::list_base_hook<boost::intrusive::tag<class Router>>;
+using RouterHook = boost::intrusive::list_base_hook<boost::intrusive::tag<class Router>>;
+
+class RouterEntry : public RouterHook {
+ public:
+  /// [PR-72] Whether the send waits for the end of an outage, not only for one route query.
+  bool is_suspended() const { return is_suspended_; }
+
+ private:
+  friend class Router;
+  bool is_suspended_ = false;
+};
 
 class WindowEntry : public boost::intrusive::list_base_hook<> {
  public:

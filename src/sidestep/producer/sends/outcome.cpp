@@ -103,7 +103,7 @@ std::int32_t possible_copies(const PendingSend& send) {
 
 /// The record of an open attempt says `timed_out`, so it counts once it has a connection.
 bool may_be_stored(const PendingSend& send) {
-  return send.stage() == Stage::batched || possible_copies(send) > 0;
+  return send.stage() == Stage::batched || send.result.may_be_stored || possible_copies(send) > 0;
 }
 
 const char* text(AttemptOutcome what) {

@@ -10,7 +10,7 @@ void PendingSend::transition_to(Stage next) {
   assert(open_attempts.empty());
   // No container may refer to a send that is about to be destroyed.
   assert(next != Stage::ended ||
-         !(DeadlineEntry::is_linked() || OutageEntry::is_linked() || WindowEntry::is_linked()));
+         !(DeadlineEntry::is_linked() || RouterEntry::is_linked() || WindowEntry::is_linked()));
   stage_ = next;
 }
 

@@ -45,7 +45,7 @@ class PendingSend : public Call,
                     public std::enable_shared_from_this<PendingSend>,
                     public QueueEntry,
                     public DeadlineEntry,
-                    public OutageEntry,
+                    public RouterEntry,
                     public WindowEntry,
                     public BatchEntry,
                     public SenderEntry {
@@ -71,8 +71,6 @@ class PendingSend : public Call,
   /// The same without the clock, which may not exist while the producer is destroyed.
   void abandon_route_wait() { waits_for_route_ = false; }
   bool waits_for_route() const { return waits_for_route_; }
-  /// [PR-72] Whether it waits in the Router for the end of an outage.
-  bool is_suspended() const { return OutageEntry::is_linked(); }
   /// Returns a callback for a route query. It calls `handler(send, result)`, unless the current
   /// wait has ended.
   template <class Handler>

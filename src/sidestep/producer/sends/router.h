@@ -8,8 +8,8 @@
 
 namespace sidestep::producer {
 
-/// Invariants: a send with a selector leaves with `options.queue` set, or fails. A topic has an
-/// Outage exactly while it has suspended sends.
+/// Invariants: a send with a selector leaves with `options.queue` set, or fails. A topic has a
+/// WaitList exactly while sends wait for it to get queues.
 class Router {
  public:
   Router(const Dependencies& deps, DeadlineQueue& deadlines, StageListener& listener)
@@ -23,8 +23,8 @@ class Router {
   /// [PR-72] Suspends the send if its topic has an outage and the send can wait. It then continues
   /// as after await_route(). Returns false if the caller still has to move the send forward.
   bool suspend_during_outage(PendingSend& send);
-  /// Resumes the topic's suspended sends in order, with this result of their wait.
-  void end_outage(const std::string& topic, const QueuesResult& found);
+  /// Resumes the topic's waiting sends in call order, with this result of their wait.
+  void resume_all(const std::string& topic, const QueuesResult& found);
   /// Resumes the sends to named queues whose master another topic's route has supplied, before
   /// new sends can overtake them.
   void on_broker_moved();
@@ -41,26 +41,30 @@ class Router {
   void remove(PendingSend& send);
 
  private:
-  struct Outage {
-    boost::intrusive::list<PendingSend, boost::intrusive::base_hook<OutageEntry>> sends;
-    QueuesResult cause;  ///< the latest result of a route query
+  struct WaitList {
+    boost::intrusive::list<PendingSend, boost::intrusive::base_hook<RouterHook>> sends;
+    std::size_t suspended = 0;  ///< how many of the sends; the topic has an outage if any are
+    QueuesResult cause;         ///< of the outage: the latest result of a route query
+    bool is_querying = false;
     Millis back_off = 0;
     std::unique_ptr<Timer> next_poll;
   };
 
+  WaitList& enlist(PendingSend& send);
+  void query(const std::string& topic);
   void on_queues(PendingSend& send, const QueuesResult& found);
   void resume(PendingSend& send, const QueuesResult& found);
   void run_selector(PendingSend& send, const SharedQueues& queues);
   void on_selected(PendingSend& send, std::variant<MessageQueue, SendError> choice);
   bool names_known_master(const PendingSend& send) const;
+  bool has_outage(const std::string& topic) const;
   bool try_suspend(PendingSend& send, const QueuesResult& cause);
   void stop_waiting(PendingSend& send, const QueuesResult& cause);
-  void poll(const std::string& topic);
 
   const Dependencies& deps_;
   DeadlineQueue& deadlines_;
   StageListener& listener_;
-  std::map<std::string, std::shared_ptr<Outage>> outages_;  ///< by topic
+  std::map<std::string, std::shared_ptr<WaitList>> waiting_;  ///< by topic
 };
 
 }  // namespace sidestep::producer
