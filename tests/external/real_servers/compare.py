@@ -44,7 +44,7 @@ class Tally:
         self.complaints.append(text)
 
 
-def compare(record, store, keys, timed):
+def compare(record, store, keys, timed, max_copies=1):
     """Returns a Tally, whose complaints are empty if record and store agree.
 
     `keys`: key -> [broker, queue] that the Java client chooses.
@@ -58,7 +58,7 @@ def compare(record, store, keys, timed):
         tally.complain(f"n {n}: stored, but missing in the record")
     for n, send in sends.items():
         count(tally, send, copies.get(n, []))
-        check_count(tally, send, copies.get(n, []))
+        check_count(tally, send, copies.get(n, []), max_copies)
         for message in copies.get(n, []):
             check_content(tally, send, message)
             check_delay(tally, send, message, timed)
@@ -101,7 +101,7 @@ def count(tally, send, copies):
     tally.stored += bool(copies)
 
 
-def check_count(tally, send, copies):
+def check_count(tally, send, copies, max_copies):
     name = f"n {send['n']} ({send['kind']})"
     if send["outcome"] == "stored" and not copies:
         tally.complain(
@@ -113,7 +113,7 @@ def check_count(tally, send, copies):
             f"{name}: {send['outcome']}, expected {send['expected']}:"
             f" {send.get('error', '')} {send.get('text', '')}"
         )
-    if len(copies) != expected:
+    if not expected <= len(copies) <= expected * max_copies:
         tally.complain(f"{name}: stored {len(copies)} times")
 
 

@@ -12,6 +12,7 @@ from . import (
     access,
     admin as administration,
     compare,
+    faults,
     graceful_stop,
     guard,
     processes,
@@ -48,6 +49,7 @@ class Run:
         shutil.rmtree(self.records, ignore_errors=True)
         self.folder = tempfile.mkdtemp(prefix="run-", dir=self.release.folder)
         try:
+            with_faults = faults.run_all(self)
             protection = guard.Guard(self.folder)
             guarded = self.with_guarded_servers(protection)
             with cluster.Servers(
@@ -64,6 +66,7 @@ class Run:
                 return "\n\n".join(
                     [
                         f"## RocketMQ {self.release.version}",
+                        *with_faults,
                         self.with_servers(servers, admin),
                         tables.table(access.HEAD, guarded),
                     ]
@@ -186,7 +189,7 @@ class Run:
             print(f"  {where}: and {len(complaints) - 20} more", file=sys.stderr, flush=True)
         self.complaints += [f"{where}: {line}" for line in complaints]
 
-    def read(self, admin, topic, record, keys):
+    def read(self, admin, topic, record, keys, max_copies=1):
         """Returns the tally. Reads the messages again while some are missing, because they
         may appear later."""
         path = os.path.join(self.records, topic + ".stored")
@@ -194,7 +197,7 @@ class Run:
         while True:
             admin.ask("read", topic, path)
             stored = compare.read_lines(path)
-            tally = compare.compare(record, stored, keys, self.timed)
+            tally = compare.compare(record, stored, keys, self.timed, max_copies)
             if not tally.complaints or time.monotonic() > deadline:
                 return tally
             time.sleep(0.5)
@@ -232,7 +235,7 @@ def arguments():
     parser.add_argument(
         "--limit",
         type=int,
-        default=600,
+        default=900,
         metavar="SECONDS",
         help="time limit for each release; default: %(default)s",
     )

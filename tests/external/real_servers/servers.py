@@ -6,6 +6,7 @@ import socket
 import time
 
 from . import guard, processes
+from .admin import until
 
 BROKERS = ("broker-a", "broker-b")
 START = 90  # s to wait for the start of a server; a busy machine is slow
@@ -23,8 +24,12 @@ class Server:
         self.process = None
         os.makedirs(self.home)
         self.settings = os.path.join(self.home, "settings")
-        with open(self.settings, "w", encoding="utf-8") as stream:
-            stream.writelines(f"{key}={value}\n" for key, value in settings(self.home).items())
+        self.configure(**settings(self.home))
+
+    def configure(self, **settings):
+        """Adds or overrides settings for the next start."""
+        with open(self.settings, "a", encoding="utf-8") as stream:
+            stream.writelines(f"{key}={value}\n" for key, value in settings.items())
 
     def arguments(self):
         return ["-c", self.settings]
@@ -78,6 +83,9 @@ class Servers:
     def all(self):
         return [self.name_server, *self.brokers]
 
+    def wait_ready(self, admin):
+        admin.wait_registered(self.brokers)
+
     def __enter__(self):
         for server in self.all():
             server.start()
@@ -89,6 +97,43 @@ class Servers:
         for server in reversed(self.all()):
             if server.process:
                 server.kill()
+
+
+class ReplicatedServers(Servers):
+    """The brokers are a master and its slave, and both must store each message. The name server is
+    also their controller."""
+
+    def __init__(self, release, folder):
+        super().__init__(release, folder)
+        controller = f"127.0.0.1:{self.name_server.port + 2}"
+        self.name_server.configure(
+            enableControllerInNamesrv="true",
+            controllerDLegerGroup="interop",
+            controllerDLegerPeers=f"n0-{controller}",
+            controllerDLegerSelfId="n0",
+            mappedFileSize=16777216,
+        )
+        for replica in self.brokers:
+            replica.name = BROKERS[0]
+            replica.configure(
+                brokerName=replica.name,
+                brokerId=-1,
+                brokerRole="SLAVE",
+                enableControllerMode="true",
+                controllerAddr=controller,
+                allAckInSyncStateSet="true",
+                minInSyncReplicas=2,
+            )
+
+    def wait_ready(self, admin):
+        """Waits until the slave is in sync."""
+        until(START, "replication", lambda: admin.ask("send", BROKERS[0]) == "SEND_OK")
+
+    def __enter__(self):
+        for server in self.all():  # one by one, so that the first broker becomes the master
+            server.start()
+            server.wait_started()
+        return self
 
 
 class GuardedServers(Servers):

@@ -13,6 +13,7 @@ import org.apache.rocketmq.acl.common.SessionCredentials;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.selector.SelectMessageQueueByHash;
 import org.apache.rocketmq.common.TopicConfig;
+import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
@@ -25,6 +26,8 @@ import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
  *
  * <pre>
  * brokers                         the names of the brokers that the name server knows
+ * master BROKER                   the address of a broker's master
+ * send TOPIC                      sends a message, and returns its status
  * topic ADDRESS NAME QUEUES PERM  creates or changes a topic on one broker
  *   … TYPE                        the same with a type of messages, from release 5.0 on
  * route TOPIC                     {broker: [writable queues, permissions]}
@@ -63,6 +66,10 @@ public final class Admin implements AutoCloseable {
             case "brokers":
                 return new TreeSet<>(
                         admin.examineBrokerClusterInfo().getBrokerAddrTable().keySet());
+            case "master":
+                var brokers = admin.examineBrokerClusterInfo().getBrokerAddrTable();
+                return brokers.get(words[1]).getBrokerAddrs().get(0L);
+            case "send": return producer.send(new Message(words[1], new byte[1])).getSendStatus();
             case "topic":
                 return topic(words[1], words[2], Integer.parseInt(words[3]),
                         Integer.parseInt(words[4]), words.length > 5 ? words[5] : null);
