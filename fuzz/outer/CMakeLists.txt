@@ -9,5 +9,8 @@ if(NOT TARGET sidestep_sim)
   target_link_libraries(sidestep_sim PUBLIC sidestep_test_cluster)
 endif()
 sidestep_fuzz(session sidestep_sim session_fuzz.cpp)
+if(SIDESTEP_FUZZING_ENGINE)
+  target_sources(session_fuzz PRIVATE ../support/record_mutator.cpp)
+endif()
 sidestep_fuzz(sockets sidestep_test_cluster sockets_fuzz.cpp INPUTS no-timeouts
   ENVIRONMENT SIDESTEP_NO_TIMEOUTS=1)
