@@ -82,6 +82,12 @@ can_install() {
   [ "$(id -u)" = 0 ] || { has sudo && { [ -t 0 ] || sudo -n true 2>/dev/null; }; }
 }
 
+# Two commands of ./dev may run at the same time, but apt does not wait for its locks.
+apt_get() {
+  as_root flock --close "${BASH_SOURCE[0]}" env DEBIAN_FRONTEND=noninteractive \
+    apt-get -qq -o Acquire::Retries=3 "$@"
+}
+
 install_packages() {
   local answer
   if [ -t 0 ]; then
@@ -90,9 +96,7 @@ install_packages() {
     [[ $answer == [yY]* ]] || return 1
   fi
   say "installing $*"
-  as_root apt-get -qq -o Acquire::Retries=3 update \
-    && as_root env DEBIAN_FRONTEND=noninteractive apt-get -qq -y -o Acquire::Retries=3 \
-    -o Dpkg::Use-Pty=0 install --no-install-recommends "$@" >/dev/null
+  apt_get update && apt_get -y -o Dpkg::Use-Pty=0 install --no-install-recommends "$@" >/dev/null
 }
 
 # need GROUP…: installs the missing packages of these groups. If that is not possible, their
@@ -121,7 +125,7 @@ need_programs() { local program; for program; do has "$program" || need "$progra
 find_promtool() {
   export PATH=$PATH:$PWD/build/promtool/usr/bin
   if ! has promtool && is_debian_12 && can_install; then
-    as_root apt-get -qq -o Acquire::Retries=3 update
+    apt_get update
     mkdir -p build/promtool
     (cd build/promtool && apt-get -qq -o Acquire::Retries=3 download prometheus \
       && dpkg-deb -x prometheus_*.deb .)
