@@ -189,6 +189,19 @@ TEST(Outages, AShortSendToANamedQueueDoesNotPassASuspendedOne) {
   EXPECT_EQ(sim.results[1].error.value().kind, SendErrorKind::no_route);
 }
 
+TEST(Outages, SendsToANamedQueueResumeInCallOrderWhenItsMasterAppears) {
+  Cluster sim({.name_servers = "names:9876", .attempt_timeout = 2s, .linger = 5ms});
+  RouteData route = read_only(sim.only_a);
+  sim.name_server.set_route("T", route);
+  sim.post({.timeout = 30s, .queue = {{"b", 0}}});
+  sim.environment.run_for(3700);
+  route.broker_datas = sim.both.broker_datas;
+  sim.name_server.set_route("T", route);
+  sim.post({.timeout = 2s, .queue = {{"b", 0}}});
+  EXPECT_EQ(sim.failed(), 0);
+  EXPECT_TRUE(std::ranges::is_sorted(sim.results, {}, &SendResult::queue_offset));
+}
+
 // ---- Name servers that disagree [PR-132] ----
 
 TEST(Disagreement, AWorkingBrokerStaysIfOneNameServerOmitsIt) {
@@ -215,6 +228,11 @@ TEST(Disagreement, ABrokerThatIsGoneLeavesByTheNextPoll) {
       {"the other server hangs", [](Cluster& sim) { sim.second.freeze(true); }},
       {"the other server is empty", [](Cluster& sim) { sim.second.remove_route("T"); }},
       {"b is read-only", [](Cluster& sim) { sim.name_server.set_route("T", read_only(sim.both)); }},
+      {"b stays busy",
+       [](Cluster& sim) {
+         sim.broker(1).react(on_sends(test_cluster::busy()));
+         sim.load(2s);
+       }},
       {"b is dead", [](Cluster& sim) { sim.broker(1).stop(); }},
       {"b hangs", [](Cluster& sim) { sim.broker(1).freeze(true); }}};
   for (const auto& [name, event] : cases) {
@@ -225,6 +243,22 @@ TEST(Disagreement, ABrokerThatIsGoneLeavesByTheNextPoll) {
     sim.load(6s);
     EXPECT_FALSE(sim.uses_b()) << name;
   }
+}
+
+TEST(Disagreement, AMasterThatOnceFailedReplacesItsDeadSuccessor) {
+  Cluster sim;
+  test_cluster::Broker successor(sim.environment, "b", {"successor", 10911});
+  const RouteData moved =
+      test_cluster::make_route({{"a", sim.broker(0).address()}, {"b", successor.address()}}, 4);
+  sim.broker(1).stop();
+  sim.load(1s);
+  for (auto* server : {&sim.name_server, &sim.second}) server->set_route("T", moved);
+  sim.load(10s);
+  sim.broker(1).start();
+  successor.stop();
+  sim.name_server.set_route("T", sim.both);  // the second server is stale
+  sim.load(40s);
+  EXPECT_EQ(sim.failed(), 0);
 }
 
 TEST(Disagreement, AFailedBrokerReturns) {

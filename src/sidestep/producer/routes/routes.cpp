@@ -20,6 +20,8 @@ constexpr Millis kRegistrationTime = 60000;
 constexpr int kMissesUntilDeleted = 3;
 /// [PR-132] A name server lists a silent broker for up to 130 s.
 constexpr Millis kFailureMemory = 150000;
+/// [PR-132] A master that is only busy for so long has failed.
+constexpr Millis kMaxBusyTime = 5000;
 
 /// The brokers that have both a queue and a master. Ordered and static topics also list the queues
 /// of absent brokers.
@@ -270,9 +272,11 @@ void Routes::start_query(TopicState& entry) {
   const bool is_refresh = std::exchange(entry.refresh_requested, false);
   if (is_refresh && entry.route_unchanged)
     name_servers_.rotate_servers();  // it may be stale [PR-65]
-  std::erase_if(entry.failed_at, [this](const auto& failure) {
-    return environment_.now() - failure.second >= kFailureMemory;
-  });
+  const auto is_old = [this](const auto& master) {
+    return environment_.now() - master.second >= kFailureMemory;
+  };
+  std::erase_if(entry.failed_at, is_old);
+  std::erase_if(entry.busy_since, is_old);
   const auto on_response = [this, topic = entry.topic](const protocol::Command& response) {
     limiter_.release(topic);  // the query may go on to a server that hangs
     start_queued_queries();
@@ -322,23 +326,38 @@ bool Routes::is_doubtful(const TopicState& entry, const RouteData& route) const 
   const auto omits_working = [&](const std::string& broker) {
     return works(broker) && !listed.master(broker);
   };
+  const std::set<std::string> writable = writable_brokers(route);
+  const auto is_kept = [&](const std::string& broker) {
+    return entry.writable.contains(broker) && writable.contains(broker) &&
+           listed.master(broker) == brokers_.master(broker);
+  };
   const auto restores_failed = [&](const std::string& broker) {
     const std::optional<Address> master = listed.master(broker);
-    const bool is_in_use = entry.writable.contains(broker) && master == brokers_.master(broker);
-    return master && entry.failed_at.contains(*master) && !is_in_use;
+    return master && entry.failed_at.contains(*master) && !is_kept(broker);
+  };
+  const auto removes_failed = [&](const std::string& broker) {
+    return !works(broker) && !is_kept(broker);
   };
   if (std::ranges::none_of(entry.writable, works)) return false;  // there is nothing to lose
+  if (std::ranges::any_of(entry.writable, removes_failed)) return false;
   return std::ranges::any_of(entry.writable, omits_working) ||
-         std::ranges::any_of(writable_brokers(route), restores_failed);
+         std::ranges::any_of(writable, restores_failed);
 }
 
-void Routes::observe(const std::string& topic, const Address& master, bool works) {
+void Routes::observe(const std::string& topic, const Address& master, MasterState state) {
   const auto found = topics_.find(topic);
   if (found == topics_.end()) return;
-  if (works)
-    found->second.failed_at.erase(master);
-  else
-    found->second.failed_at[master] = environment_.now();
+  TopicState& entry = found->second;
+  if (state == MasterState::working) {
+    entry.failed_at.erase(master);
+    entry.busy_since.erase(master);
+    return;
+  }
+  const Millis now = environment_.now();
+  if (state == MasterState::busy &&
+      now - entry.busy_since.try_emplace(master, now).first->second < kMaxBusyTime)
+    return;
+  entry.failed_at[master] = now;
 }
 
 void Routes::on_route_response(const std::string& topic, const NameServerResult& response,

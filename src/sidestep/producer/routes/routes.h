@@ -77,8 +77,9 @@ class Routes {
   Watch watch(const std::string& topic);
   /// Requests an early route query of a topic. No send waits for the result.
   void refresh(const std::string& topic);
-  /// [PR-132] Records whether the latest attempt for the topic found this master working.
-  void observe(const std::string& topic, const Address& master, bool works);
+  enum class MasterState : std::uint8_t { working, busy, failed };
+  /// [PR-132] Records how the latest attempt for the topic found this master.
+  void observe(const std::string& topic, const Address& master, MasterState state);
   /// Brings the next poll of each topic with queues forward.
   void poll_now();
   /// [PR-12] A send with a timeout of so many ms begins, and may need a route query.
@@ -114,7 +115,8 @@ class Routes {
     std::unique_ptr<Timer> next;  ///< for the next route query
     std::weak_ptr<void> watch;
     std::set<std::string> writable;  ///< the brokers with a master and a queue in its own route
-    std::map<Address, Millis> failed_at;  ///< the masters whose latest attempt has failed
+    std::map<Address, Millis> failed_at;   ///< the masters whose latest attempt has failed
+    std::map<Address, Millis> busy_since;  ///< those that have stored nothing since they were busy
 
     bool is_template() const { return topic == core::kTemplateTopic; }
     bool has_own_route() const { return polled && !uses_template; }

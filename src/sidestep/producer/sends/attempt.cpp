@@ -32,6 +32,13 @@ constexpr Refusal kRefusals[] = {
     {"accurate timer message is not enabled", core::kInvalidParameter},
     {"[LMQ_CONSUME_QUEUE_NUM_EXCEEDED]", core::kInvalidParameter}};
 
+/// [PR-132] An illegal message is the sender's fault.
+Routes::MasterState master_state(AttemptOutcome what, std::int32_t code) {
+  using enum Routes::MasterState;
+  if (what == AttemptOutcome::response || code == core::kMessageIllegal) return working;
+  return code == core::kSystemBusy || code == core::kFlowControl ? busy : failed;
+}
+
 bool was_closed(const AttemptRecord& attempt) {
   return attempt.outcome == AttemptOutcome::closed_fresh ||
          attempt.outcome == AttemptOutcome::closed_reused;
@@ -221,10 +228,10 @@ std::optional<std::string> Attempt::close(AttemptOutcome what, std::int32_t code
     remark_ = (own.connected ? "no response within " : "no connection within ") + wait;
   }
   metrics_.on_attempt_end(own, remark_, now);
-  const bool works = what == AttemptOutcome::response || code == core::kSystemBusy ||
-                     code == core::kFlowControl || code == core::kMessageIllegal;
-  const bool has_result = works || what == AttemptOutcome::broker_error || !remark_.empty();
-  if (address_ && has_result) deps_.routes.observe(send_.topic(), *address_, works);
+  const bool has_result =
+      what == AttemptOutcome::response || what == AttemptOutcome::broker_error || !remark_.empty();
+  if (address_ && has_result)
+    deps_.routes.observe(send_.topic(), *address_, master_state(what, code));
   abandon();
   if (what == AttemptOutcome::broker_error) return remark_;
   if (remark_.empty()) return std::nullopt;
@@ -248,7 +255,7 @@ void Attempt::probe_connections() const {
 }
 
 void Attempt::watch_route() {
-  if (address_) deps_.routes.observe(send_.topic(), *address_, /*works=*/false);
+  if (address_) deps_.routes.observe(send_.topic(), *address_, Routes::MasterState::failed);
   if (!route_watch_) route_watch_ = deps_.routes.watch(send_.topic());
 }
 
