@@ -110,6 +110,8 @@ TEST(Threads, Report_4154_6290_ClientGo815_SendWhileRoutesChange) {
     std::this_thread::sleep_for(20ms);
     stop = true;
     for (std::thread& thread : threads) thread.join();
+    // A last async send is pending until the producer's thread has refused it.
+    EXPECT_TRUE(producer.flush(10s));
     EXPECT_EQ(producer.pending(), 0U);
   }
   EXPECT_EQ(counts.ended, counts.started);
