@@ -48,6 +48,7 @@ nav:
   - API:  # scripts/site/api.py generates api/NAME.md from src/sidestep/NAME.h
       - Core:
           - api/fault_strategy.md
+          - api/java_strategy.md
           - api/strict.md
           - api/strategy_types.md
           - api/send_types.md

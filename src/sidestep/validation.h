@@ -37,13 +37,25 @@ inline bool is_system_topic(std::string_view topic) {
   return std::ranges::count(kTopics, topic) > 0;
 }
 
+namespace detail {
+
+inline std::string describe_byte(char c) {
+  const auto byte = static_cast<unsigned char>(c);
+  if (byte >= ' ' && byte <= '~') return {'\'', c, '\''};
+  constexpr std::string_view kDigits = "0123456789ABCDEF";
+  return std::string("the byte 0x") + kDigits[byte / 16U] + kDigits[byte % 16U];
+}
+
+}  // namespace detail
+
 /// Validates a topic name. Returns the error, or nullopt if the name is valid.
-inline std::optional<std::string_view> validate_topic(std::string_view topic) {
+inline std::optional<std::string> validate_topic(std::string_view topic) {
   constexpr std::string_view kLegal =
       "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789%|_-";
-  if (topic.empty()) return "must not be blank";                  // [VA-3]
-  if (topic.find_first_not_of(kLegal) != std::string_view::npos)  // [VA-5]
-    return "contains a character that topic names may not have";
+  if (topic.empty()) return "must not be blank";  // [VA-3]
+  const std::size_t illegal = topic.find_first_not_of(kLegal);
+  if (illegal != std::string_view::npos)  // [VA-5]
+    return "contains " + detail::describe_byte(topic[illegal]) + ", which topic names may not have";
   if (topic.size() > 127) return "must have at most 127 characters";  // [VA-4]
   if (topic == core::kTemplateTopic)                                  // [VA-7]
     return "is the template topic, which takes no messages";
@@ -55,7 +67,7 @@ inline std::optional<std::string_view> validate_topic(std::string_view topic) {
 inline std::optional<MessageError> validate_message(
     std::string_view topic, std::int64_t body_size,
     std::int64_t max_message_size = kDefaultMaxMessageSize) {
-  if (const auto problem = validate_topic(topic)) return {{"topic", std::string(*problem)}};
+  if (const auto problem = validate_topic(topic)) return {{"topic", *problem}};
   if (body_size <= 0) return {{"body", "must not be empty"}};  // [VA-11]
   if (body_size <= max_message_size) return std::nullopt;
   const std::string limit = std::to_string(max_message_size);
