@@ -41,13 +41,6 @@ inline std::string prometheus(const sidestep::producer::Counters& counters) {
            counters.failed.contains(kind) ? counters.failed.at(kind) : 0);
   }
 
-  declare("topic_failed_sends_total", "counter", "The same for each topic with recent failures.");
-  for (const auto& [key, count] : counters.failed_by_topic)
-    sample(label("topic", key.first) + ',' + label("kind", name_of(key.second)), count);
-
-  declare("name_servers_unreachable", "gauge", "Whether the latest route query got no response.");
-  sample("", counters.name_servers_unreachable);
-
   declare("send_duration_seconds", "histogram", "Duration of the successful sends.");
   for (std::size_t i = 0; i < counters.latency_buckets.size(); ++i)
     out << metric << "_bucket{le=\"" << static_cast<double>(counters.kBounds[i]) / 1000 << "\"} "
@@ -61,19 +54,8 @@ inline std::string prometheus(const sidestep::producer::Counters& counters) {
     for (const auto& [status, count] : broker.attempts)
       sample(label("broker", name) + ',' + label("outcome", name_of(status)), count);
 
-  declare("hedges_total", "counter", "Attempts made while another broker had not responded.");
-  for (const auto& [name, broker] : counters.brokers) sample(label("broker", name), broker.hedges);
-
-  declare("requests_in_flight", "gauge", "Attempts that wait for a connection or a response.");
-  for (const auto& [name, broker] : counters.brokers)
-    sample(label("broker", name), broker.in_flight);
-
   declare("broker_isolated", "gauge", "Whether the producer avoids the broker.");
   for (const auto& [name, broker] : counters.brokers)
     sample(label("broker", name), broker.isolated);
-
-  declare("broker_health", "gauge", "1 for the current state of the broker.");
-  for (const auto& [name, broker] : counters.brokers)
-    sample(label("broker", name) + ',' + label("state", name_of(broker.health)), 1);
   return out.str();
 }

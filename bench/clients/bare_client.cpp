@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "measure.h"
-#include "producer/io/address.h"
+#include "producer/address.h"
 #include "protocol/batch.h"
 #include "protocol/decoder.h"
 #include "protocol/frame.h"

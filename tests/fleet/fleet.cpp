@@ -5,17 +5,6 @@
 
 #include "tests/producer/sim_cluster.h"
 
-namespace sidestep::producer {
-
-/// Starts a send of any mode without waiting for it, so that virtual time needs no threads.
-struct SendStarter {
-  static void start(Producer& producer, const Call& call, SendCallback done) {
-    producer.submit(Producer::make_send(call), /*is_cancellable=*/false, std::move(done));
-  }
-};
-
-}  // namespace sidestep::producer
-
 namespace sidestep::fleet {
 namespace {
 
@@ -47,19 +36,21 @@ std::vector<SendRecord> run(const Scenario& scenario, const producer::Settings& 
       if (event.brokers.find(broker->name()) != std::string::npos)
         clock.at(epoch + event.at, [&] { event.action(*broker); });
   }
-  std::vector<std::unique_ptr<producer::Producer>> producers;
+  std::vector<std::unique_ptr<test::SimProducer>> producers;
   while (producers.size() < setup.producers) {
     cluster.start(settings);
     producers.push_back(std::move(cluster.producer));
   }
 
-  const producer::Duration timeout = timeout_of(settings, /*blocks=*/mode == core::Mode::sync);
+  const bool blocks = mode == core::Mode::sync;
+  const bool is_strict = std::holds_alternative<producer::StrictRule>(settings.rule);
+  const Duration default_timeout = is_strict ? std::chrono::seconds(30) : settings.timeout;
+  const Duration timeout =
+      blocks ? settings.timeout : settings.async_timeout.value_or(default_timeout);
   for (std::size_t i = 0; i < sends.size(); ++i) {
     SendRecord& send = sends[i];
     clock.run_until(epoch + send.start);
-    const producer::Call call{.message = {.topic = "T", .body = std::to_string(i)},
-                              .mode = mode,
-                              .options = {.timeout = timeout}};
+    const producer::Call call{.message = {.topic = "T", .body = std::to_string(i)}, .mode = mode};
     const auto record = [&](const producer::SendResult& result) {
       send.latency = clock.now() - epoch - send.start;
       if (result.ok())
@@ -67,7 +58,7 @@ std::vector<SendRecord> run(const Scenario& scenario, const producer::Settings& 
       else
         send.latency = std::max(send.latency, producer::in_ms(timeout));
     };
-    producer::SendStarter::start(*producers[random() % producers.size()], call, record);
+    producers[random() % producers.size()]->submit(call, blocks, record);
   }
 
   // Let the sends end, and the brokers store what is left in their queues.

@@ -171,8 +171,8 @@ Figures run(const Configuration& configuration) {
 
   const auto count = [&figures](boost::system::error_code, const producer::SendResult& result) {
     if (result.ok()) ++figures.stored;
-    figures.total_latency += result.time.total.count();
-    figures.max_latency = std::max<Millis>(figures.max_latency, result.time.total.count());
+    figures.total_latency += result.duration.count();
+    figures.max_latency = std::max<Millis>(figures.max_latency, result.duration.count());
   };
   for (std::size_t i = 0; i < times.size(); ++i) {
     if (times[i] > sim.environment.now()) sim.environment.run_until(times[i]);

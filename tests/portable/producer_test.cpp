@@ -2,10 +2,11 @@
 #include <gtest/gtest.h>
 #include <sidestep/producer/producer.h>
 
+#include <boost/asio/io_context.hpp>
 #include <boost/asio/use_future.hpp>
 #include <cstdlib>
 
-#include "producer/platform/platform.h"
+#include "producer/sockets/platform.h"
 
 namespace sidestep::producer {
 namespace {
@@ -19,7 +20,7 @@ struct Platform : testing::Test {
   }
 
   asio::io_context context;
-  Socket socket{asio::make_strand(context)};
+  Socket socket{context};
 };
 
 // [PR-69]

@@ -15,7 +15,7 @@ inline Reaction refusal(std::int32_t code, std::string remark = Reaction{}.remar
   return {.kind = Reaction::Kind::refuse, .code = code, .remark = std::move(remark)};
 }
 
-inline Reaction delayed(producer::Millis delay, Reaction reaction) {
+inline Reaction delayed(core::Millis delay, Reaction reaction) {
   reaction.delay = delay;
   return reaction;
 }

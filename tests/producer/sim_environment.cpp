@@ -1,122 +1,251 @@
 #include "tests/producer/sim_environment.h"
 
-#include "tests/producer/sim_stream.h"
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/post.hpp>
+#include <boost/asio/use_awaitable.hpp>
+
+#include "producer/centre/mailbox.h"
 
 namespace sidestep::test {
 
+namespace asio = boost::asio;
+using asio::awaitable;
+using Kind = IoFault::Kind;
+
+// ---- Timers ----
+
+class SimEnvironment::Timer final : public producer::Timer, public producer::ListHook {
+ public:
+  explicit Timer(SimEnvironment& environment);
+
+  awaitable<void> wait(Time deadline) override {
+    const auto start = [this, deadline](auto waiting) {
+      handler = [held = std::make_shared<decltype(waiting)>(std::move(waiting))] { (*held)(); };
+      if (deadline == Time::max()) return;
+      event_ = {std::max(producer::in_ms(deadline.time_since_epoch()), environment_.now_),
+                environment_.order_};
+      environment_.at(event_.first, [this] { cancel(); });
+    };
+    return asio::async_initiate<const asio::use_awaitable_t<>, void()>(start, asio::use_awaitable);
+  }
+  void cancel() override;
+
+  std::function<void()> handler;
+
+ private:
+  SimEnvironment& environment_;
+  std::pair<Millis, std::uint64_t> event_{-1, 0};
+};
+
+struct SimEnvironment::Context {
+  producer::IntrusiveList<Timer> timers;
+  asio::io_context io{1};
+  asio::any_io_executor executor = io.get_executor();
+};
+
+SimEnvironment::Timer::Timer(SimEnvironment& environment) : environment_(environment) {
+  environment.context_->timers.push_back(*this);
+}
+
+void SimEnvironment::Timer::cancel() {
+  environment_.due_.erase(event_);
+  if (!handler || environment_.is_closing_) return;
+  asio::post(environment_.context_->io, std::exchange(handler, nullptr));
+}
+
+// ---- Connections ----
+
 namespace {
 
-class SimTimer final : public producer::Timer {
- public:
-  SimTimer(SimEnvironment& environment, Millis delay, std::function<void()> work) {
-    environment.at(environment.now() + delay,
-                   [weak = std::weak_ptr(alive_), work = std::move(work)] {
-                     if (!weak.expired()) work();
-                   });
+/// One direction of a connection.
+struct Pipe {
+  std::string bytes;
+  bool is_closed = false;         ///< the rest of the bytes can still be read
+  std::function<void()> changed;  ///< of the reader, while it exists
+  Millis last_arrival = 0;        ///< keeps the bytes in order
+
+  /// No bytes mean the end.
+  static void send(SimEnvironment& environment, const std::shared_ptr<Pipe>& pipe,
+                   std::string_view bytes, Millis arrival) {
+    pipe->last_arrival = std::max(pipe->last_arrival, arrival);
+    environment.at(pipe->last_arrival, [pipe, piece = std::string(bytes)] {
+      pipe->bytes += piece;
+      pipe->is_closed |= piece.empty();
+      if (const auto changed = pipe->changed) changed();
+    });
   }
-
- private:
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>();
-};
-
-class SimConnecting final : public producer::Connecting {
- public:
-  explicit SimConnecting(producer::Connected callback)
-      : done(std::make_shared<producer::Connected>(std::move(callback))) {}
-  std::shared_ptr<producer::Connected> done;
-};
-
-class SimListener final : public test_cluster::Listener {
- public:
-  SimListener(SimEnvironment& environment, Address at)
-      : environment_(&environment), at_(std::move(at)) {}
-  ~SimListener() override { environment_->unlisten(at_); }
-  Address address() const override { return at_; }
-
- private:
-  SimEnvironment* environment_;
-  Address at_;
 };
 
 }  // namespace
 
-SimEnvironment::SimEnvironment() = default;
-/// The remaining events may own streams and timers. Their destructors call at(), which must not add
-/// events any more.
-SimEnvironment::~SimEnvironment() {
-  closing_ = true;
-  due_.clear();
-}
-
-void SimEnvironment::post(std::function<void()> work) {
-  if (before_post_) std::exchange(before_post_, nullptr)();
-  at(now_ + post_delay_, std::move(work));
-  ++posts_;
-}
-
-std::int32_t SimEnvironment::random_number() {
-  if (random_numbers_) {
-    const std::int32_t next = random_numbers_->empty() ? 0 : random_numbers_->front();
-    if (!random_numbers_->empty()) random_numbers_->erase(random_numbers_->begin());
-    return next;
+class SimEnvironment::ServerSocket final : public test_cluster::Socket {
+ public:
+  ServerSocket(SimEnvironment& environment, std::shared_ptr<Pipe> in, std::shared_ptr<Pipe> out)
+      : environment_(environment), in_(std::move(in)), out_(std::move(out)) {}
+  ~ServerSocket() override {
+    in_->changed = nullptr;
+    write({});
   }
-  random_ = random_ * 1664525U + 1013904223U;
-  return static_cast<std::int32_t>(random_);
+
+  void start_reading(std::function<void(std::string_view)> on_bytes) override {
+    in_->changed = [in = in_.get(), on_bytes] { on_bytes(std::exchange(in->bytes, {})); };
+  }
+  void write(std::string_view bytes) override {
+    Pipe::send(environment_, out_, bytes, environment_.now_ + environment_.latency_);
+  }
+
+ private:
+  SimEnvironment& environment_;
+  std::shared_ptr<Pipe> in_, out_;
+};
+
+class SimEnvironment::Stream final : public producer::Stream {
+ public:
+  explicit Stream(SimEnvironment& environment)
+      : environment_(environment), reader_(environment), writer_(environment) {
+    in_->changed = [this] {
+      if (is_awaiting_bytes_) reader_.cancel();
+    };
+  }
+  ~Stream() override {
+    in_->changed = nullptr;
+    close();
+  }
+
+  awaitable<void> connect(const Address& server, const std::string& ip) override {
+    peer_ = {ip, server.port};
+    const IoFault fault = environment_.fault_of(IoStep::connect, peer_);
+    co_await writer_.wait(end_of(fault, environment_.latency_));
+    const auto listener = environment_.listeners_.find(peer_);
+    if (is_closed_ || fault.kind == Kind::failed || listener == environment_.listeners_.end())
+      throw boost::system::system_error(asio::error::connection_refused);
+    (*std::shared_ptr(listener->second))(std::make_unique<ServerSocket>(environment_, out_, in_));
+  }
+
+  awaitable<std::size_t> read(std::span<char> into) override {
+    const IoFault fault = environment_.fault_of(IoStep::read, peer_);
+    is_awaiting_bytes_ = true;
+    while (!is_closed_ && (dead_since_ || (in_->bytes.empty() && !in_->is_closed)))
+      co_await reader_.wait(Time::max());
+    is_awaiting_bytes_ = false;
+    if (!is_closed_ && (fault.kind == Kind::silence || fault.kind == Kind::late))
+      co_await reader_.wait(end_of(fault));
+    if (fault.kind == Kind::garbage) std::ranges::fill(in_->bytes, '\xff');
+    if (fault.kind == Kind::half) in_->bytes.resize(in_->bytes.size() / 2);
+    throw_if(fault.kind == Kind::failed || in_->bytes.empty());
+    const std::size_t size = in_->bytes.copy(into.data(), into.size());
+    in_->bytes.erase(0, size);
+    if (fault.kind == Kind::half) close();
+    co_return size;
+  }
+
+  awaitable<void> write(std::string_view bytes) override {
+    const IoFault fault = environment_.fault_of(IoStep::write, peer_);
+    if (fault.kind == Kind::late && !is_closed_) co_await writer_.wait(end_of(fault));
+    throw_if(fault.kind == Kind::failed);
+    if (fault.kind == Kind::silence && !dead_since_) dead_since_ = environment_.now_;
+    if (fault.kind == Kind::half) bytes.remove_suffix(bytes.size() / 2);
+    sent_at_ = std::max(sent_at_, environment_.now_);
+    if (environment_.link_rate_ > 0) sent_at_ += std::ssize(bytes) / environment_.link_rate_;
+    if (!dead_since_) Pipe::send(environment_, out_, bytes, sent_at_ + environment_.latency_);
+    throw_if(fault.kind == Kind::half);
+  }
+
+  void close() override {
+    if (std::exchange(is_closed_, true)) return;
+    if (!dead_since_) Pipe::send(environment_, out_, {}, environment_.now_ + environment_.latency_);
+    reader_.cancel();
+    writer_.cancel();
+  }
+
+  /// On a fast network, Linux has made its second retransmission after about this time.
+  bool is_retransmitting() override { return dead_since_ && environment_.now_ - *dead_since_ >= 850; }
+
+ private:
+  Time end_of(const IoFault& fault, Millis usual = 0) const {
+    if (fault.kind == Kind::silence) return Time::max();
+    return detail::time_of(environment_.now_ + usual + fault.delay);
+  }
+  void throw_if(bool has_failed) const {
+    if (has_failed || is_closed_) throw boost::system::system_error(asio::error::connection_reset);
+  }
+
+  SimEnvironment& environment_;
+  Timer reader_, writer_;
+  Address peer_;
+  std::shared_ptr<Pipe> in_ = std::make_shared<Pipe>(), out_ = std::make_shared<Pipe>();
+  Millis sent_at_ = 0;  ///< when the bytes of all writes have left
+  std::optional<Millis> dead_since_;
+  bool is_closed_ = false, is_awaiting_bytes_ = false;
+};
+
+// ---- The producer's network ----
+
+class SimEnvironment::Network final : public producer::Network {
+ public:
+  explicit Network(SimEnvironment& environment) : environment_(environment) {}
+
+  const asio::any_io_executor& executor() const override { return environment_.context_->executor; }
+  bool running_in_this_thread() const override {
+    return environment_.context_->io.get_executor().running_in_this_thread();
+  }
+  Time now() const override { return detail::time_of(environment_.now_); }
+  Millis wall_clock() const override { return 1700000000000 + environment_.now_; }
+  std::int32_t random_number() override { return environment_.random_(); }
+  std::unique_ptr<producer::Timer> make_timer() override {
+    return std::make_unique<Timer>(environment_);
+  }
+  std::unique_ptr<producer::Stream> make_stream() override {
+    return std::make_unique<Stream>(environment_);
+  }
+
+  awaitable<std::vector<std::string>> resolve(std::string host) override {
+    const IoFault fault = environment_.fault_of(IoStep::resolve, {host});
+    const bool hangs = fault.kind == Kind::silence;
+    Timer timer(environment_);
+    co_await timer.wait(detail::time_of(environment_.now_ + (hangs ? 10000 : fault.delay)));
+    if (hangs || fault.kind == Kind::failed) throw std::runtime_error("host not found");
+    const auto hosts = environment_.hosts_.find(host);
+    co_return hosts == environment_.hosts_.end() ? std::vector(1, host) : hosts->second;
+  }
+
+ private:
+  SimEnvironment& environment_;
+};
+
+// ---- The environment ----
+
+SimEnvironment::SimEnvironment()
+    : random_(detail::random_source(1)), context_(std::make_unique<Context>()) {}
+
+/// The remaining events and coroutines may own sockets, whose destructors must add no events.
+SimEnvironment::~SimEnvironment() {
+  is_closing_ = true;
+  std::exchange(due_, {});
+  std::vector<std::function<void()>> handlers;
+  for (Timer& timer : context_->timers) handlers.push_back(std::exchange(timer.handler, nullptr));
 }
 
-std::unique_ptr<producer::Timer> SimEnvironment::after(Millis delay, std::function<void()> work) {
-  const IoFault fault = fault_of(IoStep::timer, {});
-  const Millis late = fault.delay + (lateness_ ? lateness_(delay) : 0);
-  return std::make_unique<SimTimer>(*this, delay + late, std::move(work));
-}
-
-std::unique_ptr<producer::Connecting> SimEnvironment::connect(
-    const Address& to, std::shared_ptr<const producer::TlsContext> tls, Millis limit,
-    producer::Connected done) {
-  const IoFault name = fault_of(IoStep::resolve, to);
-  const bool is_known = name.kind != IoFault::Kind::not_resolved;
-  const IoFault fault = is_known ? fault_of(IoStep::connect, to) : IoFault{name.kind};
-  auto connecting = std::make_unique<SimConnecting>(std::move(done));
-  const Millis duration = latency_ + name.delay + fault.delay;
-  const bool times_out = name.kind == IoFault::Kind::silence ||
-                         fault.kind == IoFault::Kind::silence || duration > limit;
-  at(now_ + (times_out ? limit : duration), [this, to, weak = std::weak_ptr(connecting->done),
-                                             times_out, fault, encrypted = tls != nullptr] {
-    const auto end = weak.lock();
-    if (end && times_out) return (*end)(IoError::timed_out);
-    if (end && encrypted) return (*end)(IoError::no_tls);  // the simulated servers have no TLS
-    if (end) complete_connect(to, *end, fault.kind);
-  });
-  return connecting;
-}
-
-void SimEnvironment::complete_connect(const Address& named, const producer::Connected& done,
-                                      IoFault::Kind fault) {
-  const auto hosts = hosts_.find(named.host);
-  const Address to =
-      hosts == hosts_.end()
-          ? named
-          : Address{hosts->second[rotations_[named.host] % hosts->second.size()], named.port};
-  if (fault == IoFault::Kind::not_resolved) return done(IoError::not_resolved);
-  if (fault == IoFault::Kind::failed) return done(IoError::failed);
-  const auto found = listeners_.find(to);
-  if (fault == IoFault::Kind::refused || found == listeners_.end()) return done(IoError::refused);
-  auto [client, server] = sim_pipe(*this, to);
-  const auto accept = found->second;
-  (*accept)(std::move(server));
-  done(std::move(client));
-}
-
-std::unique_ptr<test_cluster::Listener> SimEnvironment::listen(
-    const Address& at, std::function<void(std::unique_ptr<producer::Stream>)> accepted) {
-  const Address bound{at.host, at.port == 0 ? next_port_++ : at.port};
-  listeners_[bound] =
-      std::make_shared<std::function<void(std::unique_ptr<producer::Stream>)>>(std::move(accepted));
-  return std::make_unique<SimListener>(*this, bound);
+std::shared_ptr<producer::Network> SimEnvironment::network() {
+  return std::make_shared<Network>(*this);
 }
 
 void SimEnvironment::at(Millis moment, std::function<void()> work) {
-  if (!closing_) due_.emplace(std::pair(moment, order_++), std::move(work));
+  if (!is_closing_) due_.emplace(std::pair(moment, order_++), std::move(work));
+}
+
+std::unique_ptr<test_cluster::Listener> SimEnvironment::listen(const Address& at,
+                                                               test_cluster::Accepted accepted) {
+  struct Listener final : test_cluster::Listener {
+    Listener(SimEnvironment& owner, Address where) : environment(owner), bound(std::move(where)) {}
+    ~Listener() override { environment.listeners_.erase(bound); }
+    Address address() const override { return bound; }
+    SimEnvironment& environment;
+    Address bound;
+  };
+  const Address bound{at.host, at.port == 0 ? next_port_++ : at.port};
+  listeners_[bound] = std::make_shared<test_cluster::Accepted>(std::move(accepted));
+  return std::make_unique<Listener>(*this, bound);
 }
 
 IoFault SimEnvironment::fault_of(IoStep step, const Address& peer) {
@@ -124,22 +253,27 @@ IoFault SimEnvironment::fault_of(IoStep step, const Address& peer) {
   return faults_ ? faults_(step, number, peer) : IoFault{};
 }
 
+void SimEnvironment::run_handlers() {
+  context_->io.restart();
+  context_->io.poll();
+}
+
 bool SimEnvironment::run_next(Millis until) {
   if (due_.empty() || due_.begin()->first.first > until) return false;
   const auto next = due_.extract(due_.begin());
   now_ = std::max(now_, next.key().first);
   next.mapped()();
+  run_handlers();
   return true;
 }
 
 void SimEnvironment::run_until(Millis moment) {
-  while (run_next(moment)) {
-  }
+  run_until(moment, [] { return false; });
   now_ = std::max(now_, moment);
 }
 
 bool SimEnvironment::run_until(Millis moment, const std::function<bool()>& done) {
-  while (!done()) {
+  for (run_handlers(); !done();) {
     if (!run_next(moment)) return false;
   }
   return true;

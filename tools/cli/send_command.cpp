@@ -73,8 +73,8 @@ class SendResults {
     tally.add(result);
     const std::lock_guard lock(mutex_);
     if (!file_.is_open()) return;
-    const Time began = steady_clock::now() - result.time.total;
-    file_ << producer::in_ms(began.time_since_epoch()) << ' ' << result.time.total.count() << ' ';
+    const Time began = steady_clock::now() - result.duration;
+    file_ << producer::in_ms(began.time_since_epoch()) << ' ' << result.duration.count() << ' ';
     if (result.error)
       file_ << "error " << result.error->kind << '\n';
     else
@@ -148,15 +148,16 @@ int run_send(SendArguments& arguments) {
   arguments.settings.timeout =
       arguments.settings.async_timeout.value_or(arguments.settings.timeout);
   arguments.settings.block_when_full = true;
-  producer::check(arguments.settings);  // before the file is created
-  SendResults results(arguments.results);
+  // The producer is destroyed first, because its callbacks use the results.
+  std::optional<SendResults> opened;
+  producer::Producer producer(arguments.settings);
+  producer.start();  // checks the settings before the file is created
+  SendResults& results = opened.emplace(arguments.results);
   if (arguments.size > 0) arguments.message.body.assign(arguments.size, 'x');
   catch_interrupts();
   // if the results go to a pipe that closes, flush() reports it after the summary
   std::signal(SIGPIPE, SIG_IGN);
   {
-    producer::Producer producer(arguments.settings);
-    producer.start();
     // Not std::jthread, which libc++ has only since version 20.
     std::future<void> interrupt_watcher;
     std::promise<void> all_have_ended;  // its destructor tells the watcher
@@ -165,6 +166,7 @@ int run_send(SendArguments& arguments) {
     arguments.async ? send_async(producer, arguments, results)
                     : send_one_by_one(producer, arguments, results);
   }
+  producer.shutdown();
   std::cout << results.tally.report(arguments.oneway ? "handed over" : "stored");
   if (interrupted())
     std::cout << "interrupted: " << arguments.count - results.tally.ended() << " not sent\n";

@@ -17,9 +17,7 @@ bool is_success(const producer::AttemptRecord& attempt) {
 }
 
 std::string describe_attempt(const producer::AttemptRecord& attempt) {
-  return attempt.outcome == core::AttemptOutcome::broker_error
-             ? "broker_error " + std::to_string(attempt.code)
-             : producer::text(attempt.outcome);
+  return name_of(attempt.outcome) + (attempt.code == 0 ? "" : " " + std::to_string(attempt.code));
 }
 
 std::string kind_of(const producer::SendError& error) {
@@ -58,7 +56,7 @@ producer::Millis quantile(const std::map<producer::Millis, std::size_t>& times, 
 void SendTally::add(const producer::SendResult& result) {
   const std::lock_guard lock(mutex_);
   ++ended_;
-  ++times_[result.time.total.count()];
+  ++times_[result.duration.count()];
   for (const producer::AttemptRecord& attempt : result.attempts) {
     BrokerCounts& broker = broker_of(attempt.queue);
     if (!is_success(attempt)) ++broker.failed[describe_attempt(attempt)];

@@ -28,7 +28,7 @@ struct ServeArguments {
   std::int32_t queues = 4;
   std::uint16_t port = 0;
   double rate = 0;
-  producer::Millis busy_after = test_cluster::kMaxQueueWait;
+  core::Millis busy_after = test_cluster::kMaxQueueWait;
   std::vector<std::string> faults;
 };
 

@@ -1,5 +1,6 @@
 #include "test_cluster/cluster.h"
 
+#include <boost/asio/post.hpp>
 #include <future>
 
 namespace sidestep::test_cluster {
@@ -27,13 +28,13 @@ Cluster::~Cluster() {
 void Cluster::close_idle() {
   name_server_.close_idle(idle_timeout_);
   for (const auto& broker : brokers_) broker->close_idle(idle_timeout_);
-  idle_timer_ = environment_.after(idle_timeout_ / 4 + 1, [this] { close_idle(); });
+  environment_.after(idle_timeout_ / 4 + 1, [this] { close_idle(); });
 }
 
 void Cluster::with(const std::function<void(Cluster&)>& work) {
   const auto task = std::make_shared<std::packaged_task<void(Cluster&)>>(work);
   std::future<void> done = task->get_future();
-  environment_.post([this, task] { (*task)(*this); });
+  boost::asio::post(context_, [this, task] { (*task)(*this); });
   done.get();  // passes on an exception
 }
 

@@ -46,7 +46,6 @@ class Cluster {
   NameServer name_server_;
   std::vector<std::unique_ptr<Broker>> brokers_;
   Millis idle_timeout_;
-  std::unique_ptr<producer::Timer> idle_timer_;
   std::thread thread_;
 };
 

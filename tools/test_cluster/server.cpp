@@ -17,22 +17,21 @@ Server::Server(Environment& environment, const Address& at)
 Server::~Server() { stop(); }
 
 void Server::start() {
-  if (!listener_)
-    listener_ = environment_->listen(address_, [this](std::unique_ptr<producer::Stream> stream) {
-      on_accept(std::move(stream));
-    });
+  if (listener_) return;
+  listener_ = environment_->listen(address_, std::bind_front(&Server::on_accept, this));
+  is_running_ = std::make_shared<bool>();
 }
 
 void Server::stop() {
   listener_.reset();
-  delayed_.clear();
+  is_running_.reset();
   deferred_work_.clear();
-  for (const Session& session : std::exchange(sessions_, {})) session->close();
+  for (const Session& session : std::set(sessions_)) close(session);
 }
 
 void Server::close_idle(Millis idle_timeout) {
   for (const Session& session : std::set(sessions_)) {
-    if (environment_->now() - session->last_used() >= idle_timeout) session->close();
+    if (now() - session->last_used >= idle_timeout) close(session);
   }
 }
 
@@ -42,19 +41,29 @@ void Server::freeze(bool frozen) {
   for (const auto& work : std::exchange(deferred_work_, {})) work();
 }
 
-void Server::on_accept(std::unique_ptr<producer::Stream> stream) {
-  producer::Connection::Callbacks callbacks;
-  callbacks.on_close = [this](producer::Connection& connection) {
-    sessions_.erase(connection.shared_from_this());
-  };
-  callbacks.on_request = [this](producer::Connection& connection,
-                                const protocol::Command& request) {
-    on_request(connection.shared_from_this(), request);
-  };
-  const auto session = std::make_shared<producer::Connection>(
-      *environment_, Address{}, std::move(stream), std::move(callbacks));
+void Server::on_accept(std::unique_ptr<Socket> socket) {
+  const auto session = std::make_shared<Connection>(Connection{std::move(socket), now()});
   sessions_.insert(session);
-  session->start();
+  session->socket->start_reading([this, weak = std::weak_ptr(session)](std::string_view bytes) {
+    on_bytes(weak.lock(), bytes);
+  });
+}
+
+void Server::on_bytes(const Session& session, std::string_view bytes) {
+  if (bytes.empty()) return close(session);
+  session->decoder.feed(bytes);
+  while (session->socket) {
+    const auto next = session->decoder.next();
+    if (!next) return close(session);
+    if (!*next) return;
+    session->last_used = now();
+    if (!(*next)->response) on_request(session, **next);
+  }
+}
+
+void Server::close(const Session& session) {
+  session->socket.reset();
+  sessions_.erase(session);
 }
 
 void Server::on_request(const Session& session, const protocol::Command& request) {
@@ -65,12 +74,9 @@ void Server::on_request(const Session& session, const protocol::Command& request
   }
   const Reaction reaction = react_ ? react_(request) : default_reaction(request);
   if (reaction.delay <= 0) return perform(session, request, reaction);
-  const std::uint64_t number = delays_++;
-  delayed_[number] =
-      environment_->after(reaction.delay, [this, number, session, request, reaction] {
-        const auto held = delayed_.extract(number);
-        perform(session, request, reaction);
-      });
+  environment_->after(reaction.delay, [=, this, running = std::weak_ptr(is_running_)] {
+    if (!running.expired()) perform(session, request, reaction);
+  });
 }
 
 void Server::perform(const Session& session, const protocol::Command& request,
@@ -82,9 +88,10 @@ void Server::perform(const Session& session, const protocol::Command& request,
   }
   switch (reaction.kind) {
     case Reaction::Kind::silence: return;
-    case Reaction::Kind::close: return session->close();
+    case Reaction::Kind::close: return close(session);
     case Reaction::Kind::garbage:
-      return session->send_bytes(std::make_shared<const std::string>("\xff\xff\xff\xff no frame"));
+      if (session->socket) session->socket->write("\xff\xff\xff\xff no frame");
+      return;
     case Reaction::Kind::refuse:
       return respond(session,
                      response_to(request, protocol::ResponseCode{reaction.code}, reaction.remark),
@@ -102,15 +109,15 @@ void Server::perform(const Session& session, const protocol::Command& request,
 
 void Server::respond(const Session& session, const protocol::Command& response,
                      const Reaction& reaction) {
-  if (response.oneway) return;
+  if (response.oneway || !session->socket) return;
   auto frame = protocol::encode(response);
   // too long for a frame, for example because it repeats a text of the request
-  if (!frame) return session->close();
+  if (!frame) return close(session);
   if (reaction.damage) reaction.damage(*frame);
   const bool half = reaction.kind == Reaction::Kind::half;
   if (half) frame->resize(frame->size() / 2);
-  session->send_bytes(std::make_shared<const std::string>(std::move(*frame)));
-  if (half) environment_->post([session] { session->close(); });
+  if (!frame->empty()) session->socket->write(*frame);
+  if (half) close(session);
 }
 
 }  // namespace sidestep::test_cluster

@@ -6,13 +6,11 @@
 #include <memory>
 #include <set>
 
-#include "producer/io/connection.h"
 #include "protocol/codes.h"
+#include "protocol/decoder.h"
 #include "test_cluster/environment.h"
 
 namespace sidestep::test_cluster {
-
-using producer::Millis;
 
 /// How a server reacts to a request.
 struct Reaction {
@@ -72,8 +70,15 @@ class Server {
   Millis now() const { return environment_->now(); }
 
  private:
-  using Session = std::shared_ptr<producer::Connection>;
-  void on_accept(std::unique_ptr<producer::Stream> stream);
+  struct Connection {
+    std::unique_ptr<Socket> socket;  ///< null once it is closed
+    Millis last_used = 0;
+    protocol::Decoder decoder{};
+  };
+  using Session = std::shared_ptr<Connection>;
+  void on_accept(std::unique_ptr<Socket> socket);
+  void on_bytes(const Session& session, std::string_view bytes);
+  void close(const Session& session);
   void on_request(const Session& session, const protocol::Command& request);
   void perform(const Session& session, const protocol::Command& request, const Reaction& reaction);
   void respond(const Session& session, const protocol::Command& response, const Reaction& reaction);
@@ -85,8 +90,7 @@ class Server {
   React react_;
   bool frozen_ = false;
   std::vector<std::function<void()>> deferred_work_;
-  std::map<std::uint64_t, std::unique_ptr<producer::Timer>> delayed_;
-  std::uint64_t delays_ = 0;
+  std::shared_ptr<bool> is_running_;  ///< delayed work ends with it
   std::size_t requests_ = 0;
 };
 

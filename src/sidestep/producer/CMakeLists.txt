@@ -1,61 +1,51 @@
-# The networked producer. The core decides, this library does the networking with Boost.Asio.
+# The networked producer. `centre` carries out the rule's steps, `layers` has the features around
+# it, and `sockets` is the real network.
 
 sidestep_library(producer
-  client_instance.cpp
-  io/address.cpp
-  io/asio_environment.cpp
-  io/asio_streams.cpp
-  io/connection.cpp
-  io/connection_probes.cpp
-  io/connections.cpp
-  io/host_resolver.cpp
-  io/request.cpp
+  address.cpp
+  centre/client.cpp
+  centre/connection.cpp
+  centre/context.cpp
+  centre/encoder.cpp
+  centre/name_servers.cpp
+  centre/outcome.cpp
+  centre/request.cpp
+  centre/route_choice.cpp
+  centre/routes.cpp
+  centre/rule.cpp
+  layers/access.cpp
+  layers/capacity.cpp
+  layers/linger.cpp
+  layers/monitor.cpp
+  layers/pipeline.cpp
+  layers/throttled_log.cpp
+  layers/window.cpp
   message.cpp
-  monitor/failure_tracker.cpp
-  monitor/health_tracker.cpp
-  monitor/server_monitor.cpp
   producer.cpp
   result.cpp
-  routes/brokers.cpp
-  routes/name_servers.cpp
-  routes/route_log.cpp
-  routes/routes.cpp
-  rule.cpp
-  secure/signer.cpp
-  sends/accumulator.cpp
-  sends/attempt.cpp
-  sends/batch.cpp
-  sends/deadline_queue.cpp
-  sends/dispatcher.cpp
-  sends/outcome.cpp
-  sends/pending_send.cpp
-  sends/prepare.cpp
-  sends/router.cpp
-  sends/send_queue.cpp
-  sends/sender.cpp
-  sends/window.cpp
-  settings.cpp)
+  settings.cpp
+  sockets/tcp_network.cpp)
 if(WIN32)
-  target_sources(sidestep_producer PRIVATE platform/windows.cpp)
+  target_sources(sidestep_producer PRIVATE sockets/windows.cpp)
   target_compile_definitions(sidestep_producer PRIVATE NOMINMAX)
   target_link_libraries(sidestep_producer PUBLIC ws2_32 mswsock PRIVATE iphlpapi)
 else()
-  target_sources(sidestep_producer PRIVATE platform/posix.cpp)
+  target_sources(sidestep_producer PRIVATE sockets/posix.cpp)
 endif()
 if(SIDESTEP_TLS)
-  target_sources(sidestep_producer PRIVATE secure/hmac.cpp secure/tls.cpp)
-  set_source_files_properties(secure/hmac.cpp secure/tls.cpp
+  target_sources(sidestep_producer PRIVATE sockets/hmac.cpp sockets/tls.cpp)
+  set_source_files_properties(sockets/hmac.cpp sockets/tls.cpp
     PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   target_link_libraries(sidestep_producer PRIVATE OpenSSL::SSL OpenSSL::Crypto)
 else()
-  target_sources(sidestep_producer PRIVATE secure/without_openssl.cpp)
+  target_sources(sidestep_producer PRIVATE sockets/without_openssl.cpp)
 endif()
 target_link_libraries(sidestep_producer
   PUBLIC sidestep_core sidestep_protocol Threads::Threads)
-sidestep_use_boost(sidestep_producer algorithm asio intrusive)
+sidestep_use_boost(sidestep_producer algorithm asio container intrusive)
 sidestep_public_headers(producer
-  call.h completion.h counters.h durations.h message.h message_ref.h producer.h result.h settings.h
-  io/address.h io/asio_environment.h io/environment.h io/log.h secure/credentials.h secure/tls.h)
+  call.h completion.h counters.h credentials.h durations.h log.h message.h message_ref.h producer.h
+  result.h settings.h tls.h)
 
 # Lets GCC inline the small steps of a send into each other, although the code is
 # position-independent.

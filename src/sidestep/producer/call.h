@@ -1,7 +1,8 @@
-// One call of a send function, and the callback for its result.
+// What producer.h passes to the compiled library. Private to that header.
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <span>
 #include <vector>
 
@@ -10,6 +11,7 @@
 
 namespace sidestep::producer {
 
+/// One call of a send function.
 struct Call {
   Message message{};  ///< unless `as_batch`
   std::vector<Message> batch_messages{};
@@ -20,13 +22,16 @@ struct Call {
   std::span<const Message> messages() const {
     return as_batch ? std::span(batch_messages) : std::span(&message, 1);
   }
-  std::vector<Message> take_messages() {
-    if (!as_batch) batch_messages.push_back(std::move(message));
-    return std::move(batch_messages);
+  std::span<Message> messages() {
+    return as_batch ? std::span(batch_messages) : std::span(&message, 1);
   }
 };
 
 /// Called exactly once.
 using SendCallback = std::function<void(SendResult&&)>;
+
+struct Cancellation;
+/// [PR-48] Ends the operation that was started with `cancellation`, if it is still in progress.
+void cancel(const std::shared_ptr<Cancellation>& cancellation);
 
 }  // namespace sidestep::producer

@@ -2,51 +2,33 @@
 #pragma once
 
 #include <boost/asio/any_io_executor.hpp>
+#include <boost/asio/associated_cancellation_slot.hpp>
+#include <boost/asio/deferred.hpp>
 #include <boost/asio/dispatch.hpp>
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/use_future.hpp>
-#include <boost/version.hpp>
 #include <functional>
 #include <memory>
 #include <optional>
 #include <utility>
 
-#include "result.h"
-
-#if BOOST_VERSION >= 107700
-#include <boost/asio/associated_cancellation_slot.hpp>
-#endif
-#if BOOST_VERSION >= 108000
-#include <boost/asio/deferred.hpp>
-#endif
+#include "call.h"
 
 namespace sidestep::producer::completion {
 
-#if BOOST_VERSION >= 108000
-using DefaultToken = boost::asio::deferred_t;
-#else
-using DefaultToken = void;  // each call needs a token
-#endif
-
-/// Ends an operation early. `is_total`: only if that leaves no side effects [PR-48].
-using Canceller = std::function<void(bool is_total)>;
-
-/// Calls `make_canceller` if the handler can be cancelled, and its result when that happens.
-/// Returns whether it can.
-template <class Handler, class MakeCanceller>
-bool on_cancellation([[maybe_unused]] Handler& handler,
-                     [[maybe_unused]] MakeCanceller make_canceller) {
-#if BOOST_VERSION >= 107700
-  if (auto slot = boost::asio::get_associated_cancellation_slot(handler); slot.is_connected()) {
-    using Type = boost::asio::cancellation_type;
-    slot.assign([cancel = make_canceller()](Type type) {
-      if (type != Type::none) cancel((type & (Type::terminal | Type::partial)) == Type::none);
-    });
-    return true;
-  }
-#endif
-  return false;
+/// Returns null unless the handler can be cancelled. Otherwise it connects the handler to the
+/// result of `make()`. [PR-48] The type `total` promises no side effects, so it is ignored.
+template <class Handler, class Make>
+std::shared_ptr<Cancellation> connect_cancellation(Handler& handler, Make make) {
+  auto slot = boost::asio::get_associated_cancellation_slot(handler);
+  if (!slot.is_connected()) return nullptr;
+  using Type = boost::asio::cancellation_type;
+  const std::shared_ptr<Cancellation> cancellation = make();
+  slot.assign([cancellation](Type type) {
+    if ((type & (Type::terminal | Type::partial)) != Type::none) cancel(cancellation);
+  });
+  return cancellation;
 }
 
 /// The function that starts an operation. Adapters such as cancel_after need its executor.
@@ -64,23 +46,14 @@ auto initiate(IoObject* object, Function start, Token& token, Arguments&&... arg
       std::forward<Arguments>(arguments)...);
 }
 
+/// [PR-117] A handler gets an error code before its result, if there is one.
 template <class Handler, class... Result>
 void invoke(Handler& handler, Result&&... result) {
-#if BOOST_VERSION >= 107700
   if (auto slot = boost::asio::get_associated_cancellation_slot(handler); slot.is_connected())
     slot.clear();
-#endif
-  std::move(handler)(std::forward<Result>(result)...);
-}
-
-inline boost::system::error_code code_of(const SendResult& result) {
-  return result.error ? make_error_code(result.error->kind) : boost::system::error_code();
-}
-
-/// [PR-117] The handler of a send gets an error code before its result.
-template <class Handler>
-void invoke(Handler& handler, SendResult&& result) {
-  completion::invoke(handler, code_of(result), std::move(result));
+  std::move(handler)((result.error ? make_error_code(result.error->kind)
+                                   : boost::system::error_code())...,
+                     std::move(result)...);
 }
 
 /// What Asio associates with a handler that has no executor of its own.

@@ -20,59 +20,33 @@ enum class AttemptStatus : std::uint8_t {
   broker_error,     ///< any other error code
   connect_failed,   ///< also if the broker has no address
   connection_lost,  ///< also if the response was invalid
-  timed_out,        ///< also if another broker confirmed the message after the hedging delay
+  timed_out,        ///< also if a later attempt was confirmed first
   cancelled,        ///< the send ended first, or this machine could not make the request
-};
-inline constexpr std::size_t kAttemptStatuses =
-    static_cast<std::size_t>(AttemptStatus::cancelled) + 1;
-
-/// [PR-112] A broker's latest problem. Unlike an isolation, it is reported even if all brokers have
-/// the same problem.
-enum class BrokerHealth : std::uint8_t {
-  healthy,
-  slow,          ///< it stores messages, but the rule has isolated it for its latency
-  busy,          ///< it refuses messages because it is overloaded
-  failing,       ///< it responds with errors or a store status other than OK, or drops connections
-  unresponsive,  ///< requests get no response
-  unreachable,   ///< connects fail
-  absent,        ///< no route has its master any more, as after a crash
 };
 
 /// The name of the enumerator.
-const char* name_of(AttemptStatus status);
+inline const char* name_of(AttemptStatus status) {
+  return std::array{"stored",       "not_durable",    "written",         "busy",      "rejected",
+                    "broker_error", "connect_failed", "connection_lost", "timed_out", "cancelled"}
+      .at(static_cast<std::size_t>(status));
+}
 /// Prints name_of(status).
 inline std::ostream& operator<<(std::ostream& out, AttemptStatus status) {
   return out << name_of(status);
 }
-/// The name of the enumerator.
-const char* name_of(BrokerHealth health);
-/// Prints name_of(health).
-inline std::ostream& operator<<(std::ostream& out, BrokerHealth health) {
-  return out << name_of(health);
-}
 
-/// The metrics of one broker. `health` and `isolated` are updated once a second.
+/// The metrics of one broker.
 struct BrokerCounters {
   /// The attempts that have ended. Each status has an entry, initially 0, so that a monitoring
   /// system sees its first increase.
   std::map<AttemptStatus, std::uint64_t> attempts{};
-  /// Attempts that started while their send was still waiting for another broker.
-  std::uint64_t hedges = 0;
-  /// Attempts that are connecting or waiting for a response.
-  std::uint64_t in_flight = 0;
-  BrokerHealth health = BrokerHealth::healthy;
-  /// Whether the rule avoids the broker for some topic.
+  /// Whether the rule avoids the broker for some topic, as of at most a second ago. `strict` judges
+  /// each topic by its own brokers, so another topic may still use this one.
   bool isolated = false;
 };
 
-/// [PR-111] [PR-131] How long the metrics keep a broker that has left all routes, and a topic whose
-/// sends no longer fail.
-inline constexpr milliseconds kMetricsRetention = std::chrono::minutes(10);
-
-/// A topic without its namespace, and a kind of error.
-using TopicAndKind = std::pair<std::string, SendErrorKind>;
-/// Stands for the further topics once Counters::failed_by_topic has 256 entries.
-inline constexpr const char* kOtherTopics = "(other)";
+/// The counters of further brokers are added up under the name `(other)`.
+inline constexpr std::size_t kMaxCountedBrokers = 1000;
 
 /// What a producer has done since it was created.
 struct Counters {
@@ -90,14 +64,8 @@ struct Counters {
   std::array<std::uint64_t, kBounds.size()> latency_buckets{};
   /// The total duration of all successful sends.
   milliseconds total_time{};
-  /// By name, each broker that has had an attempt, until kMetricsRetention after it has left all
-  /// routes. With `linger`, sends share attempts.
+  /// By name, each broker that has had an attempt. With `linger`, sends share attempts.
   std::map<std::string, BrokerCounters> brokers{};
-  /// [PR-131] Failed sends, except those that their caller cancelled. An entry is dropped
-  /// kMetricsRetention after its last increase.
-  std::map<TopicAndKind, std::uint64_t> failed_by_topic{};
-  /// [PR-111] Whether no name server could serve the latest route query; updated once a second.
-  bool name_servers_unreachable = false;
 };
 
 }  // namespace sidestep::producer

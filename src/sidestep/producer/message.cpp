@@ -1,21 +1,14 @@
 #include "producer/message.h"
 
-#include "detail/utf16.h"
 #include "producer/message_ref.h"
+#include "send_types.h"
 
 namespace sidestep::producer {
 
-Selector by_key(std::string_view key) {
-  std::uint32_t hash = 0;  // Java's String.hashCode
-  for (const char16_t unit : detail::to_utf16(key)) hash = 31U * hash + unit;
-  return KeySelector{std::string(key), static_cast<std::int32_t>(hash)};
-}
+Selector by_key(std::string_view key) { return KeySelector{std::string(key)}; }
 
-/// Same formula as Java's SelectMessageQueueByHash: Java producers choose the same queue for the
-/// same key.
 std::size_t KeySelector::operator()(std::span<const MessageQueue> queues) const {
-  const auto remainder = std::int64_t{hash} % std::ssize(queues);
-  return static_cast<std::size_t>(remainder < 0 ? -remainder : remainder);
+  return position_of_key(key, queues.size());
 }
 
 Message MessageRef::copy() const {

@@ -38,8 +38,8 @@ struct Message {
 };
 
 /// Chooses a message queue: returns an index into `queues`, which is never empty. After any other
-/// index or an exception, the send ends with `invalid_message`. A blocking send runs its selector
-/// on the caller's thread. An async send runs it on the producer's thread, so it must be fast.
+/// index or an exception, the send ends with `invalid_message`. It runs on the producer's
+/// thread, so it must be fast.
 using Selector = std::function<std::size_t(std::span<const MessageQueue> queues)>;
 
 /// Chooses the same queue for equal keys, as long as the topic keeps its number of queues. Also
@@ -49,7 +49,6 @@ Selector by_key(std::string_view key);
 /// The selector that by_key() returns.
 struct KeySelector {
   std::string key;
-  std::int32_t hash;
   /// Returns the index of the key's queue. `queues` must not be empty.
   std::size_t operator()(std::span<const MessageQueue> queues) const;
 };

@@ -42,15 +42,23 @@ struct MessageRef {
   Message copy() const;
 };
 
-/// A message queue: `{"broker-a", 0}`, or the name of a variable.
+/// A message queue: `{{"broker-a", 0}}` as for SendOptions::queue, or the name of a variable.
 class QueueRef {
  public:
   QueueRef() = default;
   /// Refers to the name of the broker, which must outlive this object.
   QueueRef(std::string_view broker, std::int32_t id) : broker_(broker), id_(id), is_set_(true) {}
-  QueueRef(const MessageQueue& queue) : QueueRef(queue.broker_name, queue.queue_id) {}
-  /// GCC 12 would destroy the broker's name twice; write `{"broker-a", 0}`
-  QueueRef(MessageQueue&&) = delete;
+  /// The members of a MessageQueue.
+  struct Members {
+    std::string_view broker_name;
+    std::int32_t queue_id = 0;
+  };
+  /// Takes the inner braces.
+  QueueRef(Members queue) : QueueRef(queue.broker_name, queue.queue_id) {}
+  /// Takes a variable. In a co_await, GCC 12 would destroy a temporary's name twice.
+  template <class Queue>
+    requires std::same_as<std::remove_const_t<Queue>, MessageQueue>
+  QueueRef(Queue& queue) : QueueRef(queue.broker_name, queue.queue_id) {}
 
   /// Returns the queue, or nullopt if none is set.
   std::optional<MessageQueue> copy() const;

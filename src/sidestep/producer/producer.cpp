@@ -1,116 +1,176 @@
+// The public class: it owns the thread and the pipeline, and turns callbacks into blocking calls.
 #include "producer/producer.h"
 
-#include <stdexcept>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/strand.hpp>
+#include <future>
 
-#include "producer/impl.h"
+#include "producer/layers/pipeline.h"
+#include "producer/sockets/openssl.h"
+#include "producer/sockets/platform.h"
 
 namespace sidestep::producer {
 
 namespace {
 
-/// What the caller of a blocking send waits for. If the context is destroyed, so are the promises,
-/// which ends the wait.
-struct BlockingSend {
-  /// Set while the caller waits for its turn to run the selector [PR-43].
-  std::optional<std::promise<SelectorTask>> selector;
-  std::promise<SendResult> outcome;
+using namespace std::chrono_literals;
+using IoExecutor = asio::io_context::executor_type;
 
-  void wake(SelectorTask work) {
-    if (selector) std::exchange(selector, std::nullopt)->set_value(std::move(work));
-  }
+constexpr const char* kForked =
+    "fork() does not copy the producer's thread; create a new producer in the child process";
+
+SendError forked_error() { return {SendErrorKind::forked, 0, "", kForked}; }
+SendError context_gone_error() {
+  return {SendErrorKind::cancelled, 0, "", "the io_context of the producer was destroyed"};
+}
+
+Duration checked_limit(Duration limit) { return std::clamp(limit, Duration::zero(), kMaxDuration); }
+
+/// The context of a producer with its own thread.
+struct OwnThread {
+  asio::io_context context{1};
+  asio::executor_work_guard<IoExecutor> guard{context.get_executor()};
+  std::promise<void> ended;
 };
 
-/// A running context ends a shutdown within this time after its limit [PR-23] [PR-24].
-constexpr milliseconds kMaxShutdownOverrun{2000};
-
-boost::asio::io_context& context_of(const Producer::executor_type& executor) {
-  using Executor = boost::asio::io_context::executor_type;
-  if (!executor || executor.target_type() != typeid(Executor))
-    throw SettingsError("executor", "must be the result of io_context::get_executor()");
-  return executor.target<Executor>()->context();
+/// Null unless the executor has this type. (Before Boost 1.82, target() does not check that.)
+template <class Executor>
+const Executor* as(const asio::any_io_executor& executor) {
+  return executor.target_type() == typeid(Executor) ? executor.target<Executor>() : nullptr;
 }
 
-bool is_ready_within(const std::future<void>& future, Duration limit) {
-  return future.wait_for(std::clamp(limit, Duration::zero(), kMaxDuration)) ==
-         std::future_status::ready;
+template <class Executor>
+std::shared_ptr<TcpNetwork> network_on(const Executor& serial, const auto& threads) {
+  return std::make_shared<TcpNetwork>(serial, [threads] { return threads.running_in_this_thread(); });
 }
 
-void call_unless_called(const std::shared_ptr<std::function<void()>>& handler) {
-  if (handler && *handler) std::exchange(*handler, nullptr)();
+/// A blocking call may need any thread of an io_context. Of other executors, we cannot tell that.
+std::shared_ptr<TcpNetwork> network_on(const asio::any_io_executor& executor) {
+  if (!executor) throw SettingsError("executor", "must not be empty");
+  if (const auto* plain = as<IoExecutor>(executor))
+    return network_on(asio::make_strand(*plain), *plain);
+  if (const auto* strand = as<asio::strand<IoExecutor>>(executor))
+    return network_on(*strand, strand->get_inner_executor());
+  if (const auto* strand = as<asio::strand<asio::any_io_executor>>(executor))
+    return network_on(*strand, *strand);
+  const auto strand = asio::make_strand(executor);
+  return network_on(strand, strand);
+}
+
+/// Starts an operation with a callback, and returns the future of the callback's argument. If the
+/// context destroys the callback instead of calling it, the future has an exception.
+template <class T>
+std::future<T> future_of(const auto& start) {
+  auto promise = std::make_shared<std::promise<T>>();
+  std::future<T> future = promise->get_future();
+  start([held = std::move(promise)](auto&&... value) { held->set_value(std::move(value)...); });
+  return future;
 }
 
 }  // namespace
 
+struct Producer::Impl {
+  Impl(std::shared_ptr<Network> network, Settings settings)
+      : tcp(std::dynamic_pointer_cast<TcpNetwork>(network)), has_tls(settings.tls.has_value()) {
+    try {
+      check(settings);
+      if (has_tls && !tcp) throw SettingsError("tls", "needs the producer's own network");
+      if (has_tls) tcp->set_streams(load_tls(*settings.tls));
+      pipeline = Pipeline::create(network, std::move(settings));
+    } catch (const SettingsError&) {  // start() reports it, so no send uses these settings
+      invalid_settings = std::current_exception();
+      pipeline = Pipeline::create(network, {.name_servers = "localhost:9876"});
+    }
+  }
+
+  /// [PR-42] In a child process, another thread may have held any lock during the fork.
+  bool is_in_child() const { return forks() != forks_at_creation; }
+  void refuse_in_child() const {
+    if (is_in_child()) throw std::logic_error(kForked);
+  }
+  void refuse_to_block(const std::string& function) const {
+    if (!is_in_child() && pipeline->network().running_in_this_thread())
+      throw std::logic_error(function + "() would block forever on a thread that runs the " +
+                             "producer; use async_" + function + "()");
+  }
+
+  const unsigned forks_at_creation = forks();
+  std::shared_ptr<OwnThread> own;  ///< destroyed after the sockets and timers of the next members
+  std::thread thread;
+  asio::any_io_executor users_executor;
+  const std::shared_ptr<TcpNetwork> tcp;
+  const bool has_tls;
+  std::shared_ptr<Pipeline> pipeline;
+  std::exception_ptr invalid_settings;
+  Impl* leaked_before = nullptr;
+};
+
 Producer::Producer(Settings settings) {
-  const auto own = std::make_shared<Impl::OwnThread>();
-  impl_ = std::make_shared<Impl>(own, &own->context, nullptr, std::move(settings));
-  impl_->start_own_thread();
+  const auto own = std::make_shared<OwnThread>();
+  const IoExecutor executor = own->context.get_executor();
+  impl_ = std::make_unique<Impl>(network_on(executor, executor), std::move(settings));
+  impl_->own = own;
+  // Any exception on this thread ends the process, also a lack of memory.
+  impl_->thread = start_thread([own] {
+    own->context.run();
+    own->ended.set_value();
+  });
 }
 
-Producer::Producer(boost::asio::io_context& context, Settings settings)
-    : impl_(std::make_shared<Impl>(nullptr, &context, nullptr, std::move(settings))) {}
+Producer::Producer(asio::io_context& context, Settings settings)
+    : Producer(context.get_executor(), std::move(settings)) {}
 
 Producer::Producer(const executor_type& executor, Settings settings)
-    : Producer(context_of(executor), std::move(settings)) {}
+    : Producer(network_on(executor), std::move(settings)) {
+  impl_->users_executor = executor;
+}
 
-Producer::Producer(Environment& environment, Settings settings)
-    : impl_(std::make_shared<Impl>(nullptr, nullptr, &environment, std::move(settings))) {}
+Producer::Producer(std::shared_ptr<Network> network, Settings settings)
+    : impl_(std::make_unique<Impl>(std::move(network), std::move(settings))) {}
 
 Producer::~Producer() {
   if (impl_->is_in_child()) {
-    // [PR-42] its destructor could wait for a lock that another thread held during the fork
-    impl_->leak();
+    // Its destructor might wait for a lock. The list keeps it reachable for leak checkers.
+    static std::atomic<Impl*> last_leaked = nullptr;
+    impl_->leaked_before = last_leaked.exchange(impl_.get());
+    std::ignore = impl_.release();
     return;
   }
-  if (!impl_->has_ended()) {
-    if (!impl_->has_own_thread() || impl_->running_in_this_thread())
-      begin_shutdown(kMaxDuration, [] {});
-    else
-      shutdown();
+  const bool waits = impl_->own && !impl_->pipeline->network().running_in_this_thread();
+  if (waits)
+    shutdown();
+  else if (!impl_->pipeline->has_ended())
+    begin_shutdown(kMaxDuration, [] {}, nullptr);
+  if (!impl_->own) return;
+  impl_->own->guard.reset();
+  if (!waits) {
+    impl_->thread.detach();  // it ends after the shutdown
+    return;
   }
-  impl_->stop_thread();
+  // Callbacks that keep starting new sends must not hold the destructor up forever.
+  if (impl_->own->ended.get_future().wait_for(1s) != std::future_status::ready)
+    impl_->own->context.stop();
+  impl_->thread.join();
 }
 
-Producer::executor_type Producer::get_executor() const noexcept { return impl_->get_executor(); }
-Producer::executor_type Producer::inner_executor() const { return impl_->inner_executor(); }
-
-void Producer::start() { impl_->start(); }
-
-void Producer::shutdown(SaturatedDuration limit) {
-  if (impl_->running_in_this_thread())
-    throw std::logic_error(
-        "shutdown() would block forever on the producer's own thread; use async_shutdown()");
-  if (impl_->has_ended()) return;  // the user's context may have stopped
-  const boost::asio::io_context* const context = impl_->external_context();
-  auto ended = std::make_shared<std::promise<void>>();
-  std::future<void> end = ended->get_future();
-  begin_shutdown(limit, [held = std::move(ended)] { held->set_value(); });
-  if (context == nullptr) return end.wait();
-  // also returns if the context is destroyed, because the promise is destroyed with it
-  if (is_ready_within(end, limit)) return;
-  // [PR-116] Only a running context can cancel the remaining sends. Asio does not tell whether a
-  // context that has not stopped is being run, so this wait is bounded, too.
-  if (!context->stopped()) end.wait_for(kMaxShutdownOverrun);
+Producer::executor_type Producer::get_executor() const noexcept {
+  return impl_->pipeline->network().executor();
+}
+Producer::executor_type Producer::inner_executor() const {
+  return impl_->is_in_child() ? executor_type() : impl_->users_executor;
 }
 
-bool Producer::flush(SaturatedDuration limit) {
-  if (impl_->running_in_this_thread())
-    throw std::logic_error("flush() would block the producer's own thread; use async_flush()");
-  auto ended = std::make_shared<std::promise<void>>();
-  std::future<void> end = ended->get_future();
-  impl_->flush(false, [held = std::move(ended)] { held->set_value(); });
-  return is_ready_within(end, limit);
+void Producer::start() {
+  impl_->refuse_in_child();
+  if (impl_->invalid_settings) std::rethrow_exception(impl_->invalid_settings);
+  if (!impl_->pipeline->start())
+    throw std::logic_error("this producer was shut down; create a new one");
 }
 
-void Producer::set_name_servers(const std::string& list) { impl_->set_name_servers(list); }
-void Producer::set_credentials(Credentials credentials) {
-  impl_->set_credentials(std::move(credentials));
-}
-void Producer::set_tls(Tls tls) { impl_->set_tls(std::move(tls)); }
+// ---- Sends ----
 
 SendResult Producer::send(Message message, SendOptions options) {
-  return wait_for(
-      {.message = std::move(message), .mode = core::Mode::sync, .options = std::move(options)});
+  return wait_for({std::move(message), {}, false, core::Mode::sync, std::move(options)});
 }
 
 SendResult Producer::send_batch(std::vector<Message> messages, SendOptions options) {
@@ -118,75 +178,111 @@ SendResult Producer::send_batch(std::vector<Message> messages, SendOptions optio
 }
 
 SendResult Producer::send_oneway(Message message, SendOptions options) {
-  return wait_for(
-      {.message = std::move(message), .mode = core::Mode::oneway, .options = std::move(options)});
-}
-
-Counters Producer::counters() const { return impl_->counters(); }
-std::size_t Producer::pending() const { return impl_->pending(); }
-
-SharedSend Producer::make_send(Call&& call) {
-  return std::make_shared<PendingSend>(std::move(call));
-}
-
-completion::Canceller Producer::make_canceller(const SharedSend& send) {
-  return [impl = std::weak_ptr(impl_), weak = std::weak_ptr(send)](bool is_total) {
-    Impl::cancel(impl, weak, is_total);
-  };
-}
-
-completion::Canceller Producer::make_canceller(const std::shared_ptr<FlushHandler>& flush) {
-  return [impl = std::weak_ptr(impl_), weak = std::weak_ptr(flush)](bool) {
-    Impl::resume(impl, [weak] { call_unless_called(weak.lock()); });
-  };
-}
-
-completion::Canceller Producer::make_shutdown_canceller() {
-  return [impl = std::weak_ptr(impl_)](bool is_total) {
-    if (is_total) return;  // a shutdown cannot be undone
-    if (const auto held = impl.lock(); held && !held->has_ended()) held->begin_shutdown({}, [] {});
-  };
-}
-
-void Producer::submit(SharedSend send, bool is_cancellable, SendCallback done) {
-  if (is_cancellable) done = impl_->defer_refusal(std::move(done));
-  impl_->submit(std::move(send), false, std::move(done));
-}
-void Producer::begin_flush(const std::shared_ptr<FlushHandler>& flush) {
-  impl_->flush(true, [flush] { call_unless_called(flush); });
-}
-void Producer::begin_shutdown(Duration limit, std::function<void()> done) {
-  impl_->begin_shutdown(limit, std::move(done));
+  return wait_for({std::move(message), {}, false, core::Mode::oneway, std::move(options)});
 }
 
 SendResult Producer::wait_for(Call call) {
-  if (impl_->running_in_this_thread())
-    throw std::logic_error(
-        "send() would block forever on the producer's own thread; use async_send()");
-  auto blocking = std::make_shared<BlockingSend>();
-  std::future<SendResult> outcome = blocking->outcome.get_future();
-  std::future<SelectorTask> selector_work;
-  SharedSend send = make_send(std::move(call));
-  if (send->options.selector) {
-    selector_work = blocking->selector.emplace().get_future();
-    send->caller.run_selector = [blocking](SelectorTask work) { blocking->wake(std::move(work)); };
-  }
-  const std::weak_ptr impl(impl_);
-  impl_->submit(std::move(send), true, [held = std::move(blocking)](SendResult&& result) {
-    held->outcome.set_value(std::move(result));
-    held->wake(nullptr);
-  });
+  impl_->refuse_to_block("send");
+  auto result = future_of<SendResult>(
+      [&](SendCallback done) { submit(std::move(call), /*blocks=*/true, std::move(done)); });
   try {
-    if (const SelectorTask select = selector_work.valid() ? selector_work.get() : nullptr)
-      Impl::resume(impl, select());
-    return outcome.get();
+    return result.get();
   } catch (const std::future_error&) {
-    SendResult lost;
-    lost.may_be_stored = true;
-    lost.error =
-        SendError{SendErrorKind::cancelled, 0, "", "the io_context of the producer was destroyed"};
-    return lost;
+    return {.error = context_gone_error(), .may_be_stored = true};
   }
+}
+
+void Producer::submit(Call call, bool blocks, SendCallback done,
+                      std::shared_ptr<Cancellation> cancellation) {
+  if (impl_->is_in_child()) {
+    const auto messages = call.messages();
+    return done({.error = forked_error(), .messages = {messages.begin(), messages.end()}});
+  }
+  auto job = std::make_shared<Job>(std::move(call));
+  job->blocks = blocks;
+  job->done = std::move(done);
+  job->cancellation = std::move(cancellation);
+  impl_->pipeline->submit(std::move(job));
+}
+
+std::shared_ptr<Cancellation> Producer::make_cancellation() const {
+  auto cancellation = std::make_shared<Cancellation>();
+  if (!impl_->is_in_child()) cancellation->pipeline = impl_->pipeline;
+  return cancellation;
+}
+
+// ---- The other operations ----
+
+QueuesResult Producer::queues(std::string topic) {
+  impl_->refuse_to_block("queues");
+  if (impl_->pipeline->has_ended()) return {shut_down_error()};  // the context may have stopped
+  auto result = future_of<QueuesResult>(
+      [&](auto done) { begin_queues(std::move(topic), std::move(done), nullptr); });
+  try {
+    return result.get();
+  } catch (const std::future_error&) {
+    return {context_gone_error()};
+  }
+}
+
+void Producer::begin_queues(std::string topic, std::function<void(QueuesResult&&)> done,
+                            std::shared_ptr<Cancellation> cancellation) {
+  if (impl_->is_in_child()) return done({forked_error()});
+  impl_->pipeline->find_queues(std::move(topic), std::move(done), std::move(cancellation));
+}
+
+bool Producer::flush(SaturatedDuration limit) {
+  impl_->refuse_to_block("flush");
+  if (impl_->is_in_child() || impl_->pipeline->has_ended()) return true;
+  const auto cancellation = make_cancellation();
+  const auto ended = future_of<void>([&](auto done) { begin_flush(std::move(done), cancellation); });
+  if (ended.wait_for(checked_limit(limit)) == std::future_status::ready) return true;
+  cancel(cancellation);
+  return pending() == 0;
+}
+
+void Producer::begin_flush(std::function<void()> done, std::shared_ptr<Cancellation> cancellation) {
+  if (impl_->is_in_child()) return done();
+  impl_->pipeline->flush(std::move(done), std::move(cancellation));
+}
+
+void Producer::shutdown(SaturatedDuration limit) {
+  impl_->refuse_to_block("shutdown");
+  if (impl_->pipeline->has_ended()) return;  // the user's context may have stopped
+  const auto ended =
+      future_of<void>([&](auto done) { begin_shutdown(limit, std::move(done), nullptr); });
+  if (impl_->own) return ended.wait();
+  // [PR-116] If the user's context runs, the shutdown ends soon after its limit. But it may not.
+  ended.wait_for(checked_limit(limit) + 2s);
+}
+
+void Producer::begin_shutdown(Duration limit, std::function<void()> done,
+                              std::shared_ptr<Cancellation> cancellation) {
+  if (impl_->is_in_child()) return done();
+  impl_->pipeline->shut_down(checked_limit(limit), std::move(done), std::move(cancellation));
+}
+
+void Producer::set_credentials(Credentials credentials) {
+  impl_->refuse_in_child();
+  check_credentials(credentials);
+  impl_->pipeline->set_credentials(std::move(credentials));
+}
+
+void Producer::set_tls(Tls tls) {
+  impl_->refuse_in_child();
+  // [PR-33] The open connections would stay unencrypted.
+  if (!impl_->has_tls || !impl_->tcp)
+    throw SettingsError("tls", "cannot be turned on later; create the producer with Settings::tls");
+  asio::post(get_executor(),
+             [tcp = impl_->tcp, streams = load_tls(tls)] { tcp->set_streams(streams); });
+}
+
+Counters Producer::counters() const {
+  return impl_->is_in_child() ? Counters() : impl_->pipeline->counters();
+}
+
+std::size_t Producer::pending() const {
+  return impl_->is_in_child() ? 0 : impl_->pipeline->pending();
 }
 
 }  // namespace sidestep::producer

@@ -6,8 +6,8 @@
 //   const auto result = producer.send({.topic = "T", .body = "hello"});
 //
 // All member functions may be called from any thread. Every send has exactly one outcome, even
-// during a shutdown. However, if your io_context is destroyed first, the callbacks
-// of pending async sends are destroyed without being called.
+// during a shutdown. However, if your io_context is destroyed first, the callbacks of pending async
+// sends are destroyed without being called.
 //
 // A producer does not work in a child process after fork(): every send ends at once with `forked`,
 // on the calling thread. The destructor returns at once, too, and leaves memory and sockets as they
@@ -29,8 +29,7 @@ class io_context;  // its header takes long to compile
 
 namespace sidestep::producer {
 
-class Environment;
-class PendingSend;
+class Network;
 
 /// Distinguishes a completion token from the optional argument before it.
 template <class T>
@@ -46,36 +45,33 @@ class Producer {
   /// Runs on the threads that run `context`, which must outlive the producer and all calls of it.
   /// Before a shutdown, send() and a shutdown() without a limit block until some thread runs it.
   Producer(boost::asio::io_context& context, Settings settings);
-  /// The same for the context of `executor`. Throws SettingsError unless that is the result of
-  /// `io_context::get_executor()`.
+  /// The same for any executor, such as a strand or that of a thread pool.
   Producer(const executor_type& executor, Settings settings);
-  /// Runs in `environment`, which must outlive the producer. Tests pass a simulated one.
-  Producer(Environment& environment, Settings settings);
+  /// Runs on another implementation of centre/network.h, such as one in virtual time. It cannot have
+  /// Settings::tls.
+  Producer(std::shared_ptr<Network> network, Settings settings);
   /// Shuts the producer down if you have not, and waits for pending sends like shutdown(). If the
-  /// producer does not have its own thread, the destructor does not wait: then `context` or
-  /// `environment` must exist until the shutdown has ended and all handlers have run.
+  /// producer does not have its own thread, the destructor does not wait: then the context must
+  /// exist until the shutdown has ended and all handlers have run.
   ~Producer();
   Producer(const Producer&) = delete;
   Producer& operator=(const Producer&) = delete;
 
-  /// [PR-116] The strand that runs the producer and the handlers without an executor of their own.
-  /// Do not block it, and destroy its copies before the producer. Empty with your own Environment.
+  /// [PR-116] Runs the producer and the handlers without an executor of their own, one at a time.
+  /// Do not block it, and destroy its copies before the producer.
   executor_type get_executor() const noexcept;
 
-  /// Checks the settings; throws SettingsError. The first send opens the first connection. A second
-  /// start() has no effect; after a shutdown start() throws std::logic_error.
+  /// Throws SettingsError if the constructor has found an invalid setting. The first send opens the
+  /// first connection. A second start() has no effect; after a shutdown it throws std::logic_error.
   void start();
   /// Waits until every pending send has ended, unregisters from the brokers, and closes the
   /// connections. Later sends end with `shut_down`. Sends that have not ended after `limit` end
-  /// with `cancelled`; SendResult::may_be_stored tells what became of the message. If your context
-  /// has stopped, the call returns at `limit`, and the shutdown continues when the context runs
-  /// again.
+  /// with `cancelled`; SendResult::may_be_stored tells what became of the message. If no thread
+  /// runs your context, the call returns 2 s after `limit`, and the shutdown continues later.
   void shutdown(SaturatedDuration limit = kMaxDuration);
   /// Waits until every send that has begun by now has ended, but at most `limit`. Returns
   /// whether they all have.
   [[nodiscard]] bool flush(SaturatedDuration limit);
-  /// Replaces the list of name servers, before or after start(). Throws SettingsError.
-  void set_name_servers(const std::string& list);
   /// [PR-120] Signs all later requests with these credentials, including the retries of pending
   /// sends. Throws SettingsError if they are malformed, and then keeps the old ones.
   void set_credentials(Credentials credentials);
@@ -93,6 +89,11 @@ class Producer {
   /// to the socket.
   [[nodiscard]] SendResult send_oneway(Message message, SendOptions options = {});
 
+  /// Returns the topic's writable queues, from which to choose SendOptions::queue. It asks the name
+  /// servers unless it knows some, for at most Settings::timeout. So it can serve as a readiness
+  /// check.
+  [[nodiscard]] QueuesResult queues(std::string topic);
+
   /// Sends a message without waiting for the outcome.
   ///
   /// `token` is a Boost.Asio completion token for void(boost::system::error_code, SendResult). The
@@ -105,8 +106,8 @@ class Producer {
   /// leaves run() of your context, which you may call again [PR-119]. On the producer's own thread,
   /// it ends the process.
   ///
-  /// The default token is `deferred`, so `co_await producer.async_send(message)` works. It needs
-  /// Boost 1.80, and adapters such as `cancel_after` need 1.86 [PR-116]. Their timers run on
+  /// The default token is `deferred`, so `co_await producer.async_send(message)` works.
+  /// Adapters such as `cancel_after` need Boost 1.86 [PR-116]. Their timers run on
   /// get_executor(), so the producer must exist until your handler has run. Use them on the
   /// executor that runs your handler: elsewhere, an early expiry races with the start of the send.
   /// If several threads run the context, a coroutine or a future needs a strand as its executor, or
@@ -116,19 +117,19 @@ class Producer {
   /// thread, inside async_send() [PR-20]. With Settings::block_when_full, async_send() first waits
   /// [PR-62]. After any error, SendResult::messages has the message.
   ///
-  /// Asio's cancellation, which needs Boost 1.77, ends the send with `operation_aborted`. The type
-  /// `total` is ignored if the message may be stored [PR-48]. Use `as_tuple` with the operator
+  /// Asio's cancellation ends the send with `operation_aborted`, except that the type
+  /// `total` is ignored [PR-48]. Use `as_tuple` with the operator
   /// `||`, which would discard the exception of a failed send and wait for the other operand.
   ///
   /// In a co_await, write `{.topic = "T"}` or the name of a variable, not `Message{.topic = "T"}`,
-  /// which GCC 12 destroys twice.
-  template <class Token = completion::DefaultToken>
+  /// which GCC 12 destroys twice. The same holds for `SendOptions{…}`.
+  template <class Token = boost::asio::deferred_t>
   auto async_send(MessageRef message, OptionsRef options = {}, Token&& token = {}) {
     return initiate(
         {.message = message.copy(), .mode = core::Mode::async, .options = options.copy()},
         std::forward<Token>(token));
   }
-  template <IsMessage M, class Token = completion::DefaultToken>
+  template <IsMessage M, class Token = boost::asio::deferred_t>
   auto async_send(M&& message, OptionsRef options = {}, Token&& token = {}) {
     return initiate(
         {.message = std::forward<M>(message), .mode = core::Mode::async, .options = options.copy()},
@@ -144,7 +145,7 @@ class Producer {
     return async_send(std::forward<M>(message), {}, std::forward<Token>(token));
   }
   /// Sends several messages of one topic in one request.
-  template <class Token = completion::DefaultToken>
+  template <class Token = boost::asio::deferred_t>
   auto async_send_batch(std::vector<Message> messages, OptionsRef options = {},
                         Token&& token = {}) {
     return initiate({{}, std::move(messages), true, core::Mode::async, options.copy()},
@@ -155,13 +156,13 @@ class Producer {
     return async_send_batch(std::move(messages), {}, std::forward<Token>(token));
   }
   /// Completes when the request was handed to the socket.
-  template <class Token = completion::DefaultToken>
+  template <class Token = boost::asio::deferred_t>
   auto async_send_oneway(MessageRef message, OptionsRef options = {}, Token&& token = {}) {
     return initiate(
         {.message = message.copy(), .mode = core::Mode::oneway, .options = options.copy()},
         std::forward<Token>(token));
   }
-  template <IsMessage M, class Token = completion::DefaultToken>
+  template <IsMessage M, class Token = boost::asio::deferred_t>
   auto async_send_oneway(M&& message, OptionsRef options = {}, Token&& token = {}) {
     return initiate({.message = std::forward<M>(message),
                      .mode = core::Mode::oneway,
@@ -176,13 +177,24 @@ class Producer {
   auto async_send_oneway(M&& message, Token&& token) {
     return async_send_oneway(std::forward<M>(message), {}, std::forward<Token>(token));
   }
+  /// queues() without blocking. `token` is a completion token for void(boost::system::error_code,
+  /// QueuesResult).
+  template <class Token = boost::asio::deferred_t>
+  auto async_queues(std::string topic, Token&& token = {}) {
+    const auto start = [this](auto handler, std::string name) {
+      auto cancellation = cancellation_of(handler);
+      begin_queues(std::move(name), once<void(QueuesResult&&)>(std::move(handler)), cancellation);
+    };
+    return completion::initiate<void(boost::system::error_code, QueuesResult), Token>(
+        this, start, token, std::move(topic));
+  }
   /// shutdown() without blocking. `token` is a completion token for void(). A cancellation acts as
-  /// if `limit` had expired, except for the type `total`, which is ignored.
-  template <class Token = completion::DefaultToken>
+  /// if `limit` had expired.
+  template <class Token = boost::asio::deferred_t>
   auto async_shutdown(SaturatedDuration limit = kMaxDuration, Token&& token = {}) {
     const auto start = [this, limit](auto handler) {
-      completion::on_cancellation(handler, [&] { return make_shutdown_canceller(); });
-      begin_shutdown(limit, once<void()>(std::move(handler)));
+      auto cancellation = cancellation_of(handler);
+      begin_shutdown(limit, once<void()>(std::move(handler)), cancellation);
     };
     return completion::initiate<void(), Token>(this, start, token);
   }
@@ -192,13 +204,11 @@ class Producer {
   }
   /// flush() without blocking. `token` is a completion token for void(). A cancellation ends only
   /// the wait; see pending().
-  template <class Token = completion::DefaultToken>
+  template <class Token = boost::asio::deferred_t>
   auto async_flush(Token&& token = {}) {
     const auto start = [this](auto handler) {
-      const auto flush = std::make_shared<FlushHandler>();
-      completion::on_cancellation(handler, [&] { return make_canceller(flush); });
-      *flush = once<void()>(std::move(handler));
-      begin_flush(flush);
+      auto cancellation = cancellation_of(handler);
+      begin_flush(once<void()>(std::move(handler)), cancellation);
     };
     return completion::initiate<void(), Token>(this, start, token);
   }
@@ -208,19 +218,20 @@ class Producer {
   /// The number of pending sends.
   std::size_t pending() const;
 
+ protected:
+  /// Starts a send of any mode. `blocks`: it has the defaults and exemptions of a blocking send.
+  void submit(Call call, bool blocks, SendCallback done,
+              std::shared_ptr<Cancellation> cancellation = {});
+
  private:
-  friend struct SendStarter;  // of the tests, whose blocking sends overlap in virtual time
-  class Impl;
-  using FlushHandler = std::function<void()>;  ///< empty once it was called
+  struct Impl;
 
   template <class Token>
   auto initiate(Call call, Token&& token) {
-    const auto start = [this](auto handler, auto&& pending_call) {
-      std::shared_ptr<PendingSend> send =
-          make_send(std::forward<decltype(pending_call)>(pending_call));
-      const bool is_cancellable =
-          completion::on_cancellation(handler, [&] { return make_canceller(send); });
-      submit(std::move(send), is_cancellable, once<void(SendResult&&)>(std::move(handler)));
+    const auto start = [this](auto handler, auto&& own_call) {
+      auto cancellation = cancellation_of(handler);
+      submit(std::forward<decltype(own_call)>(own_call), /*blocks=*/false,
+             once<void(SendResult&&)>(std::move(handler)), std::move(cancellation));
     };
     return completion::initiate<void(boost::system::error_code, SendResult), Token>(
         this, start, token, std::move(call));
@@ -230,21 +241,21 @@ class Producer {
     return completion::once<Signature>(std::forward<Handler>(handler),
                                        [this] { return inner_executor(); });
   }
-  /// The executor beneath get_executor(). Empty if that is empty, and in a child process.
+  template <class Handler>
+  std::shared_ptr<Cancellation> cancellation_of(Handler& handler) const {
+    return completion::connect_cancellation(handler, [this] { return make_cancellation(); });
+  }
+  std::shared_ptr<Cancellation> make_cancellation() const;
+  /// The user's executor, beneath get_executor(). Empty if there is none, and in a child process.
   executor_type inner_executor() const;
-  static std::shared_ptr<PendingSend> make_send(Call&& call);
-  /// A deferred operation keeps its call, because it may be started again.
-  static std::shared_ptr<PendingSend> make_send(const Call& call) { return make_send(Call(call)); }
-  /// Each returns a function that ends the operation early.
-  completion::Canceller make_canceller(const std::shared_ptr<PendingSend>& send);
-  completion::Canceller make_canceller(const std::shared_ptr<FlushHandler>& flush);
-  completion::Canceller make_shutdown_canceller();
-  void submit(std::shared_ptr<PendingSend> send, bool is_cancellable, SendCallback done);
-  void begin_flush(const std::shared_ptr<FlushHandler>& flush);
-  void begin_shutdown(Duration limit, std::function<void()> done);
+  void begin_queues(std::string topic, std::function<void(QueuesResult&&)> done,
+                    std::shared_ptr<Cancellation> cancellation);
+  void begin_flush(std::function<void()> done, std::shared_ptr<Cancellation> cancellation);
+  void begin_shutdown(Duration limit, std::function<void()> done,
+                      std::shared_ptr<Cancellation> cancellation);
   SendResult wait_for(Call call);
 
-  std::shared_ptr<Impl> impl_;
+  std::unique_ptr<Impl> impl_;
 };
 
 }  // namespace sidestep::producer

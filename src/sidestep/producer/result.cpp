@@ -18,7 +18,6 @@ KindTexts texts_of(SendErrorKind kind) {
     case shut_down: return {"shut_down", "the producer was shut down"};
     case invalid_message:
       return {"invalid_message", "the message or an option of the send is invalid"};
-    case refused_by_hook: return {"refused_by_hook", "Settings::validate refused the message"};
     case queue_full: return {"queue_full", "the send queue is full"};
     case no_name_server: return {"no_name_server", "no name server gave a usable response"};
     case no_route: return {"no_route", "the topic is unknown, or has no writable message queue"};

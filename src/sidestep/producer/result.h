@@ -36,9 +36,8 @@ enum class SendErrorKind : std::uint8_t {
   not_started = 1,
   shut_down,
   invalid_message,  ///< the message or an option is invalid: the text begins with `part`
-  refused_by_hook,  ///< Settings::validate refused the message
   queue_full,       ///< the queue was full, and the message was not sent
-  no_name_server,   ///< no name server is set, or none gave a usable response
+  no_name_server,   ///< no name server gave a usable response
   no_route,         ///< the topic is unknown, or has no writable message queue
   bad_route,        ///< the name server's route data is invalid: see `part`
   broker_error,     ///< the broker responded with an error: see `code`
@@ -64,9 +63,6 @@ const boost::system::error_category& send_category();
 /// `boost::asio::error::operation_aborted`.
 boost::system::error_code make_error_code(SendErrorKind kind);
 
-/// Describes AttemptRecord::outcome in words: "connection refused".
-const char* text(AttemptOutcome outcome);
-
 /// The error of a failed send. SendResult::may_be_stored says whether a resend risks a duplicate.
 struct SendError {
   SendErrorKind kind = SendErrorKind::cancelled;
@@ -79,22 +75,11 @@ struct SendError {
 struct AttemptRecord {
   MessageQueue queue;
   milliseconds started{};
-  std::optional<milliseconds> connected{};  ///< absent if there was no connection
-  std::optional<milliseconds> sent{};  ///< when the socket took the request; absent if it never did
   milliseconds ended{};
-  /// How the attempt ended. If the send ended first: `cancelled` if it succeeded or was cancelled
-  /// within the per-attempt timeout, otherwise `timed_out`.
+  /// How the attempt ended. If the send ended first: `cancelled` if the send was cancelled or an
+  /// earlier attempt was confirmed, and otherwise `timed_out`.
   AttemptOutcome outcome = AttemptOutcome::timed_out;
   std::int32_t code = 0;  ///< the broker's response code
-};
-
-/// Where the time of a send went. Attempts may overlap, and the time of each one counts.
-/// Back-offs count only in `total`.
-struct TimeSpent {
-  milliseconds total{};
-  milliseconds route_query{};  ///< waiting for the topic's route, before or between attempts
-  milliseconds connecting{};
-  milliseconds in_flight{};  ///< from handing the request to the socket until the attempt ended
 };
 
 /// Without an `error`, the broker has stored the message. For a oneway send, the request was only
@@ -122,10 +107,17 @@ struct SendResult {
   /// [PR-113].
   std::string recall_handle{};
 
+  /// With `linger`, those of the message's batch.
   std::vector<AttemptRecord> attempts{};
-  TimeSpent time{};
+  milliseconds duration{};  ///< from the call to the result
   /// Whether the send succeeded, with any store status.
   bool ok() const { return !error; }
+};
+
+/// The result of Producer::queues().
+struct QueuesResult {
+  std::optional<SendError> error{};    ///< why the topic has no writable queue
+  std::vector<MessageQueue> queues{};  ///< not empty, unless there is an error
 };
 
 }  // namespace sidestep::producer

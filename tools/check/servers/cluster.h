@@ -2,7 +2,7 @@
 #pragma once
 
 #include "check/record.h"
-#include "producer/io/address.h"
+#include "producer/address.h"
 
 namespace sidestep::check {
 

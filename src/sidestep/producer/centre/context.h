@@ -1,0 +1,36 @@
+// What all parts of a producer share, and the places where layers can extend or observe the centre.
+#pragma once
+
+#include "producer/centre/encoder.h"
+#include "producer/centre/mailbox.h"
+#include "producer/centre/route_choice.h"
+
+namespace sidestep::producer {
+
+/// Sees what happens, and has no influence on it.
+class Observer {
+ public:
+  virtual ~Observer() = default;
+  /// An attempt at `broker` has ended. `reason` describes a failure, and is otherwise empty.
+  virtual void on_attempt(const std::string& broker, const AttemptRecord& attempt,
+                          const std::string& reason) = 0;
+  virtual void on_route_change(const std::string& topic, const TopicRoute& route) = 0;
+  virtual void on_route_failure(const std::string& topic, const SendError& error) = 0;
+};
+
+struct Context {
+  Network& network;
+  const Settings& settings;
+  Observer& observer;
+  Encoder encoder{settings};
+  /// Returns the address to connect to for one that a route names.
+  MapAddress map_address{};
+  /// The object that has all parts of the producer. Each coroutine keeps it alive.
+  std::weak_ptr<void> owner{};
+
+  Time now() const { return network.now(); }
+  /// Starts a coroutine soon. Its exception leaves the executor's run(). Thread-safe.
+  void spawn(awaitable<void> task) const;
+};
+
+}  // namespace sidestep::producer

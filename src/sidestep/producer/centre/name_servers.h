@@ -1,0 +1,48 @@
+// Asks all name servers for the route of a topic.
+#pragma once
+
+#include "producer/centre/connection.h"
+
+namespace sidestep::producer {
+
+/// What the name servers have said in one query.
+struct RouteResponses {
+  std::vector<TopicRoute> offers{};
+  bool is_unknown = false;  ///< a server does not know the topic
+  bool is_invalid = false;  ///< a server has sent a route that is invalid
+  std::string part{};       ///< of that route
+  std::string failures{};   ///< why the other servers gave no route
+};
+
+class NameServers {
+ public:
+  NameServers(Context& context, const std::vector<Address>& addresses);
+
+  /// [PR-12] Asks all servers at once. If `is_template`, their routes are adapted for a new topic.
+  awaitable<RouteResponses> query(std::string topic, bool is_template);
+  /// Whether this is the address of a name server.
+  bool has(const Address& address) const;
+  /// Ends all queries, also future ones.
+  void stop();
+
+ private:
+  /// [PR-50] Each address of a host name is a name server.
+  struct Host {
+    Address address;
+    std::vector<std::string> ips{};
+    std::string failure{};  ///< of the latest lookup
+    Time expires{};
+    bool is_resolving = false;
+  };
+  class Query;
+
+  awaitable<void> resolve(Host& host);
+
+  Context& context_;
+  std::vector<Host> hosts_;
+  WaitList resolved_;  ///< the queries in progress
+  Connections connections_;
+  bool is_stopped_ = false;
+};
+
+}  // namespace sidestep::producer

@@ -1,0 +1,108 @@
+#include "producer/centre/outcome.h"
+
+#include "support/json/printable.h"
+
+namespace sidestep::producer {
+
+namespace {
+
+using core::kFlowControl, core::kInvalidParameter, core::kMessageIllegal,
+    core::kServiceNotAvailable, core::kSystemBusy, core::kSystemError, core::kTopicNotExist;
+
+/// [PR-74] A response that says that nothing is stored, and names the cause only in its remark.
+struct Refusal {
+  std::int32_t code;
+  std::string_view remark;
+  std::int32_t counts_as;
+  enum Condition : std::uint8_t {
+    always,
+    /// A DLedger group also says this about a stored message, but only after it has waited for its
+    /// followers, by default for 2.5 s.
+    if_prompt,
+    /// A proxy forgets a topic and its type while the topic's only broker restarts.
+    if_worked_through_proxy,
+  } condition = always;
+};
+
+constexpr Refusal kRefusals[] = {
+    {kSystemError, "broker busy", kSystemBusy, Refusal::if_prompt},
+    {kSystemError, "in-sync replicas not enough", kServiceNotAvailable, Refusal::if_prompt},
+    {kSystemError, "create mapped file failed", kServiceNotAvailable},
+    {kSystemError, "broker unable to service", kServiceNotAvailable},
+    {kSystemError, "connect to ", kServiceNotAvailable},
+    {kSystemError, "timer message is under flow control", kFlowControl},
+    {kSystemError, "size exceeded", kMessageIllegal},
+    {kSystemError, "request queueId[", kInvalidParameter},
+    {kSystemError, "accurate timer message is not enabled", kInvalidParameter},
+    {kSystemError, "[LMQ_CONSUME_QUEUE_NUM_EXCEEDED]", kInvalidParameter},
+    {kTopicNotExist, "", kServiceNotAvailable, Refusal::if_worked_through_proxy},
+    {kMessageIllegal, "expected type is UNSPECIFIED", kServiceNotAvailable,
+     Refusal::if_worked_through_proxy}};
+
+/// [PR-32] [PR-67] Parts of remarks, each with its remedy. The first match counts.
+constexpr std::pair<std::string_view, const char*> kRemedies[] = {
+    {"No accessKey is configured", "the server has access control; set Settings::credentials"},
+    {"username cannot be null", "the server has access control; set Settings::credentials"},
+    {"No acl config for", "the server does not know the access key"},
+    {"User:", "the server does not know the access key, or it lacks a permission"},
+    {"heck signature failed", "the signature does not match the access key; check the secret key"},
+    {"expected type is UNSPECIFIED", "the proxy cannot find the topic or its type"},
+    {"expected type is FIFO",
+     "the topic has the type FIFO; send with by_key(), and without Settings::linger if the keys "
+     "differ"},
+    {"actual type is FIFO", "send without by_key(), or to a topic of the type FIFO"},
+    {"TopicMessageType validate failed", "the proxy takes only messages of the topic's type"}};
+
+bool contains(std::string_view text, std::string_view part) { return text.find(part) != text.npos; }
+
+std::int32_t effective_code(std::int32_t code, std::string_view remark, const Circumstances& seen) {
+  for (const Refusal& refusal : kRefusals) {
+    const bool applies = refusal.condition == Refusal::always ||
+                         (refusal.condition == Refusal::if_prompt
+                              ? seen.latency < std::chrono::seconds(1)
+                              : seen.has_worked_through_proxy);
+    if (applies && refusal.code == code && contains(remark, refusal.remark))
+      return refusal.counts_as;
+  }
+  return code;
+}
+
+}  // namespace
+
+Outcome outcome_of(const protocol::Result<protocol::SendResponse>& response,
+                   const Circumstances& circumstances) {
+  if (response) return {AttemptOutcome::response, to_int(response->status), to_int(response->status)};
+  const protocol::Error& error = response.error();
+  if (!error.code)
+    return {.what = AttemptOutcome::undecodable,
+            .may_be_stored = true,
+            .reason = "the response is invalid: " + printable_line(describe(error))};
+  const std::int32_t counts_as = effective_code(*error.code, error.text, circumstances);
+  // [PR-31] A system error may follow the write. And a DLedger leader that loses its role in the
+  // middle of a batch calls itself busy.
+  const bool may_be_stored = counts_as == kSystemError ||
+                             (circumstances.is_batch && contains(error.text, "[PC_SYNCHRONIZED]"));
+  return {AttemptOutcome::broker_error, *error.code, counts_as, may_be_stored,
+          "response code " + std::to_string(*error.code) + ": " + explain(error.text)};
+}
+
+SendErrorKind kind_of(AttemptOutcome what) {
+  switch (what) {
+    case AttemptOutcome::broker_error: return SendErrorKind::broker_error;
+    case AttemptOutcome::timed_out: return SendErrorKind::no_response;
+    case AttemptOutcome::no_address: return SendErrorKind::no_address;
+    case AttemptOutcome::bad_argument: return SendErrorKind::invalid_message;
+    default:
+      return connect_failed(what) ? SendErrorKind::connect_failed : SendErrorKind::connection_lost;
+  }
+}
+
+std::string explain(std::string_view remark) {
+  if (remark.empty()) return "the response gives no reason";
+  for (const auto& [part, remedy] : kRemedies) {
+    if (contains(remark, part)) return remedy + (" (" + printable_line(remark, 600) + ")");
+  }
+  return printable_line(remark, 600);
+}
+
+}  // namespace sidestep::producer

@@ -1,0 +1,198 @@
+#include "producer/centre/request.h"
+
+#include <boost/algorithm/string/join.hpp>
+
+#include "protocol/batch.h"
+#include "protocol/compression.h"
+#include "protocol/message_id.h"
+#include "protocol/names.h"
+#include "protocol/utf8.h"
+#include "support/json/printable.h"
+
+namespace sidestep::producer {
+
+namespace {
+
+namespace property = protocol::property;
+
+constexpr std::size_t kMaxPropertyBytes = 32767;  ///< brokers store the length in two bytes
+
+/// The properties that members of Message set, each with its member.
+constexpr std::pair<std::string_view, const char*> kMembers[] = {
+    {property::kKeys, "keys"},         {property::kTags, "tags"},
+    {property::kDelay, "delay_level"}, {property::kDelayMs, "delay"},
+    {"TIMER_DELAY_SEC", "delay"},      {property::kDeliverAt, "deliver_at"},
+    {property::kWait, "wait_stored"},  {property::kUniqueKey, "id"}};
+
+/// Throws a SendError, which make_request() returns.
+void require(bool condition, std::string_view part, const char* problem) {
+  if (!condition) throw invalid(std::string(part), problem);
+}
+
+/// [PR-46] Subscriptions list tags as `a || b`, and consumers remove the blanks around each tag.
+bool can_be_subscribed(std::string_view tag) {
+  const auto is_trimmed = [](char c) { return c == '|' || static_cast<unsigned char>(c) <= ' '; };
+  return tag != "*" && tag.find("||") == tag.npos && !is_trimmed(tag.front()) &&
+         !is_trimmed(tag.back());
+}
+
+/// [PR-44] With a reserved property, a broker might store the message but never deliver it.
+void check_user_property(const std::string& name) {
+  const std::string part = "properties." + name;
+  for (const auto& [reserved, member] : kMembers) {
+    if (name == reserved)
+      throw invalid(part, std::string("reserved: set Message::") + member + " instead");
+  }
+  require(!protocol::is_internal_property(name), part,
+          "reserved for RocketMQ itself; if you copy a message, leave this property out");
+}
+
+void add_delay(protocol::Properties& properties, const Message& message) {
+  const auto add = [&](const char* member, std::int64_t amount, std::string_view name) {
+    require(amount >= 0, member, "must not be negative");
+    if (amount > 0) properties.emplace(name, std::to_string(amount));
+    return amount > 0 ? 1 : 0;
+  };
+  const int delays =
+      add("delay_level", message.delay_level, property::kDelay) +
+      add("delay", in_ms(message.delay), property::kDelayMs) +
+      add("deliver_at", in_ms(message.deliver_at.time_since_epoch()), property::kDeliverAt);
+  require(delays <= 1, "delay", "set only one of delay_level, delay and deliver_at");
+}
+
+/// The properties that only some messages have.
+protocol::Properties optional_properties(const Message& message, std::string_view key) {
+  protocol::Properties all = message.properties;
+  for (const auto& [name, value] : all) check_user_property(name);
+  if (!message.tags.empty()) {
+    require(can_be_subscribed(message.tags), "tags",
+            "no subscription can select a tag that is *, contains ||, or has | or a blank at "
+            "either end; a message has one tag");
+    all.emplace(property::kTags, message.tags);
+  }
+  for (const std::string& word : message.keys)
+    require(!word.empty() && word.find(' ') == word.npos, "keys",
+            "each key must be one word, without spaces");
+  if (!message.keys.empty()) all.emplace(property::kKeys, boost::join(message.keys, " "));
+  add_delay(all, message);
+  require(key.empty() || all.emplace(property::kShardingKey, key).second,
+          "properties.__SHARDINGKEY", "is set by by_key(); leave it out");
+  for (const auto& [name, value] : all) {
+    if (protocol::is_utf8(name) && protocol::is_utf8(value)) continue;
+    const auto member = std::ranges::find(kMembers, name, [](auto entry) { return entry.first; });
+    throw invalid(member == std::end(kMembers) ? "properties." + name : member->second,
+                  "must be valid UTF-8");
+  }
+  return all;
+}
+
+void append_wait(std::string& properties, const Message& message) {
+  protocol::append_property(properties, property::kWait, message.wait_stored ? "true" : "false");
+}
+
+/// Checks what a message has besides its topic and body, and returns its encoded properties.
+std::string properties_of(const Submission::Part& part) {
+  const Message& message = *part.message;
+  require(protocol::is_message_id(message.id), "id",
+          "must be empty, or the id of an earlier send: 32 or 56 upper-case hex digits");
+  auto text = protocol::write_properties(optional_properties(message, part.key));
+  if (!text) throw invalid(text.error().part, text.error().text);
+  text->reserve(text->size() + 80);
+  protocol::append_property(*text, property::kUniqueKey, message.id);
+  append_wait(*text, message);
+  if (text->size() > kMaxPropertyBytes)
+    throw invalid("properties", "take " + std::to_string(text->size()) +
+                                    " bytes with names, keys and tags, but brokers accept at "
+                                    "most 32767");
+  return std::move(*text);
+}
+
+Request single_request(const Submission& submission) {
+  const Submission::Part& only = submission.parts.front();
+  return {{.sys_flag = submission.compressed.empty() ? 0 : protocol::kZlibBody,
+           .flag = only.message->flag,
+           .properties = properties_of(only)}};
+}
+
+/// A batch is a single request, so its messages must agree on all that a request has only once.
+Request batch_request(const Submission& submission) {
+  require(!submission.parts.empty(), "messages", "a batch needs at least one message");
+  const Message& first = *submission.parts.front().message;
+  std::string_view common_key = submission.parts.front().key;
+  Request request;
+  for (std::size_t i = 0; i < submission.parts.size(); ++i) try {
+      const auto& [message, key] = submission.parts[i];
+      const char* const differs = "must be the same for all messages of a batch";
+      require(message->topic == first.topic, "topic", differs);
+      require(message->wait_stored == first.wait_stored, "wait_stored", differs);
+      require(!message->body.empty(), "body", "must not be empty");
+      if (const auto error = check_batchable(*message)) throw SendError(*error);
+      protocol::append_to_batch(request.batch, message->flag, message->body,
+                                properties_of(submission.parts[i]));
+      if (key != common_key) common_key = {};
+    } catch (SendError& error) {
+      const std::string where = "messages[" + std::to_string(i) + "].";
+      error.part.insert(0, where);
+      error.text.insert(0, where);
+      throw;
+    }
+  // Brokers copy the request's properties over those of each message, so it has only what they
+  // share, and no id. [PR-67] A proxy looks for the key there.
+  append_wait(request.fields.properties, first);
+  if (!common_key.empty())
+    protocol::append_property(request.fields.properties, property::kShardingKey, common_key);
+  return request;
+}
+
+}  // namespace
+
+std::string_view Request::body(const Submission& submission) const {
+  if (submission.is_batch) return batch;
+  if (!submission.compressed.empty()) return submission.compressed;
+  return submission.parts.front().message->body;
+}
+
+std::variant<Request, SendError> make_request(const Submission& submission,
+                                              std::int64_t max_message_size, Millis born) try {
+  const auto& queue = submission.queue;
+  require(!queue || (!queue->broker_name.empty() && queue->queue_id >= 0), "queue",
+          "needs the name of a broker and an id of at least 0");
+  Request request = submission.is_batch ? batch_request(submission) : single_request(submission);
+  request.fields.born = born;
+  const std::string& body = submission.is_batch ? request.batch : submission.parts[0].message->body;
+  if (const auto error = validate_message(submission.topic, std::ssize(body), max_message_size))
+    return invalid(std::string(error->part), error->problem);
+  // [PR-45] Such a message would stop the broker's timed delivery for all clients.
+  require(submission.topic != "rmq_sys_wheel_timer", "topic",
+          "is reserved for the broker's timer; set `delay` or `deliver_at` instead");
+  return request;
+} catch (SendError& error) {
+  return std::move(error);
+}
+
+std::optional<SendError> check_batchable(const Message& message) {
+  const char* const remedy = "brokers ignore it in a batch; send this message alone";
+  if (message.topic.starts_with("%RETRY%"))
+    return invalid("topic", "takes no batches; send the messages one by one");
+  if (message.delay_level != 0) return invalid("delay_level", remedy);
+  if (has_timed_delivery(message))
+    return invalid(message.delay == Duration::zero() ? "deliver_at" : "delay", remedy);
+  for (const auto& [name, value] : message.properties) {
+    if (name == property::kLiteTopic || name == property::kPriority ||
+        name == property::kLightQueues)
+      return invalid("properties." + name, remedy);
+  }
+  return std::nullopt;
+}
+
+bool has_timed_delivery(const Message& message) {
+  return message.delay != Duration::zero() ||
+         message.deliver_at != std::chrono::system_clock::time_point();
+}
+
+SendError invalid(std::string part, const std::string& problem) {
+  std::string text = printable_line(part + ": " + problem);
+  return {SendErrorKind::invalid_message, 0, std::move(part), std::move(text)};
+}
+
+}  // namespace sidestep::producer

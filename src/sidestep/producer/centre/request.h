@@ -1,0 +1,54 @@
+// Step 1 of a send, as pure functions: checks the messages, and turns them into a request.
+#pragma once
+
+#include <boost/container/small_vector.hpp>
+#include <variant>
+
+#include "producer/result.h"
+#include "producer/settings.h"
+#include "protocol/requests.h"
+
+namespace sidestep::producer {
+
+/// What the centre is asked to send. The messages and texts must outlive the send.
+struct Submission {
+  struct Part {
+    const Message* message;  ///< with its id
+    std::string_view key;    ///< its sharding key, or empty
+  };
+  boost::container::small_vector<Part, 1> parts{};  ///< one, unless `is_batch`
+  bool is_batch = false;
+  std::string_view compressed{};  ///< if not empty, it replaces the body of the only message
+  std::string_view topic{};       ///< with its namespace
+  core::Mode mode = core::Mode::sync;
+  std::optional<MessageQueue> queue{};  ///< if set, the only queue to try
+  std::optional<std::string> key{};     ///< otherwise, if set, the key that chooses the queue
+  Time called_at{};
+  Duration timeout{};  ///< [PR-1] counts from `called_at`
+
+  Time deadline() const { return called_at + timeout; }
+};
+
+/// All that the attempts of a send have in common.
+struct Request {
+  protocol::SendFields fields{};
+  std::string batch{};  ///< the encoded messages of a batch
+
+  std::string_view body(const Submission& submission) const;
+};
+
+/// Returns the request, or an `invalid_message` that names the invalid part. `born`: the time of
+/// day in ms since 1970.
+std::variant<Request, SendError> make_request(const Submission& submission,
+                                              std::int64_t max_message_size, Millis born);
+
+/// [PR-46] Returns why brokers would mishandle the message in a batch, if they would.
+std::optional<SendError> check_batchable(const Message& message);
+
+/// Whether the message has `delay` or `deliver_at`, so that it can be recalled.
+bool has_timed_delivery(const Message& message);
+
+/// The error `invalid_message`, whose text begins with the invalid part.
+SendError invalid(std::string part, const std::string& problem);
+
+}  // namespace sidestep::producer

@@ -1,0 +1,73 @@
+#include "producer/centre/route_choice.h"
+
+#include "publish_info.h"
+#include "support/json/printable.h"
+
+namespace sidestep::producer {
+
+namespace {
+
+/// Compared member by member; the highest rank is the best.
+struct Rank {
+  std::int64_t working = 0;  ///< the queues on masters that are not failing
+  /// The other queues count against a route, unless none works: a failing master is better than
+  /// none.
+  std::int64_t others = 0;
+  /// A route should keep the current masters that work, and replace those that fail.
+  std::int64_t kept = 0;
+  bool is_current = false;
+  auto operator<=>(const Rank&) const = default;
+};
+
+Rank rank_of(const TopicRoute& offer, const TopicRoute& current, const std::set<Address>& failing) {
+  const QueueList& list = offer.list;
+  Rank rank{.is_current = offer == current};
+  for (std::size_t i = 0; i < list.queues.size(); ++i) {
+    const auto master =
+        offer.masters.find(list.owners.empty() ? list.queues[i].broker_name : list.owners[i]);
+    if (master == offer.masters.end()) continue;
+    const bool works = !failing.contains(master->second);
+    ++(works ? rank.working : rank.others);
+    const auto known = current.masters.find(master->first);
+    if (known != current.masters.end() && *known == *master) rank.kept += works ? 1 : -1;
+  }
+  if (rank.working > 0) rank.others = rank.working - std::ssize(list.queues);
+  return rank;
+}
+
+}  // namespace
+
+std::variant<TopicRoute, SendError> to_route(const RouteData& data, const MapAddress& map_address) {
+  auto converted = to_publish_info(data);
+  if (const RouteError* error = std::get_if<RouteError>(&converted)) {
+    const std::string part = printable_line(error->part);
+    const char* const problem = error->kind == RouteError::too_many_queues
+                                    ? "the topic has more than 65536 queues: "
+                                    : "the route is invalid: ";
+    return SendError{SendErrorKind::bad_route, 0, part, problem + part};
+  }
+  PublishInfo& info = std::get<PublishInfo>(converted);
+  TopicRoute route{.list = std::move(info.list), .skipped = std::move(info.skipped)};
+  std::ranges::sort(route.list.brokers);  // each name server has its own order
+  for (const auto& [broker, addresses] : data.broker_datas.value_or(std::vector<BrokerData>())) {
+    constexpr std::int64_t kMaster = 0;
+    if (!broker || !addresses || !addresses->contains(kMaster)) continue;
+    const std::string address = addresses->at(kMaster).value_or("");
+    try {
+      route.masters.emplace(*broker, parse_address(map_address ? map_address(address) : address));
+    } catch (const AddressError&) {  // attempts at this broker fail, and the others still work
+    }
+  }
+  return route;
+}
+
+const TopicRoute& choose_route(std::span<const TopicRoute> offers, const TopicRoute& current,
+                               const std::set<Address>& failing) {
+  // The content breaks a tie. Otherwise producers would disagree about the queue of a key.
+  return *std::ranges::max_element(offers, {}, [&](const TopicRoute& offer) {
+    return std::pair(rank_of(offer, current, failing),
+                     std::tie(offer.list.queues, offer.list.owners, offer.masters));
+  });
+}
+
+}  // namespace sidestep::producer

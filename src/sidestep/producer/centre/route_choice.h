@@ -1,0 +1,33 @@
+// Which route a topic gets if the name servers disagree, as pure functions.
+#pragma once
+
+#include <set>
+#include <span>
+#include <variant>
+
+#include "producer/address.h"
+#include "producer/result.h"
+#include "route_data.h"
+
+namespace sidestep::producer {
+
+/// A topic's queues, and where to find them.
+struct TopicRoute {
+  QueueList list{};
+  std::map<std::string, Address> masters{};  ///< by broker name; only valid addresses
+  std::vector<std::string> skipped{};        ///< [QL-15] the invalid entries of an ordered topic
+  bool operator==(const TopicRoute&) const = default;
+};
+
+using MapAddress = std::function<std::string(const std::string& address)>;
+
+/// Converts a name server's data. Errors: `bad_route`. `map_address` may be empty.
+std::variant<TopicRoute, SendError> to_route(const RouteData& data, const MapAddress& map_address);
+
+/// [PR-140] Chooses one of the name servers' routes, of which there must be at least one. Any of
+/// them may be stale, or know only some brokers after a restart, so the brokers decide. `failing`
+/// has the masters whose attempts fail.
+const TopicRoute& choose_route(std::span<const TopicRoute> offers, const TopicRoute& current,
+                               const std::set<Address>& failing);
+
+}  // namespace sidestep::producer

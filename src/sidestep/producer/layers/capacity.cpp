@@ -1,0 +1,76 @@
+#include "producer/layers/capacity.h"
+
+namespace sidestep::producer {
+
+bool Capacity::open() {
+  const std::lock_guard lock(mutex_);
+  if (state_ == State::created) state_ = State::open;
+  return state_ == State::open;
+}
+
+void Capacity::close() {
+  const std::lock_guard lock(mutex_);
+  state_ = State::closed;
+  changed_.notify_all();
+}
+
+std::optional<SendError> Capacity::check_open() const {
+  if (state_ == State::created)
+    return SendError{SendErrorKind::not_started, 0, "", "call start() before the first send"};
+  if (state_ == State::closed) return shut_down_error();
+  return std::nullopt;
+}
+
+/// The number of threads bounds the blocking sends. And an empty queue takes any message that is
+/// not itself larger than the limit.
+bool Capacity::has_room(const Job& job) const {
+  if (job.blocks) return true;
+  if (sends_ == 0) return job.call.message.body.size() <= settings_.max_pending_bytes;
+  return sends_ < settings_.max_pending && bytes_ + job.bytes <= settings_.max_pending_bytes;
+}
+
+std::optional<SendError> Capacity::admit(const Job& job, Duration patience,
+                                         const std::function<void()>& start) {
+  std::unique_lock lock(mutex_);
+  const auto is_decided = [&] { return state_ != State::open || sends_ == 0 || has_room(job); };
+  if (patience > Duration::zero() && !is_decided()) changed_.wait_for(lock, patience, is_decided);
+  if (auto error = check_open()) return error;
+  if (!has_room(job)) {
+    const char* const limit = sends_ < settings_.max_pending ? "max_pending_bytes" : "max_pending";
+    return SendError{SendErrorKind::queue_full, 0, limit,
+                     std::string(limit) + " is reached; raise it, or set block_when_full"};
+  }
+  start();
+  ++sends_;
+  bytes_ += job.bytes;
+  return std::nullopt;
+}
+
+void Capacity::release(const Job& job) {
+  const std::lock_guard lock(mutex_);
+  --sends_;
+  bytes_ -= job.bytes;
+  // Waking a caller for each send would cost more than the send.
+  if (++released_ <= sends_ / 64) return;
+  released_ = 0;
+  changed_.notify_all();
+}
+
+std::size_t Capacity::pending() const {
+  const std::lock_guard lock(mutex_);
+  return sends_;
+}
+
+std::size_t bytes_of(const Job& job) {
+  std::size_t bodies = 0, others = 0;
+  for (const Message& message : job.call.messages()) {
+    bodies += message.body.size();
+    others += message.tags.size();
+    for (const std::string& key : message.keys) others += key.size();
+    for (const auto& [name, value] : message.properties) others += name.size() + value.size();
+  }
+  // The request has a copy of everything but a single body.
+  return (job.call.as_batch ? 2 : 1) * bodies + 2 * others + job.compressed.size();
+}
+
+}  // namespace sidestep::producer

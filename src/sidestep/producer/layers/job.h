@@ -1,0 +1,36 @@
+// One call of a send function, on its way through the layers.
+#pragma once
+
+#include "producer/call.h"
+#include "producer/centre/mailbox.h"
+#include "producer/centre/request.h"
+
+namespace sidestep::producer {
+
+struct Job : ListHook {
+  explicit Job(Call&& given) : call(std::move(given)) {}
+
+  Call call;
+  SendCallback done;
+  std::shared_ptr<Cancellation> cancellation;  ///< null if the caller cannot cancel the send
+  bool blocks = false;                         ///< the caller waits for the result
+  std::size_t bytes = 0;                       ///< that the send holds [PR-61]
+  std::uint64_t number = 0;                    ///< counts the sends in call order
+  Mailbox* mailbox = nullptr;                  ///< while the send is in progress
+
+  std::string topic;       ///< with its namespace
+  std::string compressed;  ///< the body, if compressing has made it smaller
+  Submission submission;   ///< refers to the other members
+
+  /// [PR-55] The latest time at which a layer may still pass the send on. The rest of its time is
+  /// for the attempts.
+  Time wait_limit(Time now) const { return now + (submission.deadline() - now) / 3 * 2; }
+};
+
+/// The error of a send that has reached its wait_limit(). `part` names the responsible setting.
+inline SendError expired_error(const char* part, const char* cause) {
+  return {SendErrorKind::expired_unsent, 0, part,
+          std::string("the send timed out before its first attempt, because ") + cause};
+}
+
+}  // namespace sidestep::producer

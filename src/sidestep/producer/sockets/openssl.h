@@ -1,0 +1,19 @@
+// Everything that needs OpenSSL. In a build without it (SIDESTEP_TLS=OFF), both functions throw
+// SettingsError.
+#pragma once
+
+#include "producer/settings.h"
+#include "producer/sockets/tcp_network.h"
+
+namespace sidestep::producer {
+
+/// Returns a function that gives the HMAC-SHA1 of a text in Base64. One thread at a time may call
+/// it.
+using Hmac = std::function<std::string(std::string_view)>;
+Hmac hmac_sha1(std::string_view key);
+
+/// [PR-33] Loads the certificates and the key, and returns a function that makes encrypted streams.
+/// Throws SettingsError for the first invalid file.
+MakeStream load_tls(const Tls& tls);
+
+}  // namespace sidestep::producer

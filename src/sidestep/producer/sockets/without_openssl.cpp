@@ -1,0 +1,12 @@
+// Replaces hmac.cpp and tls.cpp if CMake is called with SIDESTEP_TLS=OFF or finds no OpenSSL.
+#include "producer/sockets/openssl.h"
+
+namespace sidestep::producer {
+
+constexpr const char* kNoOpenSsl =
+    "this build of sidestep has no OpenSSL; install OpenSSL and build again with -DSIDESTEP_TLS=ON";
+
+Hmac hmac_sha1(std::string_view) { throw SettingsError("credentials", kNoOpenSsl); }
+MakeStream load_tls(const Tls&) { throw SettingsError("tls", kNoOpenSsl); }
+
+}  // namespace sidestep::producer
