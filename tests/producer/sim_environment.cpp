@@ -159,7 +159,9 @@ class SimEnvironment::Stream final : public producer::Stream {
   }
 
   /// On a fast network, Linux has made its second retransmission after about this time.
-  bool is_retransmitting() override { return dead_since_ && environment_.now_ - *dead_since_ >= 850; }
+  bool is_retransmitting() override {
+    return dead_since_ && environment_.now_ - *dead_since_ >= 850;
+  }
 
  private:
   Time end_of(const IoFault& fault, Millis usual = 0) const {

@@ -1,6 +1,6 @@
 // Maintenance and faults of brokers, name servers and networks, as one table. The producer has its
-// default settings. Unless a situation says otherwise, 20 sends a second run for 60 s, and the fault
-// begins at 10 s. Sends by key use 16 keys in turn.
+// default settings. Unless a situation says otherwise, 20 sends a second run for 60 s, and the
+// fault begins at 10 s. Sends by key use 16 keys in turn.
 #include <gtest/gtest.h>
 
 #include <random>

@@ -79,7 +79,8 @@ class AsioListener final : public Listener {
  public:
   AsioListener(asio::io_context& context, const Address& at, Accepted accepted)
       : accepted_(std::make_shared<Accepted>(std::move(accepted))),
-        acceptor_(context, *tcp::resolver(context).resolve(at.host, std::to_string(at.port)).begin()),
+        acceptor_(context,
+                  *tcp::resolver(context).resolve(at.host, std::to_string(at.port)).begin()),
         pause_(context) {
     accept();
   }

@@ -3,32 +3,18 @@
 
 sidestep_library(producer
   address.cpp
-  centre/client.cpp
   centre/connection.cpp
-  centre/context.cpp
-  centre/encoder.cpp
-  centre/name_servers.cpp
   centre/outcome.cpp
   centre/request.cpp
   centre/route_choice.cpp
-  centre/routes.cpp
-  centre/rule.cpp
-  layers/access.cpp
-  layers/capacity.cpp
-  layers/linger.cpp
-  layers/monitor.cpp
-  layers/pipeline.cpp
-  layers/throttled_log.cpp
-  layers/window.cpp
   message.cpp
   producer.cpp
   result.cpp
-  settings.cpp
-  sockets/tcp_network.cpp)
+  settings.cpp)
 if(WIN32)
   target_sources(sidestep_producer PRIVATE sockets/windows.cpp)
   target_compile_definitions(sidestep_producer PRIVATE NOMINMAX)
-  target_link_libraries(sidestep_producer PUBLIC ws2_32 mswsock PRIVATE iphlpapi)
+  target_link_libraries(sidestep_producer PUBLIC ws2_32 mswsock)
 else()
   target_sources(sidestep_producer PRIVATE sockets/posix.cpp)
 endif()

@@ -1,4 +1,4 @@
-#include "producer/address.h"
+#include "address.h"
 
 #include <algorithm>
 #include <boost/algorithm/string/split.hpp>

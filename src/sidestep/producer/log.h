@@ -25,8 +25,8 @@ inline std::ostream& operator<<(std::ostream& out, LogLevel level) { return out 
 /// [PR-110] One event. All strings are safe to print [PR-54].
 struct LogRecord {
   LogLevel level = LogLevel::info;
-  std::string text{};     ///< a complete line
-  std::string broker{};   ///< for structured logs; empty unless the record is about one broker
+  std::string text{};    ///< a complete line
+  std::string broker{};  ///< for structured logs; empty unless the record is about one broker
 
   /// Prints "warning: broker a is isolated".
   friend std::ostream& operator<<(std::ostream& out, const LogRecord& record) {

@@ -1,6 +1,6 @@
-#include "producer/message.h"
+#include "message.h"
 
-#include "producer/message_ref.h"
+#include "message_ref.h"
 #include "send_types.h"
 
 namespace sidestep::producer {
@@ -11,7 +11,7 @@ std::size_t KeySelector::operator()(std::span<const MessageQueue> queues) const 
   return position_of_key(key, queues.size());
 }
 
-Message MessageRef::copy() const {
+MessageRef::operator Message() const {
   return {topic,      body,        tags, keys,       delay_level, delay,
           deliver_at, wait_stored, flag, properties, id};
 }

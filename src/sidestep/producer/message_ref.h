@@ -5,21 +5,9 @@
 // numbers and references, for which this has no effect.
 #pragma once
 
-#include <concepts>
-#include <cstdint>
-#include <optional>
-#include <string>
-#include <string_view>
-#include <type_traits>
-#include <vector>
-
 #include "message.h"
 
 namespace sidestep::producer {
-
-/// A Message, or a reference to one.
-template <class T>
-concept IsMessage = std::same_as<std::remove_cvref_t<T>, Message>;
 
 template <class T>
 inline const T kEmpty{};
@@ -39,8 +27,12 @@ struct MessageRef {
   const std::string& id = kEmpty<std::string>;
 
   /// Returns a Message that owns its data.
-  Message copy() const;
+  operator Message() const;
 };
+
+/// A Message, a reference to one, or its members in braces.
+template <class T>
+concept IsMessage = std::convertible_to<T, Message>;
 
 /// A message queue: `{{"broker-a", 0}}` as for SendOptions::queue, or the name of a variable.
 class QueueRef {

@@ -1,5 +1,5 @@
 // The public class: it owns the thread and the pipeline, and turns callbacks into blocking calls.
-#include "producer/producer.h"
+#include "producer.h"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/strand.hpp>
@@ -13,7 +13,6 @@ namespace sidestep::producer {
 
 namespace {
 
-using namespace std::chrono_literals;
 using IoExecutor = asio::io_context::executor_type;
 
 constexpr const char* kForked =
@@ -41,7 +40,8 @@ const Executor* as(const asio::any_io_executor& executor) {
 
 template <class Executor>
 std::shared_ptr<TcpNetwork> network_on(const Executor& serial, const auto& threads) {
-  return std::make_shared<TcpNetwork>(serial, [threads] { return threads.running_in_this_thread(); });
+  return std::make_shared<TcpNetwork>(serial,
+                                      [threads] { return threads.running_in_this_thread(); });
 }
 
 /// A blocking call may need any thread of an io_context. Of other executors, we cannot tell that.
@@ -51,8 +51,6 @@ std::shared_ptr<TcpNetwork> network_on(const asio::any_io_executor& executor) {
     return network_on(asio::make_strand(*plain), *plain);
   if (const auto* strand = as<asio::strand<IoExecutor>>(executor))
     return network_on(*strand, strand->get_inner_executor());
-  if (const auto* strand = as<asio::strand<asio::any_io_executor>>(executor))
-    return network_on(*strand, *strand);
   const auto strand = asio::make_strand(executor);
   return network_on(strand, strand);
 }
@@ -97,7 +95,6 @@ struct Producer::Impl {
   const unsigned forks_at_creation = forks();
   std::shared_ptr<OwnThread> own;  ///< destroyed after the sockets and timers of the next members
   std::thread thread;
-  asio::any_io_executor users_executor;
   const std::shared_ptr<TcpNetwork> tcp;
   const bool has_tls;
   std::shared_ptr<Pipeline> pipeline;
@@ -121,9 +118,7 @@ Producer::Producer(asio::io_context& context, Settings settings)
     : Producer(context.get_executor(), std::move(settings)) {}
 
 Producer::Producer(const executor_type& executor, Settings settings)
-    : Producer(network_on(executor), std::move(settings)) {
-  impl_->users_executor = executor;
-}
+    : Producer(network_on(executor), std::move(settings)) {}
 
 Producer::Producer(std::shared_ptr<Network> network, Settings settings)
     : impl_(std::make_unique<Impl>(std::move(network), std::move(settings))) {}
@@ -155,9 +150,6 @@ Producer::~Producer() {
 
 Producer::executor_type Producer::get_executor() const noexcept {
   return impl_->pipeline->network().executor();
-}
-Producer::executor_type Producer::inner_executor() const {
-  return impl_->is_in_child() ? executor_type() : impl_->users_executor;
 }
 
 void Producer::start() {
@@ -211,6 +203,13 @@ std::shared_ptr<Cancellation> Producer::make_cancellation() const {
   return cancellation;
 }
 
+void cancel(const std::shared_ptr<Cancellation>& cancellation) {
+  if (const auto pipeline = cancellation->pipeline.lock())
+    asio::post(pipeline->network().executor(), [cancellation] {
+      if (const auto mailbox = cancellation->mailbox.lock()) mailbox->cancel();
+    });
+}
+
 // ---- The other operations ----
 
 QueuesResult Producer::queues(std::string topic) {
@@ -235,7 +234,8 @@ bool Producer::flush(SaturatedDuration limit) {
   impl_->refuse_to_block("flush");
   if (impl_->is_in_child() || impl_->pipeline->has_ended()) return true;
   const auto cancellation = make_cancellation();
-  const auto ended = future_of<void>([&](auto done) { begin_flush(std::move(done), cancellation); });
+  const auto ended =
+      future_of<void>([&](auto done) { begin_flush(std::move(done), cancellation); });
   if (ended.wait_for(checked_limit(limit)) == std::future_status::ready) return true;
   cancel(cancellation);
   return pending() == 0;

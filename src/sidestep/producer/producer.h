@@ -14,10 +14,7 @@
 // are. Create producers after the fork.
 #pragma once
 
-#include <boost/asio/async_result.hpp>
-
 #include "../version.h"
-#include "call.h"
 #include "completion.h"
 #include "counters.h"
 #include "message_ref.h"
@@ -47,8 +44,8 @@ class Producer {
   Producer(boost::asio::io_context& context, Settings settings);
   /// The same for any executor, such as a strand or that of a thread pool.
   Producer(const executor_type& executor, Settings settings);
-  /// Runs on another implementation of centre/network.h, such as one in virtual time. It cannot have
-  /// Settings::tls.
+  /// Runs on another implementation of centre/network.h, such as one in virtual time. It cannot
+  /// have Settings::tls.
   Producer(std::shared_ptr<Network> network, Settings settings);
   /// Shuts the producer down if you have not, and waits for pending sends like shutdown(). If the
   /// producer does not have its own thread, the destructor does not wait: then the context must
@@ -123,24 +120,13 @@ class Producer {
   ///
   /// In a co_await, write `{.topic = "T"}` or the name of a variable, not `Message{.topic = "T"}`,
   /// which GCC 12 destroys twice. The same holds for `SendOptions{…}`.
-  template <class Token = boost::asio::deferred_t>
-  auto async_send(MessageRef message, OptionsRef options = {}, Token&& token = {}) {
-    return initiate(
-        {.message = message.copy(), .mode = core::Mode::async, .options = options.copy()},
-        std::forward<Token>(token));
-  }
-  template <IsMessage M, class Token = boost::asio::deferred_t>
+  template <IsMessage M = MessageRef, class Token = boost::asio::deferred_t>
   auto async_send(M&& message, OptionsRef options = {}, Token&& token = {}) {
-    return initiate(
-        {.message = std::forward<M>(message), .mode = core::Mode::async, .options = options.copy()},
-        std::forward<Token>(token));
+    return initiate({std::forward<M>(message), {}, false, core::Mode::async, options.copy()},
+                    std::forward<Token>(token));
   }
   /// The same without options.
-  template <IsToken Token>
-  auto async_send(MessageRef message, Token&& token) {
-    return async_send(message, {}, std::forward<Token>(token));
-  }
-  template <IsMessage M, IsToken Token>
+  template <IsMessage M = MessageRef, IsToken Token>
   auto async_send(M&& message, Token&& token) {
     return async_send(std::forward<M>(message), {}, std::forward<Token>(token));
   }
@@ -156,24 +142,12 @@ class Producer {
     return async_send_batch(std::move(messages), {}, std::forward<Token>(token));
   }
   /// Completes when the request was handed to the socket.
-  template <class Token = boost::asio::deferred_t>
-  auto async_send_oneway(MessageRef message, OptionsRef options = {}, Token&& token = {}) {
-    return initiate(
-        {.message = message.copy(), .mode = core::Mode::oneway, .options = options.copy()},
-        std::forward<Token>(token));
-  }
-  template <IsMessage M, class Token = boost::asio::deferred_t>
+  template <IsMessage M = MessageRef, class Token = boost::asio::deferred_t>
   auto async_send_oneway(M&& message, OptionsRef options = {}, Token&& token = {}) {
-    return initiate({.message = std::forward<M>(message),
-                     .mode = core::Mode::oneway,
-                     .options = options.copy()},
+    return initiate({std::forward<M>(message), {}, false, core::Mode::oneway, options.copy()},
                     std::forward<Token>(token));
   }
-  template <IsToken Token>
-  auto async_send_oneway(MessageRef message, Token&& token) {
-    return async_send_oneway(message, {}, std::forward<Token>(token));
-  }
-  template <IsMessage M, IsToken Token>
+  template <IsMessage M = MessageRef, IsToken Token>
   auto async_send_oneway(M&& message, Token&& token) {
     return async_send_oneway(std::forward<M>(message), {}, std::forward<Token>(token));
   }
@@ -183,7 +157,8 @@ class Producer {
   auto async_queues(std::string topic, Token&& token = {}) {
     const auto start = [this](auto handler, std::string name) {
       auto cancellation = cancellation_of(handler);
-      begin_queues(std::move(name), once<void(QueuesResult&&)>(std::move(handler)), cancellation);
+      begin_queues(std::move(name), completion::once<void(QueuesResult&&)>(std::move(handler)),
+                   cancellation);
     };
     return completion::initiate<void(boost::system::error_code, QueuesResult), Token>(
         this, start, token, std::move(topic));
@@ -194,7 +169,7 @@ class Producer {
   auto async_shutdown(SaturatedDuration limit = kMaxDuration, Token&& token = {}) {
     const auto start = [this, limit](auto handler) {
       auto cancellation = cancellation_of(handler);
-      begin_shutdown(limit, once<void()>(std::move(handler)), cancellation);
+      begin_shutdown(limit, completion::once<void()>(std::move(handler)), cancellation);
     };
     return completion::initiate<void(), Token>(this, start, token);
   }
@@ -208,7 +183,7 @@ class Producer {
   auto async_flush(Token&& token = {}) {
     const auto start = [this](auto handler) {
       auto cancellation = cancellation_of(handler);
-      begin_flush(once<void()>(std::move(handler)), cancellation);
+      begin_flush(completion::once<void()>(std::move(handler)), cancellation);
     };
     return completion::initiate<void(), Token>(this, start, token);
   }
@@ -231,23 +206,16 @@ class Producer {
     const auto start = [this](auto handler, auto&& own_call) {
       auto cancellation = cancellation_of(handler);
       submit(std::forward<decltype(own_call)>(own_call), /*blocks=*/false,
-             once<void(SendResult&&)>(std::move(handler)), std::move(cancellation));
+             completion::once<void(SendResult&&)>(std::move(handler)), std::move(cancellation));
     };
     return completion::initiate<void(boost::system::error_code, SendResult), Token>(
         this, start, token, std::move(call));
-  }
-  template <class Signature, class Handler>
-  std::function<Signature> once(Handler&& handler) const {
-    return completion::once<Signature>(std::forward<Handler>(handler),
-                                       [this] { return inner_executor(); });
   }
   template <class Handler>
   std::shared_ptr<Cancellation> cancellation_of(Handler& handler) const {
     return completion::connect_cancellation(handler, [this] { return make_cancellation(); });
   }
   std::shared_ptr<Cancellation> make_cancellation() const;
-  /// The user's executor, beneath get_executor(). Empty if there is none, and in a child process.
-  executor_type inner_executor() const;
   void begin_queues(std::string topic, std::function<void(QueuesResult&&)> done,
                     std::shared_ptr<Cancellation> cancellation);
   void begin_flush(std::function<void()> done, std::shared_ptr<Cancellation> cancellation);

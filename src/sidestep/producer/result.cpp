@@ -1,4 +1,4 @@
-#include "producer/result.h"
+#include "result.h"
 
 #include <boost/asio/error.hpp>
 
@@ -6,33 +6,27 @@ namespace sidestep::producer {
 
 namespace {
 
-struct KindTexts {
-  const char* name;
-  const char* message;
-};
+/// The name and the message of each SendErrorKind, from 1 on.
+constexpr std::pair<const char*, const char*> kKinds[] = {
+    {"not_started", "the producer was not started"},
+    {"shut_down", "the producer was shut down"},
+    {"invalid_message", "the message or an option of the send is invalid"},
+    {"queue_full", "the send queue is full"},
+    {"no_name_server", "no name server gave a usable response"},
+    {"no_route", "the topic is unknown, or has no writable message queue"},
+    {"bad_route", "the name server's route data is invalid"},
+    {"broker_error", "the broker responded with an error"},
+    {"connect_failed", "could not connect to a broker"},
+    {"no_response", "no broker responded in time"},
+    {"connection_lost", "the connection was closed, or the response was invalid"},
+    {"no_address", "the broker has no valid address"},
+    {"expired_unsent", "the send timed out before its first attempt"},
+    {"cancelled", "the send was cancelled"},
+    {"forked", "the producer belongs to the parent process"}};
 
-KindTexts texts_of(SendErrorKind kind) {
-  switch (kind) {
-    using enum SendErrorKind;
-    case not_started: return {"not_started", "the producer was not started"};
-    case shut_down: return {"shut_down", "the producer was shut down"};
-    case invalid_message:
-      return {"invalid_message", "the message or an option of the send is invalid"};
-    case queue_full: return {"queue_full", "the send queue is full"};
-    case no_name_server: return {"no_name_server", "no name server gave a usable response"};
-    case no_route: return {"no_route", "the topic is unknown, or has no writable message queue"};
-    case bad_route: return {"bad_route", "the name server's route data is invalid"};
-    case broker_error: return {"broker_error", "the broker responded with an error"};
-    case connect_failed: return {"connect_failed", "could not connect to a broker"};
-    case no_response: return {"no_response", "no broker responded in time"};
-    case connection_lost:
-      return {"connection_lost", "the connection was closed, or the response was invalid"};
-    case no_address: return {"no_address", "the broker has no valid address"};
-    case expired_unsent: return {"expired_unsent", "the send timed out before its first attempt"};
-    case cancelled: return {"cancelled", "the send was cancelled"};
-    case forked: return {"forked", "the producer belongs to the parent process"};
-  }
-  return {"unknown", "unknown error"};
+std::pair<const char*, const char*> texts_of(int kind) {
+  if (kind < 1 || kind > std::ssize(kKinds)) return {"unknown", "unknown error"};
+  return kKinds[kind - 1];
 }
 
 class SendCategory final : public boost::system::error_category {
@@ -41,9 +35,7 @@ class SendCategory final : public boost::system::error_category {
   SendCategory() : error_category(0x7c1d52e9a4b6f083) {}
   const char* name() const noexcept override { return "sidestep.send"; }
   using error_category::message;
-  std::string message(int value) const override {
-    return texts_of(static_cast<SendErrorKind>(value)).message;
-  }
+  std::string message(int value) const override { return texts_of(value).second; }
 };
 
 }  // namespace
@@ -59,7 +51,7 @@ const char* name_of(SendStatus status) {
   return "unknown";
 }
 
-const char* name_of(SendErrorKind kind) { return texts_of(kind).name; }
+const char* name_of(SendErrorKind kind) { return texts_of(static_cast<int>(kind)).first; }
 
 const boost::system::error_category& send_category() {
   static const SendCategory category;

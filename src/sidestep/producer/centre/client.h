@@ -1,34 +1,294 @@
 // The centre of the producer. The rule chooses every queue, retry and deadline, and the client
-// carries out its steps. Start reading at Client::send() in client.cpp.
+// carries out its steps. Start reading at Client::send().
 #pragma once
 
-#include "producer/centre/routes.h"
+#include <list>
+
+#include "routes.h"
+#include "support/json/printable.h"
 
 namespace sidestep::producer {
+
+/// The error of a send that was cancelled.
+inline SendError cancelled_error(bool may_be_stored = false) {
+  return {SendErrorKind::cancelled, 0, "",
+          may_be_stored ? "the send was cancelled; the message may be stored"
+                        : "the send was cancelled; the message is not stored"};
+}
 
 /// Use it on the network's executor.
 class Client {
  public:
   /// `client_id` names this producer in RocketMQ's tools.
   Client(Context& context, Rule& rule, const std::vector<Address>& name_servers,
-         std::string client_id);
+         std::string client_id)
+      : context_(context),
+        rule_(rule),
+        client_id_(std::move(client_id)),
+        routes_(context, name_servers, rule),
+        brokers_(context, to_command(protocol::Heartbeat{client_id_, {context.settings.group}}),
+                 true) {}
 
   /// One send, from its validation to its result, which has no messages or ids yet. To cancel the
-  /// send, cancel its mailbox.
-  awaitable<SendResult> send(const Submission& submission, Mailbox& mailbox);
+  /// send, cancel its mailbox. Java: sendDefaultImpl.
+  awaitable<SendResult> send(const Submission& submission, Mailbox& mailbox) {
+    // 1. Validate the message.
+    const auto request =
+        make_request(submission, context_.settings.max_message_size, context_.network.wall_clock());
+    if (const SendError* error = std::get_if<SendError>(&request)) co_return SendResult{*error};
+
+    // 2. Find the topic's queues. If there are none, the rule asks for them below. But it does not
+    // for a named queue, whose broker needs an address all the same, or for an outdated route.
+    const std::shared_ptr<Topic> topic = routes_.use(submission.topic);
+    if (topic->is_outdated || (submission.queue && topic->route.masters.empty())) {
+      const auto error = co_await find_queues(*topic, mailbox, submission.deadline(),
+                                              rule_.is_patient(submission.mode));
+      if (error && topic->route.masters.empty()) co_return SendResult{error};
+    }
+    const Time now = context_.now();
+    Attempts attempts(*this, submission, std::get<Request>(request), *topic, mailbox);
+    if (mailbox.is_cancelled()) co_return attempts.finish({SendOutcome::cancelled});
+    if (now >= submission.deadline()) co_return attempts.finish({SendOutcome::call_timeout});
+
+    // 3. Select a queue. The rule does so at the start, and again for each retry.
+    RuleSend rule = rule_.make_send(submission, now);
+    Step step = rule.start(now);
+
+    // 4. Send and retry: carry out the rule's step, and report the next event to it. The rule
+    // updates its fault table, and returns another step.
+    while (true) {
+      if (step.abandoned != 0) attempts.abandon(step.abandoned);
+      if (step.refresh_route) routes_.refresh(*topic);
+      if (step.refresh_route) attempts.leave_replaced_masters();
+      if (step.query != Query::none) routes_.query(*topic, mailbox);
+      if (step.queue) attempts.start(step);
+      if (step.end) co_return attempts.finish(*step.end);
+
+      std::optional<Step> next;
+      while (!next) {
+        const Event event = co_await mailbox.receive(step.deadline);
+        if (event.kind == Event::request) next = attempts.report(event, rule);
+        if (event.kind == Event::route) next = rule.on_route(context_.now(), topic->failure);
+        if (event.kind == Event::deadline) next = rule.timer(context_.now());
+        if (event.kind == Event::cancelled) next = rule.cancel(context_.now());
+      }
+      step = std::move(*next);
+    }
+  }
 
   /// Returns what is known about a topic, whose name must be valid.
   std::shared_ptr<Topic> use_topic(std::string_view name) { return routes_.use(name); }
+
   /// For callers that choose a queue themselves: waits until the topic has queues, or returns why
   /// it has none. Only with `is_patient` does it wait for more than one query.
   awaitable<std::optional<SendError>> find_queues(Topic& topic, Mailbox& mailbox, Time deadline,
-                                                  bool is_patient);
+                                                  bool is_patient) {
+    // [PR-141] An outdated route is better than none, so most of the time is left for the attempts.
+    if (topic.has_queues()) deadline -= (deadline - context_.now()) / 3 * 2;
+    while (!topic.has_queues() || topic.is_outdated) {
+      routes_.query(topic, mailbox);
+      const Event event = co_await mailbox.receive(deadline);
+      if (event.kind == Event::cancelled) co_return cancelled_error();
+      const bool is_final = !is_patient || topic.failure == RouteQueryFailure::unknown_topic;
+      if (event.kind == Event::deadline || (event.kind == Event::route && is_final)) break;
+    }
+    co_return topic.has_queues() ? std::nullopt : std::optional(topic.error());
+  }
 
   /// Unregisters from the brokers, and closes all connections. No send may be in progress.
-  awaitable<void> close();
+  awaitable<void> close() {
+    routes_.stop();
+    // [PR-24] The response also shows that the broker has read the oneway messages before it.
+    const protocol::Command farewell =
+        to_command(protocol::UnregisterRequest{client_id_, context_.settings.group});
+    co_await brokers_.send_to_all(farewell, context_.now() + 500ms);
+    brokers_.close();
+  }
 
  private:
-  class Attempts;
+  /// The attempts of one send, and what they mean for its result.
+  class Attempts {
+   public:
+    Attempts(Client& client, const Submission& submission, const Request& request, Topic& topic,
+             Mailbox& mailbox)
+        : client_(client),
+          submission_(submission),
+          request_(request),
+          topic_(topic),
+          mailbox_(mailbox) {}
+
+    /// Hands the request to the connection of the step's broker. The mailbox gets the outcome.
+    /// Java: sendKernelImpl.
+    void start(const Step& step) {
+      // [PR-142] A proxy drops responses while more than 64 KiB of them wait for one connection.
+      constexpr std::ptrdiff_t kMaxInFlightAtProxy = 192;
+
+      Attempt& attempt = open_.emplace_back();
+      attempt.number = step.attempt;
+      attempt.index = result_.attempts.size();
+      attempt.endpoint.broker = step.broker;
+      result_.attempts.push_back({.queue = *step.queue, .started = age()});
+      const auto master = topic_.route.masters.find(step.broker);
+      if (master == topic_.route.masters.end())
+        return mailbox_.post({Event::request, step.attempt, AttemptOutcome::no_address});
+
+      attempt.endpoint.address = master->second;
+      const bool is_oneway = submission_.mode == core::Mode::oneway;
+      if (!is_oneway) client_.routes_.suspect(master->second, client_.context_.now() + 1s);
+      const std::shared_ptr<Connection>& connection = client_.brokers_.to(attempt.endpoint);
+      if (topic_.is_behind_proxy) connection->limit_in_flight(kMaxInFlightAtProxy);
+      const auto encode = [this, &step](std::int32_t opaque) {
+        return client_.context_.encoder.head(submission_, request_, step, opaque);
+      };
+      attempt.exchange.emplace(connection, encode, request_.body(submission_), is_oneway, mailbox_,
+                               step.attempt);
+    }
+
+    /// Records an Event::request, and reports it to the rule.
+    /// Returns nothing if the attempt has already ended.
+    std::optional<Step> report(const Event& event, RuleSend& rule) {
+      const auto attempt = std::ranges::find(open_, event.number, &Attempt::number);
+      if (attempt == open_.end()) return std::nullopt;
+      if (event.what == AttemptOutcome::written && submission_.mode != core::Mode::oneway)
+        return rule.report(event.number, event.what, 0, event.time);
+      const Outcome outcome = read_outcome(*attempt, event.what);
+      // [ST-57] To keep a key on its queue, the rule must know that the message may be stored.
+      const bool pins_key = outcome.may_be_stored && submission_.key && !submission_.queue;
+      const std::int32_t code = pins_key ? outcome.code : rule.code_of(outcome);
+      close(attempt, outcome, code);
+      return rule.report(event.number, outcome.what, code, client_.context_.now());
+    }
+
+    /// Gives up an attempt without a response.
+    void abandon(std::int32_t number, AttemptOutcome what = AttemptOutcome::timed_out) {
+      const auto attempt = std::ranges::find(open_, number, &Attempt::number);
+      const bool was_sent = attempt->exchange && attempt->exchange->was_sent();
+      Outcome outcome{.what = what, .may_be_stored = was_sent};
+      if (what == AttemptOutcome::timed_out) {
+        const milliseconds wait = age() - result_.attempts[attempt->index].started;
+        outcome.reason =
+            (was_sent ? "no response within " : "the request could not be sent within ") +
+            std::to_string(wait.count()) + " ms";
+      }
+      close(attempt, outcome, 0);
+    }
+
+    /// [PR-19] Ends the attempts that wait at a master which the route has replaced.
+    void leave_replaced_masters() {
+      for (Attempt& attempt : open_) {
+        const auto master = topic_.route.masters.find(attempt.endpoint.broker);
+        const bool is_replaced =
+            master != topic_.route.masters.end() && master->second != attempt.endpoint.address;
+        if (is_replaced && attempt.exchange) attempt.exchange->abort("the broker has a new master");
+      }
+    }
+
+    SendResult finish(const core::SendSummary& end) {
+      const bool is_cancelled = end.outcome == SendOutcome::cancelled;
+      while (!open_.empty()) {
+        // An attempt that was overtaken by a later one has timed out, too.
+        const bool is_cut_short =
+            is_cancelled || (is_delivered_ && open_.front().number == end.attempts);
+        abandon(open_.front().number,
+                is_cut_short ? AttemptOutcome::cancelled : AttemptOutcome::timed_out);
+      }
+      // [PR-59] Java's rules can report an error although a broker has confirmed the message.
+      if (is_delivered_)
+        result_.may_be_stored = false;
+      else if (is_cancelled)
+        result_.error = cancelled_error(result_.may_be_stored);
+      else if (!result_.attempts.empty())
+        result_.error = errors_.at(end.outcome == SendOutcome::broker_error ? end.code : 0);
+      else if (!topic_.has_queues())
+        result_.error = topic_.error();
+      else
+        result_.error = {SendErrorKind::expired_unsent, 0, "",
+                         "the send timed out before its first attempt"};
+      return std::move(result_);
+    }
+
+   private:
+    struct Attempt {
+      std::int32_t number = 0;
+      std::size_t index = 0;  ///< in SendResult::attempts
+      Endpoint endpoint;
+      std::optional<Exchange> exchange;  ///< absent if the broker has no address
+    };
+    using Open = std::list<Attempt>;
+
+    /// Also stores a confirmation in the result.
+    Outcome read_outcome(Attempt& attempt, AttemptOutcome what) {
+      if (!attempt.exchange)
+        return {.what = what, .reason = "the route has no address for its master"};
+      Exchange& exchange = *attempt.exchange;
+      const AttemptRecord& record = result_.attempts[attempt.index];
+      if (what == AttemptOutcome::written) {
+        is_delivered_ = true;
+        result_.queue = record.queue;
+      }
+      if (what != AttemptOutcome::response)
+        return {.what = what, .may_be_stored = exchange.was_sent(), .reason = exchange.reason};
+
+      auto response = protocol::read_send_response(exchange.response, std::move(exchange.fields));
+      Outcome outcome = outcome_of(response, {age() - record.started, submission_.is_batch,
+                                              topic_.is_behind_proxy && topic_.has_stored});
+      if (!response) return outcome;
+      is_delivered_ = topic_.has_stored = true;
+      result_.status = static_cast<SendStatus>(outcome.code);
+      result_.queue = {record.queue.broker_name, response->queue_id};
+      result_.queue_offset = response->queue_offset;
+      // [PR-54] A part of an id would be misleading, so one that is far too long is dropped.
+      const auto checked = [limit = 1024 * submission_.parts.size()](std::string& id) {
+        return id.size() <= limit ? std::move(id) : std::string();
+      };
+      result_.offset_message_id = checked(response->message_id);
+      result_.transaction_id = checked(response->transaction_id);
+      result_.region = checked(response->region);
+      result_.recall_handle = checked(response->recall_handle);
+      return outcome;
+    }
+
+    /// Records how an attempt has ended. `code` is the one that the rule gets.
+    void close(Open::iterator attempt, const Outcome& outcome, std::int32_t code) {
+      const auto& [address, ip, broker] = attempt->endpoint;
+      AttemptRecord& record = result_.attempts[attempt->index];
+      record.ended = age();
+      record.outcome = outcome.what;
+      record.code = code;
+      result_.may_be_stored |= outcome.may_be_stored;
+
+      // [PR-140] What the attempt says about the master helps to choose among routes.
+      if (outcome.what == AttemptOutcome::response || outcome.counts_as == core::kMessageIllegal)
+        client_.routes_.on_confirmed(address);
+      else if (core::connect_failed(outcome.what) ||
+               outcome.counts_as == core::kServiceNotAvailable)
+        client_.routes_.suspect(address, client_.context_.now());
+
+      std::string reason;
+      if (!outcome.reason.empty()) {
+        reason = "broker " + broker + (attempt->exchange ? " at " + text(address) : "");
+        reason = printable_line(reason + ": " + outcome.reason);
+        errors_[0] = errors_[code] = {kind_of(outcome.what), code, "", reason};
+      }
+      client_.context_.observer.on_attempt(broker, record, reason);
+      open_.erase(attempt);
+    }
+
+    milliseconds age() const {
+      return std::chrono::floor<milliseconds>(client_.context_.now() - submission_.called_at);
+    }
+
+    Client& client_;
+    const Submission& submission_;
+    const Request& request_;
+    Topic& topic_;
+    Mailbox& mailbox_;
+    Open open_;
+    SendResult result_;
+    bool is_delivered_ = false;
+    /// The latest error with each response code, and with 0 the latest of any kind.
+    std::map<std::int32_t, SendError> errors_;
+  };
 
   Context& context_;
   Rule& rule_;
@@ -36,8 +296,5 @@ class Client {
   Routes routes_;
   Connections brokers_;
 };
-
-/// The error of a send that was cancelled.
-SendError cancelled_error(bool may_be_stored = false);
 
 }  // namespace sidestep::producer

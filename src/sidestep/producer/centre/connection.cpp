@@ -1,4 +1,4 @@
-#include "producer/centre/connection.h"
+#include "connection.h"
 
 #include <boost/system/system_error.hpp>
 #include <list>
@@ -10,9 +10,7 @@ namespace sidestep::producer {
 
 namespace {
 
-using namespace std::chrono_literals;
-
-constexpr std::size_t kChunk = 65536;    ///< bytes for each read and write
+constexpr std::size_t kChunk = 65536;     ///< bytes for each read and write
 constexpr std::int32_t kProbeOpaque = 0;  ///< no Exchange has this request id
 
 // [PR-7] The steps after which a silent connection is probed, compared with a new one, and given up
@@ -320,7 +318,8 @@ awaitable<void> Connections::send_to_all(const protocol::Command& farewell, Time
 }
 
 void Connections::close() {
-  for (const auto& [endpoint, connection] : current_) connection->close("the producer has shut down");
+  for (const auto& [endpoint, connection] : current_)
+    connection->close("the producer has shut down");
 }
 
 }  // namespace sidestep::producer

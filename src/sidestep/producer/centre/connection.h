@@ -2,7 +2,7 @@
 // each sender what has become of its request.
 #pragma once
 
-#include "producer/centre/context.h"
+#include "context.h"
 #include "protocol/command.h"
 
 namespace sidestep::producer {

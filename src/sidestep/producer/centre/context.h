@@ -1,9 +1,12 @@
 // What all parts of a producer share, and the places where layers can extend or observe the centre.
 #pragma once
 
-#include "producer/centre/encoder.h"
-#include "producer/centre/mailbox.h"
-#include "producer/centre/route_choice.h"
+#include <boost/asio/co_spawn.hpp>
+#include <boost/asio/post.hpp>
+
+#include "encoder.h"
+#include "mailbox.h"
+#include "route_choice.h"
 
 namespace sidestep::producer {
 
@@ -29,8 +32,17 @@ struct Context {
   std::weak_ptr<void> owner{};
 
   Time now() const { return network.now(); }
+
   /// Starts a coroutine soon. Its exception leaves the executor's run(). Thread-safe.
-  void spawn(awaitable<void> task) const;
+  void spawn(awaitable<void> task) const {
+    // co_spawn() alone would start the task inside this call.
+    asio::post(network.executor(), [this, kept = owner.lock(), posted = std::move(task)]() mutable {
+      asio::co_spawn(network.executor(), std::move(posted),
+                     [kept](const std::exception_ptr& thrown) {
+                       if (thrown) std::rethrow_exception(thrown);
+                     });
+    });
+  }
 };
 
 }  // namespace sidestep::producer

@@ -5,7 +5,7 @@
 #include <boost/container/small_vector.hpp>
 #include <boost/intrusive/list.hpp>
 
-#include "producer/centre/network.h"
+#include "network.h"
 #include "send_types.h"
 
 namespace sidestep::producer {
@@ -48,7 +48,8 @@ struct Event {
 using ListHook =
     boost::intrusive::list_base_hook<boost::intrusive::link_mode<boost::intrusive::auto_unlink>>;
 template <class T>
-using IntrusiveList = boost::intrusive::list<T, boost::intrusive::base_hook<ListHook>, boost::intrusive::constant_time_size<false>>;
+using IntrusiveList = boost::intrusive::list<T, boost::intrusive::base_hook<ListHook>,
+                                             boost::intrusive::constant_time_size<false>>;
 
 /// The events for one coroutine, such as a send.
 class Mailbox : public ListHook {

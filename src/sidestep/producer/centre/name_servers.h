@@ -1,9 +1,19 @@
 // Asks all name servers for the route of a topic.
 #pragma once
 
-#include "producer/centre/connection.h"
+#include <deque>
+
+#include "connection.h"
+#include "outcome.h"
+#include "publish_info.h"
 
 namespace sidestep::producer {
+
+/// How long a query waits for the other servers after one has offered queues, and after any other
+/// response.
+constexpr Duration kWaitAfterQueues = 100ms, kWaitAfterResponse = 1s;
+
+constexpr Duration kAddressLifetime = 10s, kFailedLookupLifetime = 1s;
 
 /// What the name servers have said in one query.
 struct RouteResponses {
@@ -16,14 +26,44 @@ struct RouteResponses {
 
 class NameServers {
  public:
-  NameServers(Context& context, const std::vector<Address>& addresses);
+  NameServers(Context& context, const std::vector<Address>& addresses)
+      : context_(context),
+        connections_(context, to_command(protocol::RouteRequest{core::kTemplateTopic}), false) {
+    for (const Address& address : addresses) hosts_.push_back({address});
+  }
 
   /// [PR-12] Asks all servers at once. If `is_template`, their routes are adapted for a new topic.
-  awaitable<RouteResponses> query(std::string topic, bool is_template);
+  awaitable<RouteResponses> query(std::string topic, bool is_template) {
+    // A query uses the known addresses meanwhile, so a slow DNS server delays only the first one.
+    for (Host& host : hosts_) {
+      if (context_.now() >= host.expires && !std::exchange(host.is_resolving, true))
+        context_.spawn(resolve(host));
+    }
+    Query query(*this, topic, is_template);
+    while (!is_stopped_ && query.ask_all()) {
+      resolved_.add(query.mailbox);
+      const Event event = co_await query.mailbox.receive(query.deadline);
+      if (event.kind == Event::deadline || is_stopped_) break;
+      if (event.kind == Event::request && event.what != AttemptOutcome::written)
+        query.record(event);
+    }
+    co_return query.finish();
+  }
+
   /// Whether this is the address of a name server.
-  bool has(const Address& address) const;
+  bool has(const Address& address) const {
+    return std::ranges::any_of(hosts_, [&address](const Host& host) {
+      return host.address == address ||
+             (host.address.port == address.port && std::ranges::count(host.ips, address.host) > 0);
+    });
+  }
+
   /// Ends all queries, also future ones.
-  void stop();
+  void stop() {
+    is_stopped_ = true;
+    resolved_.post(Event::ready);
+    connections_.close();
+  }
 
  private:
   /// [PR-50] Each address of a host name is a name server.
@@ -34,9 +74,117 @@ class NameServers {
     Time expires{};
     bool is_resolving = false;
   };
-  class Query;
+  /// The requests of one query, and their responses.
+  class Query {
+   public:
+    Query(NameServers& owner, const std::string& topic, bool is_template)
+        : mailbox(owner.context_.network),
+          deadline(owner.context_.now() + owner.context_.settings.name_server_timeout),
+          owner_(owner),
+          request_(to_command(protocol::RouteRequest{topic})),
+          is_template_(is_template) {}
 
-  awaitable<void> resolve(Host& host);
+    /// Asks the servers that have not been asked. Returns whether more responses can come.
+    bool ask_all() {
+      bool is_open = false;
+      for (const Host& host : owner_.hosts_) {
+        is_open |= host.is_resolving && host.ips.empty();
+        for (const std::string& ip : host.ips) {
+          const Endpoint endpoint{host.address, ip};
+          if (std::ranges::count(servers_, endpoint, &Server::endpoint) > 0) continue;
+          servers_.emplace_back().endpoint = endpoint;
+          ask(servers_.size() - 1);
+        }
+      }
+      return is_open ||
+             std::ranges::any_of(servers_, [](auto& s) { return s.exchange.has_value(); });
+    }
+
+    void record(const Event& event) {
+      const auto index = static_cast<std::size_t>(event.number);
+      Server& server = servers_[index];
+      // The server may have closed an idle connection just now, or wants a new one.
+      const bool needs_new_connection = event.what == AttemptOutcome::closed_reused ||
+                                        server.exchange->response.code == core::kGoAway;
+      if (needs_new_connection && !std::exchange(server.was_asked_again, true)) return ask(index);
+      server.failure = event.what == AttemptOutcome::response ? read(server.exchange->response)
+                                                              : server.exchange->reason;
+      server.exchange.reset();
+    }
+
+    RouteResponses finish() {
+      const auto add = [this](const Address& address, const std::string& failure) {
+        std::string& all = responses_.failures;
+        if (!failure.empty()) all += (all.empty() ? "" : "; ") + text(address) + ": " + failure;
+      };
+      for (const Server& server : servers_) add(server.endpoint.address, server.failure);
+      for (const Host& host : owner_.hosts_) {
+        if (host.ips.empty())
+          add(host.address, host.is_resolving ? "no address yet" : host.failure);
+      }
+      return std::move(responses_);
+    }
+
+    Mailbox mailbox;
+    Time deadline;
+
+   private:
+    struct Server {
+      Endpoint endpoint;
+      std::optional<Exchange> exchange;  ///< while it is open
+      std::string failure = "no response in time";
+      bool was_asked_again = false;
+    };
+
+    void ask(std::size_t index) {
+      const auto encode = [this](auto opaque) {
+        return owner_.context_.encoder.head(request_, opaque);
+      };
+      servers_[index].exchange.emplace(owner_.connections_.to(servers_[index].endpoint), encode, "",
+                                       false, mailbox, static_cast<std::int32_t>(index));
+    }
+
+    /// Returns why the response has no usable route, or an empty text.
+    std::string read(const protocol::Command& response) {
+      const Context& context = owner_.context_;
+      deadline = std::min(deadline, context.now() + kWaitAfterResponse);
+      auto data = protocol::read_route_response(response);
+      if (response.code == core::kTopicNotExist) {
+        responses_.is_unknown = true;
+        return "unknown topic";
+      }
+      if (!data) return explain(describe(data.error()));
+      if (is_template_)
+        *data = from_template(std::move(*data), context.settings.default_queue_nums);
+      auto route = to_route(*data, context.map_address);
+      if (const SendError* error = std::get_if<SendError>(&route)) {
+        responses_.is_invalid = true;
+        responses_.part = error->part;
+        return error->text;
+      }
+      if (!responses_.offers.emplace_back(std::get<0>(std::move(route))).list.queues.empty())
+        deadline = std::min(deadline, context.now() + kWaitAfterQueues);
+      return "";
+    }
+
+    NameServers& owner_;
+    const protocol::Command request_;
+    const bool is_template_;
+    std::deque<Server> servers_;
+    RouteResponses responses_;
+  };
+
+  awaitable<void> resolve(Host& host) {
+    try {
+      host.ips = co_await context_.network.resolve(host.address.host);
+      host.expires = context_.now() + kAddressLifetime;
+    } catch (const std::runtime_error& error) {
+      host.failure = error.what();
+      host.expires = context_.now() + kFailedLookupLifetime;
+    }
+    host.is_resolving = false;
+    resolved_.post(Event::ready);
+  }
 
   Context& context_;
   std::vector<Host> hosts_;

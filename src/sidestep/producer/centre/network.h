@@ -16,6 +16,7 @@ namespace sidestep::producer {
 
 namespace asio = boost::asio;
 using asio::awaitable;
+using namespace std::chrono_literals;
 
 class Timer {
  public:

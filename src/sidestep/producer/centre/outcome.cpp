@@ -1,4 +1,4 @@
-#include "producer/centre/outcome.h"
+#include "outcome.h"
 
 #include "support/json/printable.h"
 
@@ -57,10 +57,10 @@ bool contains(std::string_view text, std::string_view part) { return text.find(p
 
 std::int32_t effective_code(std::int32_t code, std::string_view remark, const Circumstances& seen) {
   for (const Refusal& refusal : kRefusals) {
-    const bool applies = refusal.condition == Refusal::always ||
-                         (refusal.condition == Refusal::if_prompt
-                              ? seen.latency < std::chrono::seconds(1)
-                              : seen.has_worked_through_proxy);
+    const bool applies =
+        refusal.condition == Refusal::always ||
+        (refusal.condition == Refusal::if_prompt ? seen.latency < std::chrono::seconds(1)
+                                                 : seen.has_worked_through_proxy);
     if (applies && refusal.code == code && contains(remark, refusal.remark))
       return refusal.counts_as;
   }
@@ -71,7 +71,8 @@ std::int32_t effective_code(std::int32_t code, std::string_view remark, const Ci
 
 Outcome outcome_of(const protocol::Result<protocol::SendResponse>& response,
                    const Circumstances& circumstances) {
-  if (response) return {AttemptOutcome::response, to_int(response->status), to_int(response->status)};
+  if (response)
+    return {AttemptOutcome::response, to_int(response->status), to_int(response->status)};
   const protocol::Error& error = response.error();
   if (!error.code)
     return {.what = AttemptOutcome::undecodable,

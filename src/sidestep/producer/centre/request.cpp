@@ -1,4 +1,4 @@
-#include "producer/centre/request.h"
+#include "request.h"
 
 #include <boost/algorithm/string/join.hpp>
 

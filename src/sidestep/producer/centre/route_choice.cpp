@@ -1,4 +1,4 @@
-#include "producer/centre/route_choice.h"
+#include "route_choice.h"
 
 #include "publish_info.h"
 #include "support/json/printable.h"

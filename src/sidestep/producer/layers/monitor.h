@@ -1,29 +1,130 @@
 // A layer: the counters [PR-111] and the log [PR-110]. It only observes. Thread-safe.
 #pragma once
 
+#include <boost/asio/post.hpp>
 #include <mutex>
 
+#include "core/strict/retry.h"
 #include "producer/centre/context.h"
 #include "producer/counters.h"
-#include "producer/layers/throttled_log.h"
+#include "support/json/printable.h"
+#include "throttled_log.h"
 
 namespace sidestep::producer {
 
+/// A broker has recovered if it stores a message, and has no problem for so long.
+constexpr std::chrono::seconds kRecovery{5};
+
+inline AttemptStatus status_of(const AttemptRecord& attempt) {
+  using enum AttemptStatus;
+  const std::int32_t code = attempt.code;
+  switch (attempt.outcome) {
+    case AttemptOutcome::response: return code == core::kSuccess ? stored : not_durable;
+    case AttemptOutcome::written: return written;
+    case AttemptOutcome::broker_error:
+      if (code == core::kSystemBusy || code == core::kFlowControl) return busy;
+      return code == core::kMessageIllegal || core::strict::refuses_message(code) ? rejected
+                                                                                  : broker_error;
+    case AttemptOutcome::timed_out: return timed_out;
+    case AttemptOutcome::cancelled:
+    case AttemptOutcome::bad_argument: return cancelled;
+    default:
+      return core::strict::may_have_arrived(attempt.outcome) ? connection_lost : connect_failed;
+  }
+}
+
 class Monitor final : public Observer {
  public:
-  Monitor(const Network& network, const Settings& settings);
+  Monitor(const Network& network, const Settings& settings)
+      : network_(network), settings_(settings) {
+    // The user's function runs outside of the producer's code, so it may call the producer, or
+    // throw.
+    if (settings.log)
+      log_.emplace([&network, log = std::make_shared<Log>(settings.log)](const LogRecord& record) {
+        asio::post(network.executor(), [log, record] { (*log)(record); });
+      });
+  }
 
   void on_attempt(const std::string& broker, const AttemptRecord& attempt,
-                  const std::string& reason) override;
-  void on_route_change(const std::string& topic, const TopicRoute& route) override;
-  void on_route_failure(const std::string& topic, const SendError& error) override;
-  void on_result(const std::string& topic, const SendResult& result);
-  /// Call it once a second, with the brokers that the rule isolates.
-  void update(const std::set<std::string>& isolated);
-  /// Logs what has been held back. Later records are dropped.
-  void stop();
+                  const std::string& reason) override {
+    const std::lock_guard lock(mutex_);
+    auto& [name, counters] = entry_of(broker);
+    const AttemptStatus status = status_of(attempt);
+    ++counters.attempts[status];
+    if (status == AttemptStatus::cancelled || status == AttemptStatus::rejected) return;
+    if (!reason.empty()) {
+      Problem& problem = problems_[name];
+      problem = {.seen_at = network_.now(), .was_isolated = problem.was_isolated};
+      log(LogLevel::warning, "attempts " + name, "an attempt failed at " + reason, name);
+    } else if (const auto problem = problems_.find(name); problem != problems_.end()) {
+      problem->second.has_succeeded_since = true;
+    }
+  }
 
-  Counters counters() const;
+  void on_route_change(const std::string& topic, const TopicRoute& route) override {
+    std::string line = "topic " + topic + " has " + std::to_string(route.list.queues.size()) +
+                       " writable queues; masters:";
+    for (const auto& [broker, address] : route.masters) line += " " + broker + "=" + text(address);
+    // [PR-29] Otherwise nobody might notice that a broker gets no messages.
+    for (const std::string& entry : route.skipped) line += "; invalid: " + entry;
+    const bool is_bad = route.list.queues.empty() || !route.skipped.empty();
+    const std::lock_guard lock(mutex_);
+    log(is_bad ? LogLevel::warning : LogLevel::info, "route " + topic, line);
+  }
+
+  void on_route_failure(const std::string& topic, const SendError& error) override {
+    const std::lock_guard lock(mutex_);
+    log(LogLevel::warning, "query " + topic, error.text);
+  }
+
+  void on_result(const std::string& topic, const SendResult& result) {
+    const std::lock_guard lock(mutex_);
+    if (result.ok()) {
+      ++counters_.sent;
+      counters_.total_time += result.duration;
+      for (std::size_t i = 0; i < Counters::kBounds.size(); ++i)
+        counters_.latency_buckets[i] += result.duration.count() <= Counters::kBounds[i] ? 1U : 0U;
+      return;
+    }
+    const SendError& error = *result.error;
+    ++counters_.failed[error.kind];
+    if (!log_ || error.kind == SendErrorKind::cancelled) return;
+    const std::string subject = "a send to topic " + topic + " failed with " + name_of(error.kind);
+    log(LogLevel::warning, subject, subject + ": " + error.text);
+  }
+
+  /// Call it once a second, with the brokers that the rule isolates.
+  void update(const std::set<std::string>& isolated) {
+    const std::lock_guard lock(mutex_);
+    const Time now = network_.now();
+    for (auto& [name, counters] : counters_.brokers) counters.isolated = false;
+    for (const std::string& broker : isolated) {
+      auto& [name, counters] = entry_of(broker);
+      counters.isolated = true;
+      if (!std::exchange(problems_[name], {.seen_at = now, .was_isolated = true}).was_isolated)
+        log(LogLevel::warning, "state " + name, "broker " + name + " is isolated", name);
+    }
+    std::erase_if(problems_, [&](const auto& entry) {
+      const auto& [name, problem] = entry;
+      const bool has_recovered = problem.has_succeeded_since && now >= problem.seen_at + kRecovery;
+      if (has_recovered)
+        log(LogLevel::info, "state " + name, "broker " + name + " has recovered", name);
+      return has_recovered;
+    });
+    if (log_) log_->advance(now);
+  }
+
+  /// Logs what has been held back. Later records are dropped.
+  void stop() {
+    const std::lock_guard lock(mutex_);
+    if (log_) log_->advance(Time::max());
+    log_.reset();
+  }
+
+  Counters counters() const {
+    const std::lock_guard lock(mutex_);
+    return counters_;
+  }
 
  private:
   /// A broker that has been logged as failing or isolated.
@@ -31,9 +132,21 @@ class Monitor final : public Observer {
     Time seen_at{};
     bool has_succeeded_since = false, was_isolated = false;
   };
-  std::pair<const std::string, BrokerCounters>& entry_of(const std::string& broker);
+  std::pair<const std::string, BrokerCounters>& entry_of(const std::string& broker) {
+    std::map<std::string, BrokerCounters>& brokers = counters_.brokers;
+    if (const auto known = brokers.find(broker); known != brokers.end()) return *known;
+    auto& entry =
+        *brokers.try_emplace(brokers.size() < kMaxCountedBrokers ? broker : "(other)").first;
+    for (int status = 0; status <= static_cast<int>(AttemptStatus::cancelled); ++status)
+      entry.second.attempts.try_emplace(static_cast<AttemptStatus>(status));
+    return entry;
+  }
+
   void log(LogLevel level, const std::string& subject, const std::string& text,
-           const std::string& broker = {});
+           const std::string& broker = {}) {
+    if (log_ && level >= settings_.log_level)
+      log_->add(subject, {level, printable_line(text), printable_line(broker)}, network_.now());
+  }
 
   const Network& network_;
   const Settings& settings_;

@@ -2,14 +2,49 @@
 #pragma once
 
 #include <atomic>
+#include <boost/asio/ip/host_name.hpp>
 
-#include "producer/layers/capacity.h"
-#include "producer/layers/linger.h"
-#include "producer/layers/monitor.h"
-#include "producer/layers/window.h"
+#include "access.h"
+#include "capacity.h"
+#include "linger.h"
+#include "monitor.h"
+#include "protocol/compression.h"
 #include "protocol/message_id.h"
+#include "protocol/names.h"
+#include "window.h"
 
 namespace sidestep::producer {
+
+inline Settings with_namespace(Settings settings) {
+  settings.group = protocol::in_namespace(settings.name_space, settings.group);  // [PR-35]
+  return settings;
+}
+
+/// Random numbers tell producers apart better than the addresses and process ids of containers.
+inline protocol::ClientOrigin random_origin(Network& network) {
+  return {
+      {127, 0, 0, 1}, network.random_number(), static_cast<std::uint32_t>(network.random_number())};
+}
+
+inline std::optional<SendError> check_topic(const std::string& name) {
+  const auto problem = validate_topic(name);
+  return problem ? std::optional(invalid("topic", *problem)) : std::nullopt;
+}
+
+/// [PR-43] Sets the queue that the user's selector chooses, or returns what is wrong.
+inline std::optional<SendError> run_selector(Job& job,
+                                             const std::vector<MessageQueue>& queues) try {
+  const std::size_t index = job.call.options.selector(queues);
+  if (index >= queues.size())
+    return invalid("selector", "returned " + std::to_string(index) + ", but the topic has " +
+                                   std::to_string(queues.size()) + " queues");
+  job.submission.queue = queues[index];
+  return std::nullopt;
+} catch (const std::exception& thrown) {
+  return invalid("selector", std::string("threw: ") + thrown.what());
+} catch (...) {
+  return invalid("selector", "threw an exception");
+}
 
 class Pipeline;
 
@@ -24,44 +59,273 @@ struct Cancellation {
 class Pipeline : public std::enable_shared_from_this<Pipeline> {
  public:
   /// `settings` must have passed check(). Throws SettingsError if those of the rule are invalid.
-  static std::shared_ptr<Pipeline> create(std::shared_ptr<Network> network, Settings settings);
+  static std::shared_ptr<Pipeline> create(std::shared_ptr<Network> network, Settings settings) {
+    const std::shared_ptr<Pipeline> pipeline(new Pipeline(std::move(network), std::move(settings)));
+    pipeline->context_.owner = pipeline;
+    return pipeline;
+  }
 
   /// Returns false after a shutdown.
-  bool start();
+  bool start() {
+    if (!capacity_.open()) return false;
+    if (!has_started_.exchange(true)) context_.spawn(update_monitor());
+    return true;
+  }
+
   /// [PR-23] Calls the job's callback exactly once, inside this call if it refuses the job.
-  void submit(std::shared_ptr<Job> job);
+  void submit(std::shared_ptr<Job> job) {
+    prepare(*job);
+    const bool may_block = settings_.block_when_full && !network_->running_in_this_thread();
+    const auto start = [this, &job] {
+      run([this, job](Mailbox& mailbox) { return send(enter(job, mailbox)); },
+          [this, job](SendResult&& result) {
+            leave(*job);
+            complete(*job, std::move(result));
+          },
+          job->cancellation);
+    };
+    const Duration patience = may_block ? job->submission.timeout / 3 * 2 : Duration::zero();
+    if (auto refusal = capacity_.admit(*job, patience, start))
+      refuse(std::move(job), std::move(*refusal));
+  }
+
   void find_queues(std::string topic, std::function<void(QueuesResult&&)> done,
-                   std::shared_ptr<Cancellation> cancellation);
+                   std::shared_ptr<Cancellation> cancellation) {
+    topic = protocol::in_namespace(settings_.name_space, topic);
+    run([this, topic](Mailbox& mailbox) { return query_queues(topic, mailbox); }, std::move(done),
+        std::move(cancellation));
+  }
+
   /// [PR-41] Calls `done` when all earlier sends have ended.
-  void flush(std::function<void()> done, std::shared_ptr<Cancellation> cancellation);
+  void flush(std::function<void()> done, std::shared_ptr<Cancellation> cancellation) {
+    run([this](Mailbox& mailbox) { return wait_for_earlier_sends(mailbox, Time::max()); },
+        std::move(done), std::move(cancellation));
+  }
+
   /// [PR-23] Refuses new sends, cancels those that are still pending after `limit`, and closes all
   /// connections.
   void shut_down(Duration limit, std::function<void()> done,
-                 std::shared_ptr<Cancellation> cancellation);
-  void set_credentials(Credentials credentials);
+                 std::shared_ptr<Cancellation> cancellation) {
+    capacity_.close();
+    const Time deadline = context_.now() + limit;
+    run([this, deadline](Mailbox& mailbox) { return stop(mailbox, deadline); }, std::move(done),
+        std::move(cancellation));
+  }
+
+  void set_credentials(Credentials credentials) {
+    asio::post(network_->executor(), [self = shared_from_this(), held = std::move(credentials)] {
+      Encoder& encoder = self->context_.encoder;
+      encoder.set_access(make_access(held, encoder.access()));
+    });
+  }
 
   /// Whether a shutdown has ended.
   bool has_ended() const { return has_ended_; }
-  Counters counters() const;
+  Counters counters() const {
+    Counters counters = monitor_.counters();
+    counters.pending = pending();
+    return counters;
+  }
+
   std::size_t pending() const { return capacity_.pending(); }
   const Network& network() const { return *network_; }
 
  private:
-  Pipeline(std::shared_ptr<Network> network, Settings settings);
+  Pipeline(std::shared_ptr<Network> network, Settings settings)
+      : network_(std::move(network)),
+        settings_(with_namespace(std::move(settings))),
+        origin_(random_origin(*network_)),
+        rule_(settings_, [this] { return network_->random_number(); }),
+        client_(context_, rule_, parse_addresses(settings_.name_servers),
+                asio::ip::host_name() + "@" + settings_.instance + "@" +
+                    std::to_string(origin_.instance)),
+        windows_{settings_.window,
+                 std::clamp<std::size_t>(settings_.window, 1024, 1U << 18) * 8192} {
+    if (settings_.credentials) context_.encoder.set_access(make_access(*settings_.credentials, {}));
+    context_.map_address = make_address_mapping(settings_.broker_addresses);
+  }
 
-  void prepare(Job& job) const;
-  void refuse(std::shared_ptr<Job> job, SendError error);
-  void start_job(std::shared_ptr<Job> job);
-  awaitable<SendResult> send(std::shared_ptr<Job> job);
-  awaitable<std::optional<SendError>> choose_queue(Job& job);
-  void complete(Job& job, SendResult&& result);
+  /// The layers in their order, and then the centre.
+  awaitable<SendResult> send(std::shared_ptr<Job> job) {
+    Submission& submission = job->submission;
+    Mailbox& mailbox = *job->mailbox;
+
+    if (job->call.options.selector) {
+      const std::optional<SendError> error = co_await choose_queue(*job);
+      if (error) co_return SendResult{error};
+    }
+    if (linger_.takes(*job)) co_return co_await linger_.send(job);
+
+    // [PR-55] A send to one queue cannot avoid its broker, and must not hold up those to the
+    // others.
+    std::string window = job->topic;
+    if (submission.queue) window += "/" + submission.queue->broker_name;
+    // [ST-57] The rule finds the key's queue for each attempt, and so follows a change of the
+    // route.
+    if (submission.key) submission.queue.reset();
+    std::optional<Slot> slot;
+    if (submission.mode == core::Mode::async) {
+      slot.emplace(windows_, std::move(window), job->bytes, mailbox);
+      if (!slot->has_entered()) co_await slot->wait(job->wait_limit(context_.now()));
+      if (!slot->has_entered() && !mailbox.is_cancelled())
+        co_return SendResult{expired_error("window", "too many sends were awaiting a response")};
+    }
+    co_return co_await client_.send(submission, mailbox);
+  }
+
+  /// [PR-25] Runs the job's selector on the topic's queues.
+  awaitable<std::optional<SendError>> choose_queue(Job& job) {
+    if (job.submission.queue) co_return invalid("selector", "set `queue` or `selector`, not both");
+    if (job.call.messages().empty()) co_return std::nullopt;  // the centre refuses the batch
+    if (const auto error = check_topic(job.topic)) co_return error;
+    const std::shared_ptr<Topic> topic = client_.use_topic(job.topic);
+    if (!topic->has_queues() || topic->is_outdated || route_waits_.in_use.contains(job.topic)) {
+      const Time deadline = job.submission.deadline();
+      Slot turn(route_waits_, job.topic, 0, *job.mailbox);
+      if (!turn.has_entered()) co_await turn.wait(deadline);
+      const auto error = co_await client_.find_queues(*topic, *job.mailbox, deadline,
+                                                      rule_.is_patient(job.submission.mode));
+      if (error) co_return error;
+    }
+    if (job.mailbox->is_cancelled()) co_return cancelled_error();
+    co_return run_selector(job, topic->route.list.queues);
+  }
+
+  /// Fills in the rest of the job. This work is left to the caller's thread, because all sends
+  /// share the producer's.
+  void prepare(Job& job) const {
+    const Call& call = job.call;
+    const SendOptions& options = call.options;
+    if (!call.messages().empty())
+      job.topic = protocol::in_namespace(settings_.name_space, call.messages().front().topic);
+
+    // [PR-22] A compressed message cannot join a batch, so it would hold up its ordered queue.
+    const std::string& body = call.message.body;
+    const bool joins_ordered_batch =
+        settings_.linger > Duration::zero() && call.mode == core::Mode::async &&
+        (options.queue || options.selector) && body.size() <= settings_.batch_size / 2;
+    Submission& submission = job.submission;
+    submission.called_at = context_.now();
+    if (std::ssize(body) > settings_.compress_above &&
+        std::ssize(body) <= settings_.max_message_size && !joins_ordered_batch) {
+      auto compressed = protocol::compress(body, settings_.compression_level);
+      if (compressed && compressed->size() < body.size()) job.compressed = std::move(*compressed);
+    }
+    job.bytes = bytes_of(job);
+
+    const auto* keyed = options.selector.target<KeySelector>();
+    if (keyed) submission.key = keyed->key;
+    for (const Message& message : call.messages())
+      submission.parts.push_back({&message, keyed ? std::string_view(keyed->key) : ""});
+    submission.is_batch = call.as_batch;
+    submission.compressed = job.compressed;
+    submission.topic = job.topic;
+    submission.mode = call.mode;
+    submission.queue = options.queue;
+    submission.timeout =
+        std::clamp<Duration>(options.timeout.value_or(rule_.default_timeout(job.blocks)),
+                             Duration::zero(), kMaxDuration);
+  }
+
+  /// [PR-20] A refusal inside the call costs the producer's thread nothing, and slows a caller down
+  /// that floods it.
+  void refuse(std::shared_ptr<Job> job, SendError error) {
+    const auto refusal = [self = shared_from_this(), job, held = std::move(error)] {
+      self->complete(*job, {held});
+    };
+    // A callback that sends again must not recurse, and an adapter such as cancel_after expects its
+    // completion on the executor.
+    thread_local int depth = 0;
+    if (!job->blocks && (depth > 0 || job->cancellation))
+      return asio::post(network_->executor(), refusal);
+    ++depth;
+    const std::unique_ptr<int, void (*)(int*)> restore(&depth, [](int* value) { --*value; });
+    refusal();
+  }
+
+  /// Registers a send that begins, and gives its messages their ids [PR-68].
+  const std::shared_ptr<Job>& enter(const std::shared_ptr<Job>& job, Mailbox& mailbox) {
+    job->mailbox = &mailbox;
+    job->number = ++last_job_;
+    jobs_.push_back(*job);
+    for (Message& message : job->call.messages()) {
+      if (message.id.empty())
+        message.id = *protocol::message_id(origin_, network_->wall_clock(), ++last_id_);
+    }
+    return job;
+  }
+
+  void leave(Job& job) {
+    if (&jobs_.front() == &job) flushes_.post(Event::ready);
+    job.unlink();
+    capacity_.release(job);
+  }
+
+  /// Completes the result, and calls the callback, which may throw.
+  void complete(Job& job, SendResult&& result) {
+    const std::span<const Message> messages = job.call.messages();
+    for (const Message& message : messages)
+      (result.message_id += result.message_id.empty() ? "" : ",") += message.id;
+    if (result.error) result.messages.assign(messages.begin(), messages.end());  // [PR-68]
+    result.duration = std::chrono::floor<milliseconds>(context_.now() - job.submission.called_at);
+    monitor_.on_result(job.topic, result);
+    std::exchange(job.done, nullptr)(std::move(result));
+  }
 
   /// Runs `operation(mailbox)`, and passes its result, if it has one, to `done`.
-  void run(auto operation, auto done, std::shared_ptr<Cancellation> cancellation);
-  awaitable<QueuesResult> query_queues(std::string name, Mailbox& mailbox);
-  awaitable<void> wait_for_earlier_sends(Mailbox& mailbox, Time deadline);
-  awaitable<void> stop(Mailbox& mailbox, Time deadline);
-  awaitable<void> update_monitor();
+  void run(auto operation, auto done, std::shared_ptr<Cancellation> cancellation) {
+    auto start = [this, self = shared_from_this(), operation = std::move(operation),
+                  done = std::move(done), cancellation = std::move(cancellation)]() mutable {
+      auto mailbox = std::make_shared<Mailbox>(*network_);
+      if (cancellation) cancellation->mailbox = mailbox;
+      auto task = operation(*mailbox);
+      asio::co_spawn(network_->executor(), std::move(task),
+                     [kept = std::pair(std::move(self), std::move(mailbox)),
+                      done = std::move(done)](const std::exception_ptr& thrown, auto&&... result) {
+                       if (thrown) std::rethrow_exception(thrown);
+                       done(std::move(result)...);
+                     });
+    };
+    asio::post(network_->executor(), std::move(start));
+  }
+
+  awaitable<QueuesResult> query_queues(std::string name, Mailbox& mailbox) {
+    QueuesResult result{check_topic(name)};
+    if (!result.error) result.error = capacity_.check_open();
+    if (result.error) co_return result;
+    const std::shared_ptr<Topic> topic = client_.use_topic(name);
+    const Time deadline = context_.now() + settings_.timeout;
+    result.error = co_await client_.find_queues(*topic, mailbox, deadline, false);
+    if (!result.error) result.queues = topic->route.list.queues;
+    co_return result;
+  }
+
+  awaitable<void> wait_for_earlier_sends(Mailbox& mailbox, Time deadline) {
+    linger_.flush();
+    for (const std::uint64_t last = last_job_; !jobs_.empty() && jobs_.front().number <= last;) {
+      flushes_.add(mailbox);
+      const Event event = co_await mailbox.receive(deadline);
+      if (event.kind != Event::ready) break;
+    }
+  }
+
+  awaitable<void> stop(Mailbox& mailbox, Time deadline) {
+    co_await wait_for_earlier_sends(mailbox, deadline);
+    for (Job& job : jobs_) job.mailbox->cancel();
+    Mailbox uncancelled(*network_);
+    co_await wait_for_earlier_sends(uncancelled, Time::max());
+    monitor_.stop();
+    co_await client_.close();
+    has_ended_ = true;
+    monitor_timer_.notify();
+  }
+
+  awaitable<void> update_monitor() {
+    while (!has_ended_) {
+      monitor_.update(rule_.isolated(context_.now()));
+      co_await monitor_timer_.wait(context_.now() + 1s);
+    }
+  }
 
   const std::shared_ptr<Network> network_;
   const Settings settings_;

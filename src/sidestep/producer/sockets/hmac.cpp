@@ -7,7 +7,7 @@
 #include <array>
 #include <new>
 
-#include "producer/sockets/openssl.h"
+#include "openssl.h"
 
 namespace sidestep::producer {
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "producer/settings.h"
-#include "producer/sockets/tcp_network.h"
+#include "tcp_network.h"
 
 namespace sidestep::producer {
 

@@ -5,8 +5,6 @@
 #include <functional>
 #include <thread>
 
-#include "protocol/message_id.h"
-
 namespace sidestep::producer {
 
 using Socket = boost::asio::ip::tcp::socket;
@@ -18,10 +16,6 @@ unsigned forks();
 
 /// Starts a thread that leaves all signals to the threads of the program. [PR-69]
 std::thread start_thread(std::function<void()> work);
-
-/// Returns the machine's first IPv4 address outside of 127.0.0.0/8 (or else 127.0.0.1), the process
-/// id, and `instance`.
-protocol::ClientOrigin local_origin(std::uint32_t instance);
 
 /// Opens a socket that child programs do not inherit, unlike one that Asio opens. After a failure
 /// the socket stays closed. [PR-69]

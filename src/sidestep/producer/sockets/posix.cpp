@@ -1,44 +1,19 @@
-#include "producer/sockets/platform.h"
+#include "platform.h"
 
 #include <fcntl.h>
-#include <ifaddrs.h>
-#include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <pthread.h>
 #include <unistd.h>
 
 #include <atomic>
 #include <csignal>
-#include <cstring>
-#include <memory>
 
 namespace sidestep::producer {
 
-namespace {
-
-std::atomic<unsigned> forks_so_far{0};
-
-std::vector<std::uint8_t> local_address() {
-  ifaddrs* list = nullptr;
-  if (getifaddrs(&list) != 0) return {127, 0, 0, 1};
-  const std::unique_ptr<ifaddrs, decltype(&freeifaddrs)> held(list, freeifaddrs);
-  for (const ifaddrs* at = list; at; at = at->ifa_next) {
-    if (!at->ifa_addr || at->ifa_addr->sa_family != AF_INET) continue;
-    sockaddr_in address{};
-    std::memcpy(&address, at->ifa_addr, sizeof address);
-    std::vector<std::uint8_t> bytes(4);
-    std::memcpy(bytes.data(), &address.sin_addr, bytes.size());
-    if (bytes[0] != 127) return bytes;
-  }
-  return {127, 0, 0, 1};
-}
-
-}  // namespace
-
 unsigned forks() {
-  [[maybe_unused]] static const int registered =
-      pthread_atfork(nullptr, nullptr, [] { ++forks_so_far; });
-  return forks_so_far;
+  static std::atomic<unsigned> count = 0;
+  [[maybe_unused]] static const int registered = pthread_atfork(nullptr, nullptr, [] { ++count; });
+  return count;
 }
 
 /// A thread inherits the mask of its creator. If it set its own mask, a signal could come first.
@@ -53,10 +28,6 @@ std::thread start_thread(std::function<void()> work) {
   for (const int crash : {SIGSEGV, SIGBUS, SIGFPE, SIGILL}) sigdelset(&blocked, crash);
   pthread_sigmask(SIG_BLOCK, &blocked, &mask.before);
   return std::thread(std::move(work));
-}
-
-protocol::ClientOrigin local_origin(std::uint32_t instance) {
-  return {local_address(), getpid(), instance};
 }
 
 void open_uninherited(Socket& socket, const boost::asio::ip::tcp& protocol) {

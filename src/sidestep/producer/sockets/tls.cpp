@@ -7,7 +7,7 @@
 #include <boost/asio/use_awaitable.hpp>
 #include <boost/asio/write.hpp>
 
-#include "producer/sockets/openssl.h"
+#include "openssl.h"
 
 namespace sidestep::producer {
 

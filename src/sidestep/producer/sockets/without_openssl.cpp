@@ -1,5 +1,5 @@
 // Replaces hmac.cpp and tls.cpp if CMake is called with SIDESTEP_TLS=OFF or finds no OpenSSL.
-#include "producer/sockets/openssl.h"
+#include "openssl.h"
 
 namespace sidestep::producer {
 
