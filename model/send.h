@@ -17,9 +17,10 @@ struct SendOptions {
   std::int32_t retries = 2;   ///< retryTimesWhenSendFailed
   bool retry_not_ok = false;  ///< retryAnotherBrokerWhenNotStoreOK
   std::optional<Millis>
-      attempt_timeout{};         ///< sendMsgMaxTimeoutPerRequest, which only `modern` has
-  bool oneway = false;           ///< the attempt succeeds with `written`
-  std::optional<Queue> queue{};  ///< the user has named the queue
+      attempt_timeout{};             ///< sendMsgMaxTimeoutPerRequest, which only `modern` has
+  bool oneway = false;               ///< the attempt succeeds with `written`
+  std::optional<Queue> queue{};      ///< the user has named the queue
+  bool retries_without_time = true;  ///< as Java does, but not our classes [SL-62]
 };
 
 /// One send. Until `end` is set: make `attempt`, move the strategy's clock, and call report().
@@ -92,6 +93,8 @@ class Send {
     tried_.insert(queue.broker);
     const Millis used = is_modern_ ? strategy.now - start_ : 0;                // [SL-21]
     if (used > options_.timeout) return give_up({SendOutcome::call_timeout});  // [SL-22]
+    if (is_modern_ && is_retry && used == options_.timeout && !options_.retries_without_time)
+      return give_up({SendOutcome::call_timeout});
     attempt = {attempt.number + 1, queue, strategy.now, options_.timeout - used};
     if (options_.attempt_timeout && has_retry_left())
       attempt.timeout = std::min(attempt.timeout, *options_.attempt_timeout);  // [SL-23]

@@ -51,6 +51,9 @@ struct Begin {
   bool blocking = true;
   bool queries_routes = false;  ///< if not, a topic without a route first gets an empty one
   bool retry_until_timeout = false;
+  std::optional<std::string> key{};
+  bool follows_route = false;
+  bool jitter = false;
 };
 struct Report {
   std::int32_t slot = 0;

@@ -53,7 +53,8 @@ Action perform(Producer& producer, const Begin& event) {
 
 Action perform(Producer& producer, const auto& event_of_send) {
   const auto send = producer.sends.find(event_of_send.slot);
-  return send == producer.sends.end() ? NoAction{} : resume(producer, send->second, event_of_send);
+  if (send == producer.sends.end()) return NoAction{};
+  return adjust(producer, event_of_send.slot, resume(producer, send->second, event_of_send));
 }
 
 /// [PR-52]

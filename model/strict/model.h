@@ -94,6 +94,7 @@ struct Send {
   std::int64_t last_back_off = 0;  ///< the full length of this back-off, in ms
   /// when the latest back-off, or the latest wait for a fresh route, ends
   std::int64_t delayed_until = 0;
+  bool may_be_stored = false;  ///< by an attempt that has ended [ST-57]
 
   bool named() const { return begin.queue.has_value(); }
   std::int32_t made() const { return static_cast<std::int32_t>(attempts.size()); }
@@ -153,6 +154,17 @@ struct Choice {
 std::optional<Choice> select(Producer& producer, Topic& topic, const Send& send,
                              const std::vector<std::string>& no_candidates);
 void use_choice(Producer& producer, Topic& topic, const Choice& choice);
+
+// ---- caller.cpp ----
+/// Names the queue that the send's key has now, if the key may move.
+void follow_key(Producer& producer, Send& send);
+/// Records whether an attempt that has ended like this may have stored the message.
+void note_copy(Send& send, AttemptOutcome what, std::int32_t code);
+/// The route query that comes instead of a timer or a route, while the topic has no queue.
+std::optional<Action> wait_for_queues(Producer& producer, const Send& send,
+                                      std::optional<RouteQueryFailure> failure);
+/// Adds jitter and the watch of the route to the action of the send in this slot.
+Action adjust(const Producer& producer, std::int32_t slot, Action action);
 
 // ---- send.cpp ----
 Action start(Producer& producer, Send& send);

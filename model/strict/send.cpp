@@ -363,6 +363,7 @@ Action repeat(Producer& producer, Send& send, std::size_t number) {
 }
 
 void remember_failure(Send& send, std::size_t number, AttemptOutcome what, std::int32_t code) {
+  note_copy(send, what, code);
   send.failed_last = number;
   send.failure = what;
   send.throttled = is_throttled(send.begin, what, code);
@@ -421,6 +422,7 @@ void follow_named_queue(Producer& producer, Send& send) {
 }  // namespace
 
 Action start(Producer& producer, Send& send) {
+  follow_key(producer, send);
   follow_named_queue(producer, send);
   if (send.named() || has_list(producer, send)) return continue_send(producer, send);  // [ST-17]
   return query_first_route(producer, send, SendPhase::route);
@@ -428,6 +430,8 @@ Action start(Producer& producer, Send& send) {
 
 Action resume(Producer& producer, Send& send, const RouteQueried& response) {
   if (!send.waits_for_route()) return NoAction{};
+  if (const auto query = wait_for_queues(producer, send, response.failure)) return *query;
+  if (send.begin.queries_routes) follow_key(producer, send);  // otherwise this is no new event
   follow_named_queue(producer, send);
   detect_stall(producer, send);
   const bool has_queues = !response.failure && has_list(producer, send);
@@ -477,6 +481,8 @@ Action resume(Producer& producer, Send& send, const Report& report) {
 }
 
 Action resume(Producer& producer, Send& send, const Timer&) {
+  if (const auto query = wait_for_queues(producer, send, std::nullopt)) return *query;
+  follow_key(producer, send);
   follow_named_queue(producer, send);
   detect_stall(producer, send);
   if (producer.now - send.timer_at <= kLateTimer) send.awake_at = producer.now;  // [ST-26]

@@ -16,7 +16,8 @@ void ModelProducer::set_caller(Caller next) {
   strategy.random = [number = caller.number] { return number; };
 }
 
-Step ModelProducer::start(const model::SendOptions& options) {
+Step ModelProducer::start(model::SendOptions options) {
+  options.retries_without_time = false;
   const model::Send send(strategy, topic(), options);
   sends.emplace(caller.thread, OpenSend{send, current[caller.topic], options.oneway});
   return next_step();
@@ -32,7 +33,10 @@ Step ModelProducer::report(AttemptOutcome what, std::int32_t code) {
 Step ModelProducer::timer() {
   const OpenSend& open = sends.at(caller.thread);
   if (strategy.now < open.deadline()) return open.waiting();
-  return report(AttemptOutcome::timed_out, 0);  // [SL-25]
+  const std::int32_t number = open.send.attempt.number;
+  Step step = report(AttemptOutcome::timed_out, 0);  // [SL-25]
+  step.abandoned = number;
+  return step;
 }
 
 Step ModelProducer::next_step() {
@@ -49,9 +53,10 @@ Step ModelProducer::next_step() {
 }
 
 std::string describe(const Step& step) {
+  const std::string before = step.abandoned > 0 ? text("abandon ", step.abandoned, ", ") : "";
   if (const auto& end = step.end)
-    return text(name_of(end->outcome), " ", end->code, " after attempt ", end->attempts);
-  return text(step.queue ? text("attempt ", step.attempt, " at ", *step.queue) : "a wait",
+    return text(before, name_of(end->outcome), " ", end->code, " after attempt ", end->attempts);
+  return text(before, step.queue ? text("attempt ", step.attempt, " at ", *step.queue) : "a wait",
               " until ", detail::millis(step.deadline), " ms");
 }
 

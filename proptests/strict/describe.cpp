@@ -26,7 +26,9 @@ struct Describer {
                 e.queue ? text(", queue ", *e.queue) : "", e.oneway ? ", oneway" : "",
                 e.retry_not_ok ? ", retry_not_ok" : "", e.blocking ? "" : ", not blocking",
                 e.queries_routes ? ", queries_routes" : "",
-                e.retry_until_timeout ? ", retry_until_timeout" : "");
+                e.retry_until_timeout ? ", retry_until_timeout" : "",
+                e.key ? ", key " + *e.key : "", e.follows_route ? ", follows_route" : "",
+                e.jitter ? ", jitter" : "");
   }
   std::string operator()(const Report& e) const {
     return text("send ", e.slot, ", ",

@@ -164,9 +164,14 @@ TEST_F(ModernSend, RefusesToWaitForBusyBrokers) {
 
 // [SL-21] [SL-22]
 TEST_F(ModernSend, GivesAnAttemptTheRemainingTime) {
-  send({{send_failed, 0, 1s}, {timed_out, 0, 2s}, {timed_out, 0, 0s}});
-  EXPECT_EQ(limits, (std::vector<Duration>{3s, 2s, 0s}));
+  send({{send_failed, 0, 1s}, {timed_out, 0, 1999ms}, {timed_out, 0, 1ms}});
+  EXPECT_EQ(limits, (std::vector<Duration>{3s, 2s, 1ms}));
   EXPECT_EQ(send({{timed_out, 0, 3001ms}}), Result(SendOutcome::call_timeout, 0, 1));
+}
+
+// [SL-62]
+TEST_F(ModernSend, MakesNoRetryWithoutTime) {
+  EXPECT_EQ(send({{timed_out, 0, 3s}}), Result(SendOutcome::call_timeout, 0, 1));
 }
 
 // [SL-23]
@@ -177,10 +182,14 @@ TEST_F(ModernSend, CapsEveryAttemptButTheLast) {
 
 // [SL-25]
 TYPED_TEST(JavaSend, GivesUpAnAttemptAtItsDeadline) {
-  Send send(this->strategy, this->topic);
+  const bool is_modern = std::same_as<TypeParam, Modern>;
+  Send send(this->strategy, this->topic,
+            {.timeout = is_modern ? 9s : 3s, .attempt_timeout = is_modern ? 3s : 0s});
   send.start(kStart);
-  EXPECT_FALSE(send.timer(kStart + 2999ms).queue);
-  EXPECT_EQ(send.timer(kStart + 3s).attempt, 2);
+  EXPECT_EQ(send.timer(kStart + 2999ms).abandoned, 0);
+  const Step retry = send.timer(kStart + 3s);
+  EXPECT_EQ(retry.attempt, 2);
+  EXPECT_EQ(retry.abandoned, 1);
   EXPECT_FALSE(send.report(1, response, 0, kStart + 3s).end);
   EXPECT_TRUE(send.report(2, response, 0, kStart + 3s).stored());
   EXPECT_TRUE(send.report(2, timed_out, 0, kStart + 3s).stored());

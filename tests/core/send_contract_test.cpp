@@ -4,7 +4,7 @@
 
 #include <future>
 
-#include "fault_strategy.h"
+#include "java_strategy.h"
 #include "refused_part.h"
 #include "strict.h"
 
@@ -17,29 +17,21 @@ using enum AttemptOutcome;
 constexpr Time kStart{};
 const Route kRoute{{"a", 4}, {"b", 4}, {"c", 4}};
 
-// A strategy with one topic, in the same form for each rule.
-
-template <class Rule>
-struct JavaClient {
-  explicit JavaClient(const detail::RandomSource& random = detail::random_source(1))
-      : strategy({.random = random}) {}
-  void set_queues(const QueueList& list) { topic.set_queues(list); }
-  void set_route(const Route& route) { topic.set_route(route); }
-  Send<Rule> make_send(const SendOptions& options = {}) { return {strategy, topic, options}; }
-
-  MQFaultStrategy<Rule> strategy;
-  TopicPublishInfo<Rule> topic{strategy, {}};
-};
-
-struct StrictClient {
-  explicit StrictClient(const detail::RandomSource& random = detail::random_source(1))
+/// A strategy with the topic T.
+template <class Strategy>
+struct ClientOf {
+  explicit ClientOf(const detail::RandomSource& random = detail::random_source(1))
       : strategy({.random = random}) {}
   void set_queues(const QueueList& list) { strategy.set_queues("T", list); }
   void set_route(const Route& route) { strategy.set_route("T", route); }
-  strict::Send make_send(const SendOptions& options = {}) { return {strategy, "T", options}; }
+  auto make_send(const SendOptions& options = {}) { return strategy.make_send("T", options); }
 
-  strict::Strategy strategy;
+  Strategy strategy;
 };
+
+template <class Rule>
+using JavaClient = ClientOf<JavaStrategy<Rule>>;
+using StrictClient = ClientOf<strict::Strategy>;
 
 using AllRules = testing::Types<JavaClient<Classic>, JavaClient<Modern>, StrictClient>;
 
@@ -131,6 +123,51 @@ TYPED_TEST(SendContract, CountsALateConfirmationOnlyIfTheAttemptWasHedged) {
   for (Step step = send.start(now); step.attempt < 2 && !step.end;)
     step = send.timer(now = step.deadline);
   EXPECT_EQ(send.report(1, response, 0, now).stored(), (std::same_as<TypeParam, StrictClient>));
+}
+
+// [SL-62] The loop of send_types.h, with a transport that returns exactly at its deadline.
+TEST(SendContractOfModern, OneHungBrokerIsTheOnlyOneIsolated) {
+  JavaStrategy<Modern> strategy({.send_latency_fault_enable = true});
+  strategy.set_route("T", kRoute);
+  auto send = strategy.make_send("T");
+  Step step = send.start(kStart);
+  const std::string hung = step.broker;
+  while (!step.end) step = send.report(step.attempt, timed_out, 0, step.deadline);
+  EXPECT_EQ(strategy.isolated(kStart + 3s), std::set{hung});
+}
+
+// [SL-61]
+TEST(SendContractOfModern, ResendsOnceAfterGoAway) {
+  JavaStrategy<Modern> strategy({.send_latency_fault_enable = true});
+  strategy.set_route("T", kRoute);
+  auto send = strategy.make_send("T");
+  const Step first = send.start(kStart);
+  const Step resend = send.report(1, broker_error, 1500, kStart + 1s);
+  EXPECT_EQ(std::tie(resend.queue, resend.attempt, resend.deadline),
+            std::tie(first.queue, first.attempt, first.deadline));
+  EXPECT_TRUE(strategy.isolated(kStart + 1s).empty());
+  EXPECT_EQ(send.report(1, broker_error, 1500, kStart + 1s).attempt, 2);
+  EXPECT_EQ(strategy.isolated(kStart + 1s), std::set{first.broker});
+}
+
+// [SL-63] [ST-57] The key "a" has the hash 97, and the list has 12 queues.
+TYPED_TEST(SendContract, AKeyWaitsForTheRouteAndGoesToItsQueue) {
+  auto send = this->strategy.make_send("U", {.queries_routes = true, .key = "a"});
+  EXPECT_EQ(send.start(kStart).query, Query::topic);
+  this->strategy.make_send("V", {.queries_routes = true});  // must not displace the topic U
+  this->strategy.set_route("U", kRoute);
+  const Step step = send.on_route(kStart + 1s);
+  EXPECT_EQ(step.queue, (MessageQueue{"a", 1}));
+  EXPECT_EQ(step.deadline, kStart + 3s);
+}
+
+TYPED_TEST(SendContract, ARemovedTopicIsUnknown) {
+  this->strategy.remove_topic("T");
+  EXPECT_REFUSED(this->make_send(), "topic");
+  this->strategy.set_route("U", kRoute);
+  EXPECT_REFUSED(this->make_send(), "topic");
+  this->set_route(kRoute);
+  EXPECT_TRUE(this->make_send().start(kStart).queue);
 }
 
 TYPED_TEST(SendContract, ASendCanBeMoved) {

@@ -25,8 +25,10 @@ TEST(Validation, Report_1843_AllowsOnlyLettersDigitsAndFourSigns) {
     const bool is_legal = std::isalnum(c) != 0 || c == '%' || c == '|' || c == '_' || c == '-';
     EXPECT_EQ(verdict_on(std::string{'x', static_cast<char>(c)}) == "valid", is_legal) << c;
   }
-  for (const std::string& topic : {std::string(" "), std::string("\nT"), std::string(300, '.')})
-    EXPECT_EQ(verdict_on(topic), "topic contains a character that topic names may not have");
+  EXPECT_EQ(verdict_on(" "), "topic contains ' ', which topic names may not have");
+  EXPECT_EQ(verdict_on("\nT"), "topic contains the byte 0x0A, which topic names may not have");
+  EXPECT_EQ(verdict_on("\xC3"), "topic contains the byte 0xC3, which topic names may not have");
+  EXPECT_EQ(verdict_on(std::string(300, '.')), "topic contains '.', which topic names may not have");
 }
 
 // [VA-4]
