@@ -3,8 +3,7 @@ sidestep_fuzz(protocol sidestep_server_protocol protocol_fuzz.cpp protocol_parts
   ${PROJECT_SOURCE_DIR}/tests/protocol/largest_allocation.cpp)
 # The simulated network belongs to the tests, which are not part of every build.
 if(NOT TARGET sidestep_sim)
-  add_library(sidestep_sim STATIC ${PROJECT_SOURCE_DIR}/tests/producer/sim_environment.cpp
-    ${PROJECT_SOURCE_DIR}/tests/producer/sim_stream.cpp)
+  add_library(sidestep_sim STATIC ${PROJECT_SOURCE_DIR}/tests/producer/sim_environment.cpp)
   target_include_directories(sidestep_sim PUBLIC ${PROJECT_SOURCE_DIR})
   target_link_libraries(sidestep_sim PUBLIC sidestep_test_cluster)
 endif()

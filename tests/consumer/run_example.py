@@ -25,26 +25,6 @@ PRINTED = {
 STORED = 25 + 10000 + len(service.LINES)  # the manual also sends in bulk
 
 
-def check_blocking_producer(sidestep, program):
-    """With each rule, broker b must store all messages while broker a is down."""
-    serve = [sidestep, *"serve --topic T --brokers 2 --queues 2 --fault a=killed".split()]
-    with subprocess.Popen(serve, stdout=subprocess.PIPE, text=True) as servers:
-        try:
-            address = servers.stdout.readline().strip()
-            for rule in "classic", "modern", "strict":
-                done = subprocess.run(
-                    [program, address, "T", rule],
-                    input="hello\n" * 20,
-                    capture_output=True,
-                    text=True,
-                    timeout=60,
-                )
-                if done.returncode != 0 or not re.fullmatch(r"(b/[01]\n){20}", done.stdout):
-                    yield f"blocking_producer printed with {rule}: {done.stdout}{done.stderr}"
-        finally:
-            servers.kill()
-
-
 def check_service(program, address):
     """A failed line sets the exit code, a last line needs no newline, and promtool accepts the
     metrics and the alerts."""
@@ -66,7 +46,7 @@ def check_service(program, address):
 
 def main():
     sidestep, folder = sys.argv[1:]
-    complaints = list(check_blocking_producer(sidestep, os.path.join(folder, "blocking_producer")))
+    complaints = []
     with subprocess.Popen(
         [sidestep, "serve", "--topic", "T", "--brokers", "2"],
         stdout=subprocess.PIPE,

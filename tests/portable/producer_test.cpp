@@ -35,15 +35,6 @@ TEST_F(Platform, ASocketIsNotInheritable) {
 #endif
 }
 
-// The machine needs an IPv4 address besides loopback.
-TEST_F(Platform, MessageIdsGetAnAddressOfThisMachine) {
-  const auto bytes = local_origin(0).address;
-  ASSERT_EQ(bytes.size(), 4U);
-  const asio::ip::address_v4 address({bytes[0], bytes[1], bytes[2], bytes[3]});
-  EXPECT_FALSE(address.is_loopback() || address.is_unspecified()) << address;
-  EXPECT_NO_THROW(socket.bind({address, 0})) << address;
-}
-
 TEST(Sends, AllAreStoredWhileBrokerBFails) {
   const char* name_server = std::getenv("NAMESRV_ADDR");
   ASSERT_NE(name_server, nullptr) << "run this test with sends.sh";

@@ -37,11 +37,11 @@ TEST(EmbeddedBroker, RespondsBusyToAMessageThatWaitedTooLong) {
   fixture.sim.environment.run_for(1000);
   for (std::size_t i = 0; i < 3; ++i) {
     ASSERT_TRUE(fixture.results[i] && fixture.results[i]->ok()) << i;
-    EXPECT_EQ(fixture.results[i]->time.total, 100ms * (static_cast<producer::Millis>(i) + 1));
+    EXPECT_EQ(fixture.results[i]->duration, 100ms * (static_cast<producer::Millis>(i) + 1));
   }
   ASSERT_TRUE(fixture.results[3] && fixture.results[3]->error);
   EXPECT_EQ(fixture.results[3]->error->code, kSystemBusy);
-  EXPECT_EQ(fixture.results[3]->time.total, 200ms);
+  EXPECT_EQ(fixture.results[3]->duration, 200ms);
   EXPECT_EQ(fixture.sim.broker(0).count(), 4U);
 }
 

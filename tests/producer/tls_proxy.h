@@ -13,7 +13,7 @@
 #include <memory>
 #include <string>
 
-#include "producer/io/address.h"
+#include "producer/address.h"
 
 namespace sidestep::test {
 

@@ -7,11 +7,8 @@
 #include <sidestep/publish_info.h>
 #include <sidestep/strict.h>
 
-#include <iostream>
-
-#if BOOST_VERSION >= 107700
 #include <boost/asio/bind_cancellation_slot.hpp>
-#endif
+#include <iostream>
 
 #include "producer/producer.h"  // the user's own header
 
@@ -56,7 +53,6 @@ bool refuses_to_send() {
   return result.error && result.error->kind == sidestep::producer::SendErrorKind::not_started;
 }
 
-#if BOOST_VERSION >= 107700
 /// producer.h includes enough of Asio that a wrapped handler keeps its executor.
 struct OwnHandler {
   struct executor_type {};
@@ -65,7 +61,6 @@ struct OwnHandler {
 using Wrapped = boost::asio::cancellation_slot_binder<OwnHandler, boost::asio::cancellation_slot>;
 static_assert(
     std::is_same_v<boost::asio::associated_executor_t<Wrapped>, OwnHandler::executor_type>);
-#endif
 
 }  // namespace
 

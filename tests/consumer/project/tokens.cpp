@@ -2,20 +2,16 @@
 // not include most of them.
 #include <sidestep/producer/producer.h>
 
+#include <boost/asio/any_completion_handler.hpp>
 #include <boost/asio/bind_executor.hpp>
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/io_context_strand.hpp>
-#include <boost/asio/strand.hpp>
-#include <boost/asio/use_future.hpp>
-#if defined(BOOST_ASIO_HAS_CO_AWAIT)
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/io_context_strand.hpp>
 #include <boost/asio/redirect_error.hpp>
+#include <boost/asio/strand.hpp>
 #include <boost/asio/use_awaitable.hpp>
-#endif
-#if BOOST_VERSION >= 108100
-#include <boost/asio/any_completion_handler.hpp>
-#endif
+#include <boost/asio/use_future.hpp>
 #if BOOST_VERSION >= 108600
 #include <boost/asio/cancel_after.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -55,7 +51,6 @@ bool calls_on(Producer& producer, asio::io_context& context, Executor executor) 
   return *on_executor;
 }
 
-#if defined(BOOST_ASIO_HAS_CO_AWAIT)
 asio::awaitable<void> await_send(Producer& producer, asio::io_context& context, bool& on_executor) {
   error_code error;
   const SendResult result = co_await producer.async_send(
@@ -63,7 +58,6 @@ asio::awaitable<void> await_send(Producer& producer, asio::io_context& context, 
   on_executor =
       error == result.error.value().kind && context.get_executor().running_in_this_thread();
 }
-#endif
 
 #if BOOST_VERSION >= 108600
 /// Throws if a completion is lost, as happens without the strand.
@@ -99,34 +93,28 @@ int main() {
   expect(calls_on(producer, context, context.get_executor()), "an io_context");
   expect(calls_on(producer, context, asio::make_strand(context)), "a strand");
   expect(calls_on(producer, context, asio::io_context::strand(context)), "io_context::strand");
-#if defined(BOOST_ASIO_HAS_CO_AWAIT)
   bool on_executor = false;
   asio::co_spawn(context, await_send(producer, context, on_executor), asio::detached);
   context.restart();
   context.run();
   expect(on_executor, "use_awaitable");
-#endif
-#if BOOST_VERSION >= 108100
   std::promise<bool> ok;
   asio::any_completion_handler<void(error_code, SendResult)> erased =
       [&ok](error_code, const SendResult& result) { ok.set_value(result.ok()); };
   producer.async_send({.topic = "T", .body = "x"}, {}, std::move(erased));
   expect(!ok.get_future().get(), "any_completion_handler");
-#endif
-#if BOOST_VERSION >= 108000
   const sidestep::producer::Message message{.topic = "T", .body = "x"};
   const sidestep::producer::SendOptions options;
   expect(thrown_by(producer.async_send(message)(asio::use_future)).failed() &&
              thrown_by(producer.async_send(message, options)(asio::use_future)).failed() &&
              thrown_by(producer.async_send_batch({message})(asio::use_future)).failed(),
          "the default token");
-#endif
 #if BOOST_VERSION >= 108600
   // This name server accepts connections, and never responds.
   const asio::ip::tcp::acceptor server(context, {asio::ip::address_v4::loopback(), 0});
-  producer.set_name_servers("127.0.0.1:" + std::to_string(server.local_endpoint().port()));
-  auto late =
-      producer.async_send(message, {.timeout = 30s}, asio::cancel_after(50ms, asio::use_future));
+  Producer waiting({.name_servers = "127.0.0.1:" + std::to_string(server.local_endpoint().port())});
+  waiting.start();
+  auto late = waiting.async_send(message, asio::cancel_after(50ms, asio::use_future));
   expect(thrown_by(std::move(late)) == SendErrorKind::cancelled, "cancel_after");
   // Each completion cancels a timer. In a race between the two, the promise would be broken.
   for (int i = 0; i < 1000; ++i)

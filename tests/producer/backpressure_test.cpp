@@ -1,0 +1,134 @@
+// The limits on pending sends and on sends in flight. threads_test.cpp has block_when_full.
+#include <boost/asio/bind_cancellation_slot.hpp>
+#include <boost/asio/cancellation_signal.hpp>
+
+#include "tests/producer/helpers.h"
+
+namespace sidestep::test {
+namespace {
+
+// [PR-20] [PR-61]
+TEST(Capacity, AFullQueueRefusesOnlyAsyncSendsAndInsideTheCall) {
+  SimCluster sim(1);
+  sim.broker(0).slow_down(100);
+  sim.start({.max_pending = 3});
+  Results results;
+  for (int i = 0; i < 4; ++i) sim.producer->async_send(kMessage, append_to(results));
+  ASSERT_EQ(results.size(), 1U);
+  EXPECT_EQ(error_of(results[0]).kind, SendErrorKind::queue_full);
+  EXPECT_EQ(error_of(results[0]).part, "max_pending");
+  EXPECT_EQ(results[0].messages.at(0).body, kMessage.body);
+  EXPECT_EQ(sim.producer->pending(), 3U);
+  EXPECT_TRUE(sim.send_sync().ok());
+  EXPECT_EQ(sim.burst(3), 3);
+}
+
+// [PR-61]
+TEST(Capacity, BodiesAndPropertiesCountTowardsTheBytes) {
+  const std::string text(300, 'x');
+  for (const Message& message : {Message{.topic = "T", .body = text + text},
+                                 Message{.topic = "T", .body = "x", .properties = {{"p", text}}}}) {
+    SimCluster sim(1);
+    sim.broker(0).slow_down(100);
+    sim.start({.max_pending_bytes = 2000});
+    const auto results = sim.stream(4, 0, message);
+    finish(sim);
+    EXPECT_EQ(error_of(results->at(0)).part, "max_pending_bytes");
+    EXPECT_EQ(count_stored(*results), 3);
+    EXPECT_TRUE(sim.send({"T", std::string(2000, 'x')}).ok());
+    EXPECT_FALSE(sim.send({"T", std::string(2001, 'x')}).ok());
+  }
+}
+
+// [PR-20]
+TEST(Capacity, ACallbackThatSendsAgainAfterARefusalDoesNotRecurse) {
+  SimCluster sim(1);
+  sim.broker(0).slow_down(100);
+  sim.start({.max_pending = 1});
+  sim.stream(1, 0);
+  int calls = 0, depth = 0;
+  std::function<void(error_code, const SendResult&)> again = [&](error_code, const SendResult&) {
+    EXPECT_LE(++depth, 2);
+    if (++calls < 100) sim.producer->async_send(kMessage, again);
+    --depth;
+  };
+  sim.producer->async_send(kMessage, again);
+  finish(sim);
+  EXPECT_EQ(calls, 100);
+}
+
+// [PR-55]
+TEST(Window, LimitsTheSendsAndTheBytesInFlight) {
+  const auto in_flight = [](int sends, std::size_t size) {
+    SimCluster sim(1);
+    sim.broker(0).slow_down(100);
+    sim.start({.compress_above = INT64_MAX});
+    sim.stream(sends, 0, {"T", std::string(size, 'x')});
+    sim.environment.run_for(150);
+    return sim.broker(0).count();
+  };
+  EXPECT_EQ(in_flight(1500, 1), 1024U);
+  EXPECT_EQ(in_flight(12, 1 << 20), 8U);
+}
+
+// [PR-55]
+TEST(Window, EachMessageOfABurstIsStoredOnce) {
+  SimCluster sim;
+  for (const auto& broker : sim.brokers) broker->limit(1000, 1000000);
+  sim.start();
+  const auto results = sim.stream(10000, 0);
+  finish(sim);
+  sim.environment.run_for(10000);
+  EXPECT_EQ(count_stored(*results), 10000);
+  EXPECT_EQ(sim.broker(0).count() + sim.broker(1).count(), 10000U);
+}
+
+// [PR-55]
+TEST(Window, SendsStartInCallOrder) {
+  SimCluster sim(1, 1);
+  sim.broker(0).slow_down(3);
+  sim.start({.window = 4});
+  std::vector<std::string> bodies;
+  for (int i = 0; i < 200; ++i) {
+    sim.stream(1, i % 2, {"T", bodies.emplace_back(std::to_string(i))}, {.selector = by_key("k")});
+  }
+  finish(sim);
+  EXPECT_EQ(bodies_at(sim.broker(0)), bodies);
+}
+
+// [PR-48] [PR-55]
+TEST(Window, AWaitingSendExpiresOrIsCancelledUnsent) {
+  SimCluster sim(1);
+  sim.broker(0).slow_down(900);
+  sim.start({.window = 1});
+  sim.stream(1, 0);
+  boost::asio::cancellation_signal signal;
+  Results results;
+  sim.producer->async_send(kMessage, bind_cancellation_slot(signal.slot(), append_to(results)));
+  const SendResult expired = sim.send(kMessage, {.timeout = 600ms});
+  EXPECT_EQ(error_of(expired).kind, SendErrorKind::expired_unsent);
+  EXPECT_EQ(error_of(expired).part, "window");
+  EXPECT_EQ(expired.duration, 400ms);
+  signal.emit(boost::asio::cancellation_type::terminal);
+  sim.environment.run_for(5000);
+  EXPECT_FALSE(results.at(0).ok() || results.at(0).may_be_stored);
+  EXPECT_EQ(sim.broker(0).count(), 1U);
+}
+
+// [PR-55]
+TEST(Window, AFullOneDelaysNoOtherTopicBrokerOrBlockingSend) {
+  SimCluster sim;
+  sim.publish("U", 1);
+  sim.broker(0).freeze(true);
+  sim.start({.window = 2});
+  sim.stream(5, 0, kMessage, {.queue = {{"a", 0}}});
+  sim.stream(5, 0, {"U", "x"}, {.queue = {{"b", 0}}});
+  EXPECT_EQ(sim.send(kMessage, {.queue = {{"b", 0}}}).duration, 0ms);
+  sim.broker(1).slow_down(100);
+  sim.stream(5, 0, kMessage, {.queue = {{"b", 0}}});
+  EXPECT_EQ(sim.send({"U", "x"}, {.queue = {{"b", 0}}}).duration, 100ms);
+  EXPECT_EQ(sim.send_sync(kMessage, {.queue = {{"b", 0}}}).duration, 100ms);
+}
+
+}  // namespace
+}  // namespace sidestep::test

@@ -1,0 +1,194 @@
+// Connections in virtual time. sockets_test.cpp has what only a real kernel can show.
+#include <boost/json/parse.hpp>
+
+#include "tests/producer/helpers.h"
+
+namespace sidestep::test {
+namespace {
+
+struct Connections : testing::Test {
+  Connections() { sim.start(); }
+
+  SimCluster sim{1, 1};
+  test_cluster::Broker& broker = sim.broker(0);
+};
+
+bool is_heartbeat(const protocol::Command& request) {
+  return request.code == to_int(protocol::RequestCode::heart_beat);
+}
+
+// [PR-3]
+TEST_F(Connections, Report_1108_TheFirstSendsShareOneConnect) {
+  const auto connects = count_connects(sim, "host-a");
+  sim.environment.set_latency(5);
+  sim.environment.run_for(60000);
+  EXPECT_EQ(sim.name_server.connections(), 0U);
+  EXPECT_EQ(sim.burst(50), 50);
+  EXPECT_EQ(*connects, 1);
+}
+
+// [PR-3]
+TEST_F(Connections, Report_85_ResponsesInAnyOrderFindTheirRequests) {
+  broker.react([](const protocol::Command& request) {
+    return Reaction{.delay = test_cluster::is_send(request) ? std::stoi(request.body) : 0};
+  });
+  EXPECT_FALSE(sim.send({"T", "150"}, {.timeout = 100ms}).ok());
+  const auto slow = sim.stream(1, 0, {"T", "200"});
+  EXPECT_EQ(sim.send({"T", "100"}).queue_offset, 1);
+  finish(sim);
+  EXPECT_EQ(slow->at(0).queue_offset, 2);
+}
+
+// [PR-3]
+TEST_F(Connections, Report_3929_RetriesAtOnceIfTheConnectionCloses) {
+  sim.warm_up();
+  broker.react(on_sends({.kind = Reaction::Kind::close}, 1));
+  const SendResult result = sim.send_sync();
+  EXPECT_EQ(brokers_tried(result), "a a");
+  EXPECT_EQ(result.duration, 0ms);
+}
+
+// [PR-3]
+TEST_F(Connections, Report_10289_AnIdleCloseCostsNoAttempt) {
+  sim.warm_up();
+  broker.close_idle(0);
+  sim.environment.run_for(1);
+  EXPECT_EQ(brokers_tried(sim.send_sync()), "a");
+}
+
+// [PR-59]
+TEST_F(Connections, Report_6784_ErrorNamesTheOtherProtocol) {
+  broker.react(always({.damage = [](std::string& frame) { frame = "HTTP/1.1 400 Bad Request"; }}));
+  EXPECT_CONTAINS(error_of(sim.send_sync()).text, "HTTP");
+}
+
+// [PR-4]
+TEST_F(Connections, EachConnectResolvesTheHostAgain) {
+  sim.warm_up();
+  const test_cluster::Broker moved(sim.environment, "a", {"moved", 10911});
+  sim.environment.set_host("host-a", {"down", "moved"});
+  broker.stop();
+  EXPECT_TRUE(sim.send_sync().ok());
+  EXPECT_EQ(moved.count(), 1U);
+}
+
+// [PR-114]
+TEST_F(Connections, Report_Librdkafka671_AFailedConnectIsNotRepeatedAtOnce) {
+  for (const IoStep failing : {IoStep::resolve, IoStep::connect}) {
+    int tries = 0;
+    sim.environment.inject([&tries, failing](IoStep step, std::size_t, const Address& peer) {
+      if (step != failing || peer.host != "host-a") return IoFault{};
+      ++tries;
+      return IoFault{IoFault::Kind::failed};
+    });
+    sim.stream(1000, 1);
+    EXPECT_GE(tries, 5);
+    EXPECT_LE(tries, 11);
+    sim.environment.inject({});
+    finish(sim);
+    broker.close_idle(0);
+  }
+  EXPECT_EQ(broker.count(), 2000U);
+}
+
+// [PR-7]
+TEST_F(Connections, APausedBrokerGetsEachMessageOnce) {
+  sim.warm_up();
+  broker.freeze(true);
+  const auto results = sim.stream(200, 100);
+  broker.freeze(false);
+  finish(sim);
+  EXPECT_EQ(count_stored(*results), 200);
+  EXPECT_EQ(broker.count(), 201U);
+  sim.environment.run_for(5000);
+  EXPECT_EQ(broker.connections(), 1U);
+}
+
+// [PR-7]
+TEST_F(Connections, ASilentOneIsClosedSoonOnlyIfItsBytesAreIgnored) {
+  const auto duration_after = [this](IoStep silent_step) {
+    sim.environment.inject(
+        [silent_step, is_first = true](IoStep step, std::size_t, const Address& peer) mutable {
+          const bool fails =
+              step == silent_step && peer.host == "host-a" && std::exchange(is_first, false);
+          return fails ? IoFault{IoFault::Kind::silence} : IoFault{};
+        });
+    if (silent_step == IoStep::read) sim.warm_up();  // the read in progress has no fault yet
+    const auto results = sim.stream(1, 1000);
+    EXPECT_EQ(sim.send().duration, 0ms) << "later requests use a new connection";
+    finish(sim);
+    EXPECT_TRUE(results->at(0).ok());
+    return results->at(0).duration.count();
+  };
+  sim.warm_up();
+  EXPECT_LE(duration_after(IoStep::write), 1000);
+  EXPECT_NEAR(static_cast<double>(duration_after(IoStep::read)), 10100, 100);
+}
+
+// [PR-7] [PR-24]
+TEST_F(Connections, AHeartbeatFindsADeadOneBetweenOnewaySends) {
+  sim.warm_up();
+  sim.environment.inject(fault_in(IoStep::write, {IoFault::Kind::silence}, "host-a"));
+  EXPECT_TRUE(sim.send_oneway().ok());
+  sim.environment.inject({});
+  sim.environment.run_for(32000);
+  EXPECT_TRUE(sim.send_oneway().ok());
+  sim.environment.run_for(1);
+  EXPECT_EQ(broker.count(), 2U);
+}
+
+// [PR-8]
+TEST_F(Connections, GoAwayLetsTheOpenRequestsFinish) {
+  const auto connects = count_connects(sim, "host-a");
+  broker.react(on_sends({.delay = 300}));
+  const auto open = sim.stream(1, 10);
+  broker.react(on_sends(refusal(kGoAway), 1));
+  EXPECT_EQ(brokers_tried(sim.send_sync()), "a a");
+  EXPECT_EQ(*connects, 2);
+  sim.environment.run_for(300);
+  EXPECT_EQ(brokers_tried(open->at(0)), "a");
+  EXPECT_EQ(broker.count(), 2U);
+  EXPECT_EQ(broker.connections(), 1U);
+}
+
+// [PR-8]
+TEST_F(Connections, GoAwayInAHeartbeatClosesTheConnection) {
+  sim.warm_up();
+  broker.react([](const protocol::Command& request) {
+    EXPECT_GE(request.version, protocol::kVersion) << "older clients are never told to go away";
+    return refusal(kGoAway);
+  });
+  sim.environment.run_for(30001);
+  EXPECT_EQ(broker.connections(), 0U);
+  broker.react({});
+  EXPECT_EQ(brokers_tried(sim.send_sync()), "a");
+}
+
+// [PR-73]
+TEST_F(Connections, AForwarderWithoutItsBrokerUsesUpNoRetries) {
+  sim.warm_up();
+  broker.react(always({.kind = Reaction::Kind::close}));
+  const auto results = sim.stream(1, 10000);
+  broker.react({});
+  finish(sim);
+  EXPECT_TRUE(results->at(0).ok());
+}
+
+// [PR-24]
+TEST_F(Connections, HeartbeatsNameTheGroupAndTheLanguage) {
+  sim.start({.group = "orders"});
+  broker.react([](const protocol::Command& request) {
+    EXPECT_EQ(request.language, protocol::Language::cpp);
+    if (is_heartbeat(request)) {
+      EXPECT_EQ(boost::json::parse(request.body).at_pointer("/producerDataSet/0/groupName"),
+                "orders");
+    }
+    return Reaction{};
+  });
+  sim.warm_up();
+  sim.environment.run_for(61000);
+  EXPECT_EQ(broker.heartbeats(), 3U);
+}
+
+}  // namespace
+}  // namespace sidestep::test

@@ -1,0 +1,163 @@
+// Batches that the producer forms by itself. [PR-63]
+#include <boost/asio/bind_cancellation_slot.hpp>
+#include <boost/asio/cancellation_signal.hpp>
+
+#include "tests/producer/helpers.h"
+
+namespace sidestep::test {
+namespace {
+
+struct Linger : testing::Test {
+  Linger() { sim.start({.linger = 100ms}); }
+  void send(Message message, const producer::SendOptions& options = {}) {
+    sim.producer->async_send(std::move(message), options, append_to(results));
+  }
+
+  Results results;
+  SimCluster sim{1, 1};
+  test_cluster::Broker& broker = sim.broker(0);
+};
+
+TEST_F(Linger, EachMessageKeepsItsContentAndGetsItsOwnResult) {
+  for (const char* text : {"0", "1", "2"}) send({.topic = "T", .body = text, .tags = text});
+  finish(sim);
+  ASSERT_EQ(broker.stored().size(), 1U);
+  const auto parts = test_cluster::read_batch(broker.stored()[0].body);
+  for (std::size_t i = 0; i < 3; ++i) {
+    EXPECT_EQ(parts->at(i).body, std::to_string(i));
+    EXPECT_EQ(properties_of(parts->at(i)).at("TAGS"), std::to_string(i));
+    EXPECT_EQ(properties_of(parts->at(i)).at("UNIQ_KEY"), results.at(i).message_id);
+    EXPECT_EQ(results.at(i).offset_message_id, "a-" + std::to_string(i));
+    EXPECT_EQ(results.at(i).queue_offset, static_cast<std::int64_t>(i));
+    EXPECT_EQ(results.at(i).duration, 100ms);
+  }
+}
+
+TEST_F(Linger, AFullBatchAFlushAndAShutdownEndTheWait) {
+  for (int i = 0; i < 20; ++i) send({"T", std::string(4000, 'x')});
+  sim.environment.run_for(1);
+  EXPECT_EQ(broker.count(), 16U);
+  sim.producer->async_flush([] {});
+  sim.environment.run_for(1);
+  EXPECT_EQ(broker.count(), 20U);
+  send(kMessage);
+  sim.producer->async_shutdown([] {});
+  sim.environment.run_for(1);
+  EXPECT_EQ(count_stored(results), 21);
+}
+
+TEST_F(Linger, WhatABatchCannotHoldGoesAloneAndAtOnce) {
+  send({.topic = "T", .body = std::string(5000, 'x')});  // is compressed
+  send({.topic = "T", .body = "x", .delay_level = 1});
+  send({.topic = "T", .body = "x", .properties = {{"__LITE_TOPIC", "x"}}});
+  sim.producer->async_send_oneway(kMessage, append_to(results));
+  EXPECT_EQ(sim.send_sync().duration, 0ms);
+  sim.environment.run_for(1);
+  EXPECT_EQ(count_stored(results), 4);
+  EXPECT_EQ(std::ranges::count(broker.stored(), false, &protocol::SendRequest::batch), 5);
+}
+
+TEST_F(Linger, LargeMessagesWithAKeyJoinABatchInsteadOfBeingCompressed) {
+  for (int i = 0; i < 5; ++i) send({"T", std::string(5000, 'x')}, {.selector = by_key("k")});
+  finish(sim);
+  EXPECT_EQ(broker.stored().size(), 1U);
+  EXPECT_EQ(broker.count(), 5U);
+}
+
+TEST_F(Linger, AShortTimeoutEndsOnlyItsOwnSend) {
+  broker.slow_down(500);
+  send(kMessage, {.timeout = 150ms});
+  send(kMessage);
+  finish(sim);
+  EXPECT_EQ(error_of(results.at(0)).kind, SendErrorKind::no_response);
+  EXPECT_EQ(results.at(0).duration, 150ms);
+  EXPECT_TRUE(results.at(1).ok());
+}
+
+TEST_F(Linger, EachKeyKeepsItsOrderWhileTheBrokerRefusesAtRandom) {
+  sim.publish("T", 2);
+  sim.environment.set_latency(2);
+  broker.react([random = std::mt19937(1)](const protocol::Command&) mutable {
+    const Reaction faults[] = {test_cluster::busy(), {.kind = Reaction::Kind::close}};
+    const auto number = random() % 50;
+    return number < 10 ? faults[number / 9] : Reaction{.delay = static_cast<Millis>(number)};
+  });
+  std::map<int, std::int64_t> offsets;
+  for (int i = 0; i < 1000; ++i) {
+    // Every tenth message cannot join a batch.
+    sim.producer->async_send({.topic = "T", .body = "x", .delay_level = i % 10 == 0},
+                             {.selector = by_key(std::to_string(i % 7))},
+                             [&offsets, i](error_code code, const SendResult& result) {
+                               if (!code) offsets[i] = result.queue_offset;
+                             });
+    sim.environment.run_for(i % 20);
+  }
+  finish(sim);
+  ASSERT_EQ(offsets.size(), 1000U);
+  for (int i = 7; i < 1000; ++i) EXPECT_LT(offsets[i - 7], offsets[i]) << i;
+}
+
+TEST_F(Linger, ABlockingSendStaysBehindTheEarlierMessagesOfItsKey) {
+  send({"T", "async"}, {.selector = by_key("k")});
+  EXPECT_EQ(sim.send_sync({"T", "blocking"}, {.selector = by_key("k")}).duration, 0ms);
+  EXPECT_EQ(bodies_at(broker), (std::vector<std::string>{"async", "blocking"}));
+}
+
+TEST_F(Linger, OneBadMessageDoesNotFailTheOthers) {
+  for (const producer::RuleChoice& rule :
+       {producer::RuleChoice(producer::StrictRule{}), {producer::ModernRule{}}}) {
+    for (const Reaction& reaction :
+         {refusal(kMessageIllegal), refusal(kSystemError, "message size exceeded")}) {
+      SimCluster own(1, 1);
+      own.broker(0).react([&reaction](const protocol::Command& request) {
+        return contains(request.body, "bad") ? reaction : Reaction{};
+      });
+      own.start({.rule = rule, .linger = 100ms});
+      results.clear();
+      for (const char* body : {"1", "2", "bad", "3", "", "4", "5"})
+        own.producer->async_send({"T", body}, {.selector = by_key("k")}, append_to(results));
+      finish(own);
+      EXPECT_EQ(count_stored(results), 5);
+      EXPECT_EQ(bodies_at(own.broker(0)), (std::vector<std::string>{"1", "2", "3", "4", "5"}));
+    }
+  }
+}
+
+// [PR-31] [PR-71]
+TEST_F(Linger, ABatchThatMayBeStoredIsNotSplit) {
+  broker.react(on_sends(refusal(kSystemError)));
+  for (int i = 0; i < 4; ++i) send(kMessage);
+  finish(sim);
+  EXPECT_EQ(std::ranges::count(results, true, &SendResult::may_be_stored), 4);
+  EXPECT_EQ(sim.attempts(), 3U);
+}
+
+// [PR-48]
+TEST_F(Linger, ACancelledMessageLeavesTheOthersAlone) {
+  broker.slow_down(100);
+  std::array<boost::asio::cancellation_signal, 3> signals;
+  for (std::size_t i = 0; i < 3; ++i)
+    sim.producer->async_send({"T", std::to_string(i)},
+                             bind_cancellation_slot(signals[i].slot(), append_to(results)));
+  for (std::size_t i = 0; i < 2; ++i) {  // before the batch starts, and while it is in flight
+    sim.environment.run_for(75);
+    signals[i].emit(boost::asio::cancellation_type::terminal);
+  }
+  finish(sim);
+  EXPECT_FALSE(results.at(0).ok() || results.at(0).may_be_stored);
+  EXPECT_TRUE(results.at(1).may_be_stored);
+  EXPECT_TRUE(results.at(2).ok());
+  EXPECT_EQ(bodies_at(broker), (std::vector<std::string>{"1", "2"}));
+}
+
+// [PR-54]
+TEST_F(Linger, TheMembersOfABatchDoNotCopyAHugeField) {
+  broker.react(with_field("MSG_REGION", std::string(100000, 'A')));
+  for (int i = 0; i < 500; ++i) send(kMessage);
+  finish(sim);
+  EXPECT_EQ(results.at(499).region.size(), 0U);
+  EXPECT_EQ(results.at(499).offset_message_id, "a-499");
+}
+
+}  // namespace
+}  // namespace sidestep::test
