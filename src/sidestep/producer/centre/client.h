@@ -57,6 +57,8 @@ class Client {
     // 4. Send and retry: carry out the rule's step, and report the next event to it. The rule
     // updates its fault table, and returns another step.
     while (true) {
+      // An event may come before a cancellation, but must not start another attempt.
+      if (step.queue && mailbox.is_cancelled()) step = rule.cancel(context_.now());
       if (step.abandoned != 0) attempts.abandon(step.abandoned);
       if (step.refresh_route) routes_.refresh(*topic);
       if (step.refresh_route) attempts.leave_replaced_masters();

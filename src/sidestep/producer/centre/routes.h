@@ -76,7 +76,7 @@ class Routes {
   void query(Topic& topic, Mailbox& mailbox) {
     const bool is_known_to_be_unknown = topic.failure == RouteQueryFailure::unknown_topic &&
                                         context_.now() < topic.queried_at_ + kUnknownLifetime;
-    if (is_known_to_be_unknown || is_stopped_) return mailbox.post({Event::route});
+    if (is_known_to_be_unknown) return mailbox.post({Event::route});
     if (topic.waiting_.empty()) topic.poller_.notify();
     topic.waiting_.add(mailbox);
   }
