@@ -240,10 +240,10 @@ class Client {
       result_.queue = {record.queue.broker_name, response->queue_id};
       result_.queue_offset = response->queue_offset;
       // [PR-54] A part of an id would be misleading, so one that is far too long is dropped.
-      const auto checked = [limit = 1024 * submission_.parts.size()](std::string& id) {
-        return id.size() <= limit ? std::move(id) : std::string();
+      const auto checked = [](std::string& id, std::size_t count = 1) {
+        return id.size() <= 1024 * count ? std::move(id) : std::string();
       };
-      result_.offset_message_id = checked(response->message_id);
+      result_.offset_message_id = checked(response->message_id, submission_.parts.size());
       result_.transaction_id = checked(response->transaction_id);
       result_.region = checked(response->region);
       result_.recall_handle = checked(response->recall_handle);
