@@ -50,12 +50,8 @@ class NameServers {
     co_return query.finish();
   }
 
-  /// Whether this is the address of a name server.
-  bool has(const Address& address) const {
-    return std::ranges::any_of(hosts_, [&address](const Host& host) {
-      return host.address == address ||
-             (host.address.port == address.port && std::ranges::count(host.ips, address.host) > 0);
-    });
+  bool has_port(std::uint16_t port) const {
+    return std::ranges::any_of(hosts_, [port](auto& host) { return host.address.port == port; });
   }
 
   /// Ends all queries, also future ones.

@@ -158,9 +158,11 @@ class Routes {
     topic.error_.reset();
     if (std::exchange(topic.has_route_, true) && chosen == topic.route) return;
     topic.route = chosen;
-    // A proxy plays the name server, and gives its own address for each broker.
-    topic.is_behind_proxy = std::ranges::any_of(
-        chosen.masters, [this](const auto& master) { return name_servers_.has(master.second); });
+    // [PR-142] A proxy plays the name server, and gives its own address for each broker. Only the
+    // port tells, because the user may know its host by another name.
+    topic.is_behind_proxy = std::ranges::any_of(chosen.masters, [this](const auto& master) {
+      return name_servers_.has_port(master.second.port);
+    });
     rule_.set_queues(topic.name, chosen.list);
     context_.observer.on_route_change(topic.name, chosen);
   }
