@@ -3,6 +3,7 @@
 
 #include <atomic>
 #include <boost/asio/ip/host_name.hpp>
+#include <boost/asio/use_awaitable.hpp>
 
 #include "access.h"
 #include "capacity.h"
@@ -315,6 +316,7 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
     Mailbox uncancelled(*network_);
     co_await wait_for_earlier_sends(uncancelled, Time::max());
     monitor_.stop();
+    co_await asio::post(network_->executor(), asio::use_awaitable);  // behind the log's records
     co_await client_.close();
     has_ended_ = true;
     monitor_timer_.notify();
