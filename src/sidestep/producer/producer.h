@@ -86,9 +86,9 @@ class Producer {
   /// to the socket.
   [[nodiscard]] SendResult send_oneway(Message message, SendOptions options = {});
 
-  /// Returns the topic's writable queues, from which to choose SendOptions::queue. It asks the name
-  /// servers unless it knows some, for at most Settings::timeout. So it can serve as a readiness
-  /// check.
+  /// [PR-143] Returns the topic's writable queues, from which to choose SendOptions::queue. It asks
+  /// the name servers unless it knows some, for at most Settings::timeout. So it can serve as a
+  /// readiness check.
   [[nodiscard]] QueuesResult queues(std::string topic);
 
   /// Sends a message without waiting for the outcome.

@@ -37,8 +37,9 @@ class Client {
         make_request(submission, context_.settings.max_message_size, context_.network.wall_clock());
     if (const SendError* error = std::get_if<SendError>(&request)) co_return SendResult{*error};
 
-    // 2. Find the topic's queues. If there are none, the rule asks for them below. But it does not
-    // for a named queue, whose broker needs an address all the same, or for an outdated route.
+    // 2. Find the topic's queues [RT-2]. If there are none, the rule asks for them below. But it
+    // does not for a named queue, whose broker needs an address all the same, or for an outdated
+    // route.
     const std::shared_ptr<Topic> topic = routes_.use(submission.topic);
     if (topic->is_outdated || (submission.queue && topic->route.masters.empty())) {
       const auto error = co_await find_queues(*topic, mailbox, submission.deadline(),

@@ -144,7 +144,7 @@ class NameServers {
     std::string read(const protocol::Command& response) {
       const Context& context = owner_.context_;
       deadline = std::min(deadline, context.now() + kWaitAfterResponse);
-      auto data = protocol::read_route_response(response);
+      auto data = protocol::read_route_response(response);  // [PR-51] limits its size
       if (response.code == core::kTopicNotExist) {
         responses_.is_unknown = true;
         return "unknown topic";

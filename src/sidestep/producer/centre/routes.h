@@ -1,5 +1,6 @@
 // The route cache. Each topic that is in use has one coroutine that asks the name servers, so it
-// never has two queries in flight [PR-14]. A failed query leaves the cached route in use [PR-16].
+// never has two queries in flight [PR-14]. A failed query leaves the cached route in use
+// [PR-16] [RT-9].
 #pragma once
 
 #include "name_servers.h"
@@ -136,7 +137,7 @@ class Routes {
   awaitable<void> update(Topic& topic) {
     RouteResponses responses = co_await name_servers_.query(topic.name, false);
     topic.has_own_route_ |= !responses.offers.empty();
-    // [PR-17] The brokers in the route of the template topic create a topic on demand.
+    // [PR-17] [RT-3] The brokers in the route of the template topic create a topic on demand.
     if (responses.is_unknown && !topic.has_own_route_) {
       RouteResponses of_template = co_await name_servers_.query(core::kTemplateTopic, true);
       responses.offers = std::move(of_template.offers);
@@ -163,7 +164,7 @@ class Routes {
     topic.is_behind_proxy = std::ranges::any_of(chosen.masters, [this](const auto& master) {
       return name_servers_.has_port(master.second.port);
     });
-    rule_.set_queues(topic.name, chosen.list);
+    rule_.set_queues(topic.name, chosen.list);  // [RT-1] [PR-52]
     context_.observer.on_route_change(topic.name, chosen);
   }
 
