@@ -108,14 +108,23 @@ TEST_F(Handlers, OnlyThoseWithoutAnExecutorRunInTheStrand) {
       kThrow();  // run() counts the calls
     };
   };
-  using Erased = asio::any_completion_handler<void(error_code, SendResult)>;
-  producer_->async_send(kMessage, Erased(expect(true)));
-  producer_->async_send(kMessage, Erased(asio::bind_executor(context_, expect(false))));
   producer_->async_send(kMessage, expect(true));
   producer_->async_send(kMessage, asio::bind_executor(context_, expect(false)));
-  const auto sends = static_cast<int>(producer_->pending());
   producer_->async_shutdown([] {});
-  EXPECT_EQ(run(), sends);
+  EXPECT_EQ(run(), 2);
+}
+
+// [PR-118]
+TEST_F(Handlers, ATypeErasedOneKeepsItsExecutor) {
+  start();
+  const auto strand = asio::make_strand(context_);
+  bool on_strand = false;
+  asio::any_completion_handler<void(error_code, SendResult)> erased =
+      asio::bind_executor(strand, [&](auto...) { on_strand = strand.running_in_this_thread(); });
+  producer_->async_send(kMessage, std::move(erased));
+  producer_->async_shutdown([] {});
+  run();
+  EXPECT_TRUE(on_strand);
 }
 
 // [PR-118]
