@@ -16,6 +16,8 @@ using boost::system::error_code;
 /// The pause after a failed accept. It keeps the listener from spinning while the process is out of
 /// file descriptors.
 constexpr std::chrono::milliseconds kAcceptPause{100};
+/// A client that leaves so many bytes unread is disconnected. The largest frame has half as many.
+constexpr std::size_t kMaxUnread = 32 << 20;
 
 /// What the operations in progress share with their AsioSocket, which they may outlive.
 struct OpenSocket : std::enable_shared_from_this<OpenSocket> {
@@ -32,8 +34,9 @@ struct OpenSocket : std::enable_shared_from_this<OpenSocket> {
 
   /// Responses that come during a write share the next one.
   void write_or_close() {
-    if (!writing.empty()) return;
     error_code ignored;
+    if (waiting.size() > kMaxUnread) socket.close(ignored);
+    if (!writing.empty()) return;
     if (waiting.empty() && is_abandoned) socket.close(ignored);
     if (waiting.empty()) return;
     writing.swap(waiting);
