@@ -215,7 +215,7 @@ class Sends(Scratch):
             out, _ = process.communicate(timeout=20)
             self.server.process.send_signal(signal.SIGCONT)
             self.assertEqual(process.returncode, 1)
-            self.assertRegex(out, "failed: cancelled(, the last one)?: the producer was shut down")
+            self.assertRegex(out, "failed: cancelled(, the last one)?: the send was cancelled")
             sent, left = int(re.search(r"^(\d+) sent", out, re.MULTILINE)[1]), int(
                 re.search(r"interrupted: (\d+) not sent", out)[1]
             )
@@ -405,7 +405,7 @@ class Sends(Scratch):
         for how, words in (
             ("killed", "refused"),
             ("busy", "busy"),
-            *((how, "no response in time") for how in ("silent", "frozen", "grey", "slow:60000")),
+            *((how, "no response within") for how in ("silent", "frozen", "grey", "slow:60000")),
         ):
             with self.subTest(how):
                 server = Server("--brokers", "1", "--fault", f"a={how}")

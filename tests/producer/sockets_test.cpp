@@ -148,6 +148,18 @@ TEST(Sockets, AResponseCountsAlthoughABlockedThreadReadsItLate) {
   EXPECT_TRUE(producer.send(kMessage, {.timeout = 1s}).ok());
 }
 
+// [PR-3]
+TEST(Sockets, AServerMayCloseIdleConnections) {
+  test_cluster::Cluster servers(1, 0, /*idle_timeout=*/200);
+  servers.with([](auto& cluster) { cluster.publish("T", 1); });
+  Producer producer({.name_servers = servers.name_servers(), .timeout = 60s});
+  producer.start();
+  ASSERT_TRUE(producer.send(kMessage).ok());
+  for (std::size_t open = 1; open > 0; std::this_thread::sleep_for(10ms))
+    servers.with([&open](auto& cluster) { open = cluster.broker(0).connections(); });
+  EXPECT_TRUE(producer.send(kMessage).ok());
+}
+
 #ifndef SIDESTEP_SANITIZED  // a sanitizer needs file descriptors itself
 // [PR-59]
 TEST(Sockets, ALackOfFileDescriptorsIsNamedAndPasses) {
