@@ -37,8 +37,9 @@ class Client {
         make_request(submission, context_.settings.max_message_size, context_.network.wall_clock());
     if (const SendError* error = std::get_if<SendError>(&request)) co_return SendResult{*error};
 
-    // 2. Find the topic's queues. If there are none, the rule asks for them below. But it does not
-    // for a named queue, whose broker needs an address all the same, or for an outdated route.
+    // 2. Find the topic's queues [RT-2]. If there are none, the rule asks for them below. But it
+    // does not for a named queue, whose broker needs an address all the same, or for an outdated
+    // route.
     const std::shared_ptr<Topic> topic = routes_.use(submission.topic);
     if (topic->is_outdated || (submission.queue && topic->route.masters.empty())) {
       const auto error = co_await find_queues(*topic, mailbox, submission.deadline(),
@@ -57,6 +58,8 @@ class Client {
     // 4. Send and retry: carry out the rule's step, and report the next event to it. The rule
     // updates its fault table, and returns another step.
     while (true) {
+      // An event may come before a cancellation, but must not start another attempt.
+      if (step.queue && mailbox.is_cancelled()) step = rule.cancel(context_.now());
       if (step.abandoned != 0) attempts.abandon(step.abandoned);
       if (step.refresh_route) routes_.refresh(*topic);
       if (step.refresh_route) attempts.leave_replaced_masters();
@@ -238,10 +241,10 @@ class Client {
       result_.queue = {record.queue.broker_name, response->queue_id};
       result_.queue_offset = response->queue_offset;
       // [PR-54] A part of an id would be misleading, so one that is far too long is dropped.
-      const auto checked = [limit = 1024 * submission_.parts.size()](std::string& id) {
-        return id.size() <= limit ? std::move(id) : std::string();
+      const auto checked = [](std::string& id, std::size_t count = 1) {
+        return id.size() <= 1024 * count ? std::move(id) : std::string();
       };
-      result_.offset_message_id = checked(response->message_id);
+      result_.offset_message_id = checked(response->message_id, submission_.parts.size());
       result_.transaction_id = checked(response->transaction_id);
       result_.region = checked(response->region);
       result_.recall_handle = checked(response->recall_handle);

@@ -50,12 +50,8 @@ class NameServers {
     co_return query.finish();
   }
 
-  /// Whether this is the address of a name server.
-  bool has(const Address& address) const {
-    return std::ranges::any_of(hosts_, [&address](const Host& host) {
-      return host.address == address ||
-             (host.address.port == address.port && std::ranges::count(host.ips, address.host) > 0);
-    });
+  bool has_port(std::uint16_t port) const {
+    return std::ranges::any_of(hosts_, [port](auto& host) { return host.address.port == port; });
   }
 
   /// Ends all queries, also future ones.
@@ -148,7 +144,7 @@ class NameServers {
     std::string read(const protocol::Command& response) {
       const Context& context = owner_.context_;
       deadline = std::min(deadline, context.now() + kWaitAfterResponse);
-      auto data = protocol::read_route_response(response);
+      auto data = protocol::read_route_response(response);  // [PR-51] limits its size
       if (response.code == core::kTopicNotExist) {
         responses_.is_unknown = true;
         return "unknown topic";
