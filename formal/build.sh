@@ -14,12 +14,24 @@ die() { printf '%s\n' "$0: $*" >&2; exit 1; }
 
 compile() { coqc -q -w -all -Q . Sidestep "$1"; }
 
-# fresh_copy FILE…: no theorem may rest on a file that was deleted.
-fresh_copy() { rm -f ./*.v ./*.vo; cp "$@" .; }
+# copy_sources FILE…: an unchanged file keeps its date, so it is not compiled again. No theorem
+# may rest on a file that was deleted, or on the output of another release of Coq.
+copy_sources() {
+  local file names=" ${*##*/} "
+  coqc --version | cmp -s - coq-version || { rm -f ./*.vo; coqc --version >coq-version; }
+  for file in ./*.v ./*.vo; do
+    file=$(basename "${file%o}")
+    [[ $names == *" $file "* ]] || rm -f "$file" "${file}o"
+  done
+  for file; do cmp -s "$file" "${file##*/}" || cp "$file" .; done
+}
 
+# compile_all FILE…: compiles these files and what they need, unless it is up to date.
 compile_all() {
-  local file
-  for file in $(coqdep -Q . Sidestep -sort "$@"); do compile "$file"; done
+  coqdep -Q . Sidestep ./*.v >Makefile 2>/dev/null  # it warns about unused files
+  # shellcheck disable=SC2016
+  printf '%s\n' '.DELETE_ON_ERROR:' '%.vo: %.v ; coqc -q -w -all -Q . Sidestep $<' >>Makefile
+  make --silent "${@/%/o}"
 }
 
 # theorems FILE…: name and file of every theorem in these files.
@@ -77,10 +89,10 @@ command -v coqc >/dev/null || die "coqc is not installed; the Debian package is 
 find_clang
 rule=$1
 [ "$2" = prove ] || calls=$(readlink -f "$4")
-mkdir -p "$3"
+mkdir -p "$3/translation"
 cd "$3"
-fresh_copy "$formal"/{common,"$rule"}/*.v "$formal/$rule"/compare/*.v
-python3 -B "$formal/common/translate.py" "$root/src/sidestep" "$rule" >Source.v
+python3 -B "$formal/common/translate.py" "$root/src/sidestep" "$rule" >translation/Source.v
+copy_sources "$formal"/{common,"$rule"}/*.v "$formal/$rule"/compare/*.v translation/Source.v
 
 if [ "$2" = prove ]; then
   claims=(Theorems.v Examples.v)
