@@ -31,12 +31,13 @@ Proof. exact Proofs.queue_exists. Qed.
 Theorem queue_is_at_position : Statements.queue_is_at_position.
 Proof. exact Selection.queue_is_at_position. Qed.
 
-(* [GU-3] Far from the overflow, no isolated broker is chosen while an alternative exists. *)
-Theorem isolated_broker_is_never_chosen_over_an_alternative :
-  Statements.isolated_broker_is_never_chosen_over_an_alternative.
+(* [GU-3] Far from the overflow, no isolated broker is chosen while a reachable eligible broker
+   exists. *)
+Theorem isolated_broker_is_avoided : Statements.isolated_broker_is_avoided.
 Proof. exact Proofs.isolated_is_avoided. Qed.
 
-(* [GU-4] Far from the overflow, a retry leaves the last broker while an alternative exists. *)
+(* [GU-4] Far from the overflow, a retry leaves the last broker while a reachable eligible broker
+   exists. *)
 Theorem retries_avoid_the_last_broker : Statements.retries_avoid_the_last_broker.
 Proof. exact Proofs.last_is_left. Qed.
 

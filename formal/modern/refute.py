@@ -80,7 +80,7 @@ BUGS = [
              ThreadLocalIndex.default SelectRequest.default). now vm_compute in Holds.""",
     ),
     Bug(
-        "isolated_broker_is_never_chosen_over_an_alternative",
+        "isolated_broker_is_avoided",
         "passes && broker != pass.last_broker",
         "passes || broker != pass.last_broker",
         one_selection("[fails 0 true]", "none", BUT_IT_IS),
