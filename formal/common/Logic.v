@@ -44,6 +44,24 @@ Proof.
   apply IH. intros. apply Next; [lia|auto].
 Qed.
 
+(* An invariant that each round of a `for` loop keeps holds for the value of the loop. *)
+Lemma for_rule {S} (I : Z -> S -> Prop) n body s :
+  0 <= n -> I 0 s -> (forall i s, 0 <= i < n -> I i s -> I (i + 1) (value (body i s))) ->
+  I n (value (for_loop 0 n body s)).
+Proof.
+  intros N First Next. apply (loop_rule (fun i code => I i (value code))); [exact N|exact First|].
+  intros i code. apply Next.
+Qed.
+
+(* The value of a `for` loop is the loop of the values of its body. *)
+Lemma for_value {S} n body pure (s : S) :
+  0 <= n -> (forall i s, value (body i s) = pure i s) ->
+  value (for_loop 0 n body s) = loop 0 n pure s.
+Proof.
+  intros N Same. apply (for_rule (fun i result => result = loop 0 i pure s)); [easy..|].
+  intros i ? I ->. now rewrite loop_last, Same.
+Qed.
+
 (* `any` is true if and only if some number below n passes the test. *)
 Lemma any_true n test : any n test = true <-> exists i, 0 <= i < n /\ test i = true.
 Proof.

@@ -24,10 +24,12 @@ Qed.
 Section WithSizes.
 Variables (brokers_ tolerance_ : Z).
 
-(* The fault table has the right size, and agrees with the ghost state of the brokers, the selections and the last ack latency. *)
-Definition table_ok (t : FaultTable.t) (known : Z -> broker) counted usual :=
+(* The fault table has the right size, and agrees with the ghost state of the brokers, the selections, the last ack latency and the overload. *)
+Definition table_ok (t : FaultTable.t) (known : Z -> broker) counted usual overloaded :=
   size_of (FaultTable.items t) = brokers_ /\ FaultTable.tolerance t = tolerance_ /\ FaultTable.selections t = counted /\
-    (0 <= counted < i64_end /\ FaultTable.last_ack_latency t = usual /\ 0 <= usual <= 1000000) /\
+    (0 <= counted < i64_end /\ (FaultTable.last_ack_latency t = usual /\ 0 <= usual <= 1000000) /\
+     FaultTable.overloaded_at t = overloaded /\ -1 <= overloaded < time_end /\
+     1 <= tolerance_ <= 1000000) /\
   forall b, item_ok counted (get (FaultTable.items t) b) (known b).
 
 (* The rule's attempt x agrees with the observer's attempt a. r is the request, and `cap` the per-attempt timeout. *)
@@ -51,7 +53,7 @@ Definition send_ok (st : S.t) made (s : send) :=
 (* The send and the fault table agree with the ghost state, at this time. *)
 Definition tracks time (this : SendLoop.t) (n : ghost_state) :=
   SendLoop.now this = time /\ is_time time /\ size_of (SendLoop.attempts this) = count (log (the_send n)) /\
-  table_ok (SendLoop.table this) (brokers n) (selections n) (last_ack_latency n) /\
+  table_ok (SendLoop.table this) (brokers n) (selections n) (last_ack_latency n) (overloaded_at n) /\
     send_ok (SendLoop.state this) (get (SendLoop.attempts this)) (the_send n).
 End WithSizes.
 
@@ -131,16 +133,18 @@ Lemma giving_up_classifies : classifies AttemptOutcome.timed_out 0 R.unanswered.
 Lemma write_classifies : classifies AttemptOutcome.written 0 R.neutral. Proof. classify. Qed.
 
 (* The table still agrees with the ghost state after one fault item, and perhaps the last ack latency, has changed in both. *)
-Lemma table_changes {brokers_ tolerance_} table known counted usual b (item : FaultItem.t) (seen : broker)
+Lemma table_changes {brokers_ tolerance_ overloaded} table known counted usual b (item : FaultItem.t) (seen : broker)
                     items wait usual' :
-  table_ok brokers_ tolerance_ table known counted usual ->
+  table_ok brokers_ tolerance_ table known counted usual overloaded ->
   size_of items = brokers_ -> get items b = item -> item_ok counted item seen ->
   (forall other, other <> b -> get items other = get (FaultTable.items table) other) ->
   (FaultTable.last_ack_latency table = usual /\ 0 <= usual <= 1000000 -> wait = usual' /\ 0 <= usual' <= 1000000) ->
-  table_ok brokers_ tolerance_ (FaultTable.make items (FaultTable.selections table) (FaultTable.tolerance table) wait)
-           (update known b seen) counted usual'.
+  table_ok brokers_ tolerance_
+    (FaultTable.make items (FaultTable.selections table) (FaultTable.tolerance table) wait
+       (FaultTable.overloaded_at table))
+    (update known b seen) counted usual' overloaded.
 Proof.
-  intros (_ & ? & ? & [? ?] & All) ? <- ? Others ?. do 3 (split; [assumption|]). split; [auto|].
+  intros (_ & ? & ? & (? & ? & ?) & All) ? <- ? Others ?. do 3 (split; [assumption|]). split; [auto|].
   intros other. cbn. unfold update. destruct (Z.eqb_spec other b) as [->|]; [|rewrite Others]; auto.
 Qed.
 
@@ -168,7 +172,7 @@ Lemma close_spec this n i what code result :
       follows next (end_attempt i what code time n)).
 Proof.
   intros Tracks I Opened [Confirms Classifies]. open_send Tracks. open_attempt i. clear Tracks SomeOpen. set (a := attempts (the_send n) i) in *.
-  specialize (Classifies a time _ eq_refl). destruct table as [items counted tol usual]. pose proof Table as (Size & _ & Counted & _ & Items).
+  specialize (Classifies a time _ eq_refl). destruct table as [items counted tol usual overloaded]. pose proof Table as (Size & _ & Counted & _ & Items).
   cbn in Size, Counted, Items. subst counted.
   destruct (record_attempt_ok _ _ _ _ (Items (target a)) SinceTime) as [StartSafe Begun].
   assert (Shut : forall x, same_attempt brokers_ (request (the_send n)) cap i x (closed a (is_refusal what code)) ->
@@ -197,12 +201,12 @@ Lemma finish_spec this n outcome code : follows this n ->
   ensures (SendLoop_finish this outcome code) (fun '(action, next) =>
     SendAction.kind action = SendActionKind.finish /\ SendSummary.outcome (SendAction.end_ action) = outcome /\
       SendSummary.code (SendAction.end_ action) = code /\
-    S.phase (SendLoop.state next) = SendPhase.done /\ follows next (observe_finish outcome time n)).
+    S.phase (SendLoop.state next) = SendPhase.done /\ follows next (observe_finish tolerance_ outcome time n)).
 Proof.
-  intros Tracks. pose proof Tracks as (_ & _ & Made & _ & _ & _ & Count & Opened & _).
+  intros Tracks. pose proof Tracks as (_ & _ & Made & _ & Before & _ & Count & Opened & _).
   pose proof (proj2 (how_many_range _ (fun i => is_open (attempts (the_send n) i)) (proj1 Count))) as Some.
   rewrite <- Opened in Some. clear Opened. apply aside in Some.
-  enter. execute. rewrite Made. unfold observe_finish, abandon_attempts.
+  enter. execute. rewrite Made, Before. clear Before. unfold observe_finish, abandon_attempts.
   set (give_up := fun (i : Z) (n : ghost_state) => _).
   apply ensures_for with (I := fun i this => follows this (loop 0 i give_up n) /\ log (the_send (loop 0 i give_up n)) = log (the_send n) /\
     request (the_send (loop 0 i give_up n)) = request (the_send n));
@@ -214,12 +218,12 @@ Proof.
     eapply ensures_then; [apply Close; [assumption|apply giving_up_classifies]|]. intros next [State Next].
     pose proof Next as (_ & _ & Same & _). execute; now split.
   - generalize (loop 0 (count (log (the_send n))) give_up n). intros k [st ? [] ?] (Next & _ & Asked).
-    destruct Some as [Some]. unfold some_attempt. rewrite <- Some, <- Asked.
-    pose proof Next as (? & ? & ? & (? & ? & ? & Usual & ?) & Send). pose proof Send as [Request _].
-    cbn in Request, Usual. rewrite <- Request.
-    execute; splits; try reflexivity; cbv zeta; decide_ifs; [|exact Next].
-    do 3 (split; [assumption|]). split; [|exact Send]. do 3 (split; [assumption|]).
-    split; [simplify; lia|assumption].
+    destruct Some as [Some]. unfold some_attempt, is_named. rewrite <- Some, <- Asked. clear Some.
+    pose proof Next as (Clock & ? & ? & (? & Tolerance & ? & Usual & ?) & Send).
+    pose proof Send as [Request _]. cbn in Clock, Tolerance, Request, Usual. rewrite <- Request.
+    execute; splits; try reflexivity; cbv zeta; decide_ifs; try (exfalso; lia); try exact Next.
+    all: do 3 (split; [assumption|]); split; [|exact Send]; do 3 (split; [assumption|]).
+    all: split; [simplify; lia|assumption].
 Qed.
 #[global] Arguments SendLoop_finish : simpl never.
 
@@ -298,7 +302,7 @@ Lemma start_spec this n counting x resent :
 Proof.
   intros st s broker after a Tracks -> Limits New Numbers. subst st s.
   assert (selections n <= selections after) as More by (cbn; arithmetic).
-  open_send Tracks. destruct table as [items counted tol usual], Table as (Size & Tolerance & _ & Counted & Items).
+  open_send Tracks. destruct table as [items counted tol usual overloaded], Table as (Size & Tolerance & _ & Counted & Items).
   cbn in Size, Tolerance, Counted, Items, Numbers. clear Tracks SomeOpen.
   assert (Later : forall b, item_ok (selections after) (get items b) (brokers n b)) by eauto using item_ok_later.
   destruct (record_attempt_ok _ _ _ _ (Later broker) Time) as [StartSafe Begun].
@@ -307,7 +311,7 @@ Proof.
     by (subst a; simplify; reflexivity).
   assert (After : after = Build_ghost_state (if is_oneway (the_send n) then brokers n
     else update (brokers n) broker (observe_start time (selections after) (brokers n broker)))
-    (selections after) (last_ack_latency n) (append_log (Started (is_resend a)) (with_attempts (update (attempts (the_send n)) (count (log (the_send n))) a)
+    (selections after) (last_ack_latency n) (overloaded_at n) (append_log (Started (is_resend a)) (with_attempts (update (attempts (the_send n)) (count (log (the_send n))) a)
       (the_send n)))) by (subst a; simplify; reflexivity).
   clearbody a after. rewrite After. revert More Limits Later StartSafe Begun. generalize (selections after). intros later ? ? ? ? ?.
   subst broker. clear After.

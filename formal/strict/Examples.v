@@ -1,6 +1,6 @@
 (* No theorem is vacuous. For each, a history meets its conditions, so that the property forbids
    some action at the last transition. *)
-From Sidestep Require Import Machine Source Producer Observer Properties History.
+From Sidestep Require Import Machine Source Producer Observer Properties History StrategySpec.
 
 (* The brokers a and b have one queue each. *)
 Notation a := 0. Notation b := 1.
@@ -114,6 +114,14 @@ Example no_hedge_without_data :
   forbids no_needless_hedge (attempt_at b) [begins 1 0; Event 1 0 1000 (value send_timer)].
 Proof. now vm_compute. Qed.
 
+(* Two sends time out, and then both brokers confirm promptly again. *)
+Example no_hedge_after_two_timeouts :
+  forbids no_hedge_during_overload (attempt_at b)
+    ([begins 1 0; begins 2 0] ++
+     [Event 1 0 3000 (value send_timer); Event 2 0 3000 (value send_timer)] ++
+     stored 3 3000 5 ++ stored 4 3005 5 ++ [begins 5 3010; Event 5 0 4010 (value send_timer)]).
+Proof. now vm_compute. Qed.
+
 (* The action that waits for 100 ms. *)
 Definition waits :=
   (SendAction.set_limit (SendAction.set_kind SendAction.default SendActionKind.wait) 100,
@@ -191,6 +199,23 @@ Example isolated_broker_may_be_worth_a_hedge :
   forbids (fun m => may_return m ==> returns_for_a_reason m) (attempt_at b)
     (Route 0 three_brokers 2 :: stored 1 0 400 ++ stored 2 400 5 ++ stored 3 405 5 ++
      stored 5 410 400 ++ [begins 4 810; timer 1810; sees 4 3200 AttemptOutcome.closed_reused 0]).
+Proof. now vm_compute. Qed.
+
+(* A rotation cannot stand for a list in which two of its queues are the same. *)
+Example list_positions_differ :
+  is_rotation 2
+    (Rotation.set_entries two_brokers
+       (array_of (RotationEntry.make 0 0 1) [RotationEntry.make 1 0 1])) =
+  false.
+Proof. now vm_compute. Qed.
+
+(* The premise of `selection_meets_specification` holds for a new producer's first attempt. *)
+Example new_view_is_valid :
+  Spec.is_valid
+    (view_of
+       (SendLoop.make SendState.default (array_of AttemptState.default [])
+          (table_of (new_world (Build_history 2 25 []))) 0)
+       two_brokers (fun _ => BrokerAttempts.default)).
 Proof. now vm_compute. Qed.
 
 (* `safe` can be false: this call overflows. *)

@@ -16,10 +16,10 @@ Record topic := { rotation_of : Rotation.t; cursor_of : Z; passed : reason -> Z 
 (* One send: the rule's state and attempts, and the observer's record once it has begun. *)
 Record caller := { state_of : SendState.t; made : array AttemptState.t; watched : option send }.
 
-(* The whole state. `known`, `counted` and `usual` are the observer's brokers, selections and last
-   ack latency. *)
+(* The whole state. `known`, `counted`, `usual` and `overloaded` are the observer's brokers,
+   selections, last ack latency and latest sign of an overload. *)
 Record world := { table_of : FaultTable.t; known : Z -> broker; counted : Z; usual : Z;
-                  topics : Z -> topic; callers : Z -> caller }.
+                  overloaded : Z; topics : Z -> topic; callers : Z -> caller }.
 
 (* The rotation of a topic without queues. *)
 Definition no_queues :=
@@ -30,10 +30,11 @@ Definition no_queues :=
 Definition new_world h :=
   {| table_of :=
        FaultTable.make {| size_of := broker_count h; get _ := FaultItem.default |} 0
-         (tolerance_setting h) 0;
+         (tolerance_setting h) 0 never;
      known _ := new_broker;
      counted := 0;
      usual := 0;
+     overloaded := never;
      topics _ := Build_topic no_queues 0 (fun _ _ => 0);
      callers _ :=
        Build_caller SendState.default {| size_of := 0; get _ := AttemptState.default |} None |}.
@@ -87,7 +88,7 @@ Definition transition_of w (c : caller) (t : topic) time e (r : reply) :=
     | Some s => s
     | None => Build_send (SendEvent.request e) time (fun _ => no_attempt) []
     end in
-  let before := Build_ghost_state (known w) (counted w) (usual w) s in
+  let before := Build_ghost_state (known w) (counted w) (usual w) (overloaded w) s in
   let delayed := on_send (observe_delay time) before in
   let fits := must_take (watched c) e (next_action r) in
   {| now := time;
@@ -112,7 +113,7 @@ Definition after_reply w id name time e r :=
   let c := Build_caller (SendLoop.state (stepped r)) (SendLoop.attempts (stepped r))
                         (if fits m then Some (the_send n) else watched c) in
   (Build_world (SendLoop.table (stepped r)) (brokers n) (selections n) (last_ack_latency n)
-               (update (topics w) name t) (update (callers w) id c), [m]).
+               (overloaded_at n) (update (topics w) name t) (update (callers w) id c), [m]).
 
 (* The world after an input, and its transition, if it has one. *)
 Definition apply_input w x : checked (world * list transition) :=
@@ -121,7 +122,7 @@ Definition apply_input w x : checked (world * list transition) :=
     match x with
     | Route name rotation cursor =>
       ret
-        (Build_world (table_of w) (known w) (counted w) (usual w)
+        (Build_world (table_of w) (known w) (counted w) (usual w) (overloaded w)
            (update (topics w) name (Build_topic rotation cursor (fun _ _ => 0))) (callers w),
          [])
     | Forget b =>
@@ -129,7 +130,8 @@ Definition apply_input w x : checked (world * list transition) :=
         (Build_world
            (FaultTable.set_items (table_of w)
               (put (FaultTable.items (table_of w)) b FaultItem.default))
-           (update (known w) b new_broker) (counted w) (usual w) (topics w) (callers w),
+           (update (known w) b new_broker) (counted w) (usual w) (overloaded w) (topics w)
+           (callers w),
          [])
     | Event id name time e =>
       let c := callers w id in

@@ -220,11 +220,12 @@ Definition observe_write b :=
 (* ---- One event of a send, and the action that follows ---- *)
 
 (* What the observer knows. `last_ack_latency`: how long the producer's latest confirmation took, or
-   the timeout of a send that got none. *)
+   the timeout of a send that got none. `overloaded_at`: see `observe_finish`. *)
 Record ghost_state := {
   brokers : Z -> broker;
   selections : Z;
   last_ack_latency : Z;
+  overloaded_at : Z;
   the_send : send }.
 
 (* The event is a cancellation or an interruption. *)
@@ -262,16 +263,18 @@ Definition end_attempt i what code now (n : ghost_state) :=
      last_ack_latency :=
        if what =? AttemptOutcome.response then (if stalled a then 0 else waited (since a) now)
        else last_ack_latency n;
+     overloaded_at := overloaded_at n;
      the_send := with_attempts (update (attempts s) i (closed a (is_refusal what code))) s |}.
 
 (* Applies f to the send. *)
 Definition on_send f (n : ghost_state) :=
-  Build_ghost_state (brokers n) (selections n) (last_ack_latency n) (f (the_send n)).
+  Build_ghost_state (brokers n) (selections n) (last_ack_latency n) (overloaded_at n)
+    (f (the_send n)).
 
 (* Applies f to the broker b. *)
 Definition on_broker b f (n : ghost_state) :=
   Build_ghost_state (update (brokers n) b (f (brokers n b))) (selections n) (last_ack_latency n)
-    (the_send n).
+    (overloaded_at n) (the_send n).
 
 (* An event more than 100 ms after the timer was due marks the attempts as stalled. *)
 Definition observe_delay now s :=
@@ -319,6 +322,7 @@ Definition start_attempt queue (resent : option attempt) now (n : ghost_state) :
        else update (brokers n) broker (observe_start now selections (brokers n broker));
      selections := selections;
      last_ack_latency := last_ack_latency n;
+     overloaded_at := overloaded_at n;
      the_send :=
        append_log (Started is_resend) (with_attempts (update (attempts s) (count (log s)) a) s) |}.
 
@@ -330,15 +334,20 @@ Definition abandon_attempts now (n : ghost_state) :=
        else n)
     n.
 
-(* A send that ends with a client error while an attempt is open has timed out. *)
-Definition observe_finish outcome now (n : ghost_state) :=
+(* A send that names no queue, and ends with a client error while an attempt is open, has timed out.
+   That is a sign of an overload if its timeout is at most about twice the last ack latency. *)
+Definition observe_finish tolerance outcome now (n : ghost_state) :=
+  let s := the_send n in
   let after := abandon_attempts now n in
-  let timeout := Z.min (Z.max (SendRequest.timeout (request (the_send n))) 0) 1000000 in
-  let is_timed_out := some_attempt (the_send n) is_open && (outcome =? SendOutcome.client_error) in
+  let timeout := SendRequest.timeout (request s) in
+  let is_timed_out :=
+    some_attempt s is_open && (outcome =? SendOutcome.client_error) && negb (is_named s) in
+  let is_overload := is_timed_out && (timeout <=? 2 * last_ack_latency after + tolerance) in
   Build_ghost_state (brokers after) (selections after)
-    (if is_timed_out then timeout else last_ack_latency after) (the_send after).
+    (if is_timed_out then Z.min (Z.max timeout 0) 1000000 else last_ack_latency after)
+    (if is_overload then now else overloaded_at after) (the_send after).
 
-(* A queue is named by its position in the topic's list, 0 .. queues - 1. *)
+(* A queue is named by its position in the topic's rotation, 0 .. queues - 1. *)
 Definition queues (list : Rotation.t) := Rotation.size list.
 
 (* The broker in a slot of the rotation. *)
@@ -348,6 +357,10 @@ Definition broker_in (list : Rotation.t) slot :=
 (* The broker that has this queue. *)
 Definition broker_of (list : Rotation.t) queue :=
   broker_in list (RotationEntry.slot (get (Rotation.entries list) queue)).
+
+(* Where the caller finds this queue in the topic's list. *)
+Definition list_position_of (list : Rotation.t) queue :=
+  RotationEntry.list_position (get (Rotation.entries list) queue).
 
 (* A broker of the list passes the test. *)
 Definition some_broker (list : Rotation.t) (test : Z -> bool) :=
@@ -395,7 +408,8 @@ Definition observe_action m :=
   let timer := on_send (append_log (TimerDue due)) in
   if does m SendActionKind.finish then
     on_send (append_log Finished)
-      (observe_finish (SendSummary.outcome (SendAction.end_ (action m))) (now m) (ghost m))
+      (observe_finish (tolerance m) (SendSummary.outcome (SendAction.end_ (action m))) (now m)
+         (ghost m))
   else if does m SendActionKind.attempt then
     timer (start_attempt (queue m) (resent m) (now m) (ghost m))
   else if does m SendActionKind.route_query then

@@ -17,15 +17,18 @@ Record rotation_ok brokers t : Prop := {
     0 <= position_at t s k < Rotation.size t /\ slot_at t (position_at t s k) = s /\ index_at t (position_at t s k) = k;
   of_place : forall p, 0 <= p < Rotation.size t ->
     0 <= slot_at t p < Rotation.slots t /\ 0 <= index_at t p < queues_at t (slot_at t p) /\ position_at t (slot_at t p) (index_at t p) = p;
-  sorted : forall p, 0 < p < Rotation.size t -> value (comes_before t (get (Rotation.entries t) (p - 1)) (get (Rotation.entries t) p)) = true }.
+  sorted : forall p, 0 < p < Rotation.size t -> value (comes_before t (get (Rotation.entries t) (p - 1)) (get (Rotation.entries t) p)) = true;
+  in_list : forall p, 0 <= p < Rotation.size t -> 0 <= list_position_of t p < Rotation.size t }.
+Arguments in_list {_ _}.
 Arguments sizes {_ _}. Arguments of_slot {_ _}. Arguments of_queue {_ _}. Arguments of_place {_ _}. Arguments sorted {_ _}.
 
 (* A rotation that passes the test `is_rotation` is valid. *)
 Lemma is_rotation_ok brokers t : is_rotation brokers t = true -> rotation_ok brokers t.
 Proof.
-  unfold is_rotation, within. rewrite !andb_true_iff, !all_true. intros [[Sizes Slots] Places].
+  unfold is_rotation, within. rewrite !andb_true_iff, !all_true. intros [[[Sizes Slots] Places] Listed].
   split; [lia|intros s S; specialize (Slots s S)|intros s k S K; specialize (Slots s S)|intros p P; specialize (Places p P)|
-          intros p P; specialize (Places p ltac:(lia))]; rewrite ?andb_true_iff, ?all_true in *; unpack; try lia; auto.
+          intros p P; specialize (Places p ltac:(lia))|
+          intros p P; specialize (Listed p P); unfold list_position_of]; rewrite ?andb_true_iff, ?all_true in *; unpack; try lia; auto.
   match goal with All : forall i, _ <= _ < queues_at _ s -> _ |- _ => specialize (All k ltac:(lia)) end. lia.
 Qed.
 

@@ -346,7 +346,8 @@ Proof.
   - destruct (is_first m); [|reflexivity]. apply every_broker_true. intros slot S. apply has_gaps; auto.
   - destruct (is_first m); [|reflexivity]. apply every_broker_true. intros slot S.
     pose proof (has_short_gap chosen slot S (First eq_refl)) as Gap. clear - Gap. lia.
-  - pose proof choice_exists. unfold queues. lia.
+  - pose proof choice_exists as [P _]. pose proof (in_list (has_turn _ _ Ok) _ P) as Listed.
+    unfold queues. cbn in Listed. lia.
 Qed.
 
 (* The cursor passes no queue that is entitled to its share, and a first attempt leaves its own queue last. *)

@@ -4,9 +4,23 @@
    share if, in a list of n queues, fewer than n first attempts in a row pass over any one of its
    queues. *)
 From Sidestep Require Import Machine Source Producer Properties History.
+From Sidestep Require StrategySpec.
 
 (* The proofs are not imported, so they cannot change the meaning of a name. *)
-From Sidestep Require Rotations Sends Histories Copies WholeSend.
+From Sidestep Require Rotations Sends Histories Copies WholeSend StrategyAgreement.
+
+(* The fault table computes the items, thresholds and isolations of StrategySpec.v. *)
+Theorem fault_table_meets_specification : StrategySpec.fault_table_meets_specification.
+Proof. exact StrategyAgreement.fault_table_agrees. Qed.
+
+(* The rotation has the order of StrategySpec.v, and a selection makes the one choice that it
+   allows. *)
+Theorem selection_meets_specification : StrategySpec.selection_meets_specification.
+Proof. exact StrategyAgreement.selection_agrees. Qed.
+
+(* is_worth_hedging() decides as StrategySpec.v says. *)
+Theorem hedging_meets_specification : StrategySpec.hedging_meets_specification.
+Proof. exact StrategyAgreement.hedging_agrees. Qed.
 
 (* Proves a property that the induction of Histories.v covers. *)
 Ltac by_induction := apply Histories.is_kept; intros m Kept; apply Kept.
@@ -22,13 +36,13 @@ Theorem isolated_broker_is_never_chosen : always Properties.isolated_broker_is_n
 Proof. by_induction. Qed.
 
 (* Property 2. While the list has a broker that is known to work, a failed or much slower broker
-   gets a first attempt only after a gap. The gap since its latest attempt is 500 ms to 30 s,
-   depending on how bad the broker is. *)
+   gets a first attempt only after a gap. The gap since its latest attempt is at least 500 ms for a
+   failed broker, and three times its latency, up to 30 s, for a slow one. *)
 Theorem avoidance : always Properties.avoidance.
 Proof. by_induction. Qed.
 
-(* Property 3. A broker regains its share after a prompt confirmation, or after 30 s and 30
-   selections without an attempt. *)
+(* Property 3. A broker has its share while it confirms within the tolerance. After 30 s and 30
+   selections without an attempt, any broker gets one in the next round. *)
 Theorem return_ : always Properties.return_.
 Proof. by_induction. Qed.
 
@@ -99,14 +113,20 @@ Theorem failed_broker_is_skipped : always Properties.failed_broker_is_skipped.
 Proof. by_induction. Qed.
 
 (* Property 4. Under the conditions of `tries_every_broker` and some more, a send waits only for a
-   limited time before it hedges, if each untried broker has stored its latest message, with any
-   status. *)
+   limited time before it hedges, if there is no overload and each untried broker has stored its
+   latest message, with any status. *)
 Theorem any_stored_message_counts : always Properties.any_stored_message_counts.
 Proof. by_efficiency. Qed.
 
-(* Property 7. A send hedges only after an unusually long wait, and never to a broker that is known
-   to be about as slow. *)
+(* Property 7. Unless a response is lost, a send hedges only after an unusually long wait, and never
+   to a broker that is known to be about as slow. *)
 Theorem no_needless_hedge : always Properties.no_needless_hedge.
+Proof. by_efficiency. Qed.
+
+(* Property 7, ST-39. A timeout that follows another one or a slow confirmation is a sign of an
+   overload. For the next 10 s, no send hedges, unless its response is lost, or it has waited for
+   10 s and the other broker may be idle. *)
+Theorem no_hedge_during_overload : always Properties.no_hedge_during_overload.
 Proof. by_efficiency. Qed.
 
 (* Property 8. A send without an open attempt ends at once if no attempt is left, or an error was

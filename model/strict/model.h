@@ -106,10 +106,11 @@ struct Producer {
   Settings settings;
   std::int64_t now = 0;
   std::map<std::string, Topic> topics{};
-  std::map<std::string, FaultItem> items{};  ///< the fault table, by broker
-  std::int64_t selections = 0;               ///< how many selections were used [ST-15]
-  std::int64_t last_ack_latency = 0;         ///< [ST-36]
-  std::map<std::int32_t, Send> sends{};      ///< the open ones, by slot
+  std::map<std::string, FaultItem> items{};     ///< the fault table, by broker
+  std::int64_t selections = 0;                  ///< how many selections were used [ST-15]
+  std::int64_t last_ack_latency = 0;            ///< [ST-36]
+  std::optional<std::int64_t> overloaded_at{};  ///< [ST-39]
+  std::map<std::int32_t, Send> sends{};         ///< the open ones, by slot
 
   /// The time in ms since a moment. It is 0 if the clock was set back meanwhile [ST-1].
   std::int64_t since(std::int64_t moment) const { return std::max<std::int64_t>(0, now - moment); }

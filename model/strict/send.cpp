@@ -14,6 +14,7 @@ namespace {
 constexpr std::int64_t kMinRemaining = 10;            // [ST-18]
 constexpr std::int64_t kLateTimer = 100;              // [ST-26]
 constexpr std::int64_t kMaxLastAckLatency = 1000000;  // [ST-36]
+constexpr std::int64_t kOverloadMemory = 10000;       // [ST-39]
 
 // ---- Time and attempts ----
 
@@ -107,6 +108,13 @@ void abandon_open_attempts(Producer& producer, Send& send) {
   }
 }
 
+/// [ST-36] [ST-39]
+void record_timeout(Producer& producer, std::int64_t timeout) {
+  if (timeout <= 2 * producer.last_ack_latency + producer.settings.tolerance)
+    producer.overloaded_at = producer.now;
+  producer.last_ack_latency = std::min(timeout, kMaxLastAckLatency);
+}
+
 /// [ST-35]
 Action fail(Producer& producer, Send& send) {
   if (send.made() == 0) return finish(producer, send, SendOutcome::call_timeout, 0);  // [ST-18]
@@ -115,8 +123,8 @@ Action fail(Producer& producer, Send& send) {
   // [ST-36]
   const bool ends_with_client_error =
       error.outcome == SendOutcome::client_error && !send.stored_status;
-  if (newest_open(producer, send) != nullptr && ends_with_client_error)
-    producer.last_ack_latency = std::min(send.begin.timeout, kMaxLastAckLatency);
+  if (newest_open(producer, send) != nullptr && ends_with_client_error && !send.named())
+    record_timeout(producer, send.begin.timeout);
   abandon_open_attempts(producer, send);
   return finish_unless_stored(producer, send, error.outcome, error.code);
 }
@@ -256,6 +264,29 @@ bool waits_for_backlog(const Producer& producer, const Send& send, const std::st
   return expected_cost(producer, broker) > tolerance || was_busy(producer, broker);
 }
 
+/// [ST-39] `open`: the newest open attempt.
+bool waits_for_overload(const Producer& producer, const std::string& broker,
+                        const AttemptState& open) {
+  if (!producer.overloaded_at || producer.since(*producer.overloaded_at) >= kOverloadMemory)
+    return false;
+  return wait_of(producer, open) < kOverloadMemory ||
+         expected_cost(producer, broker) > producer.settings.tolerance;
+}
+
+/// [ST-40] `open`: the newest open attempt.
+bool replaces_lost_response(const Producer& producer, const Send& send, const std::string& broker,
+                            const AttemptState& open) {
+  const auto is_confirmed = [](const FaultItem& item) {
+    return item.last == Result::stored || item.last == Result::not_durable;
+  };
+  const FaultItem awaited = item_of(producer, broker_of(send, open));
+  if (!is_confirmed(awaited) || awaited.silent_since || !awaited.attempted_at) return false;
+  const std::int64_t lead = wait_of(producer, open) - producer.since(*awaited.attempted_at);
+  return lead > 2 * awaited.latest + producer.settings.tolerance &&
+         is_confirmed(item_of(producer, broker)) &&
+         expected_cost(producer, broker) < left(producer, send);
+}
+
 /// The route query [ST-31] or the back-off [ST-32] that comes instead of an attempt at a broker, if
 /// any. `last_attempt`: the number of the send's last attempt at this broker; 0: none.
 std::optional<Action> delay_before_attempt(Producer& producer, Send& send,
@@ -289,8 +320,10 @@ Action select_and_attempt(Producer& producer, Send& send) {
   }
   const AttemptState* open = newest_open(producer, send);
   const auto may_try = [&](const std::string& broker) {
-    return open == nullptr || (is_much_faster(producer, send, broker, *open) &&
-                               !waits_for_backlog(producer, send, broker, *open));
+    if (open == nullptr || replaces_lost_response(producer, send, broker, *open)) return true;
+    return is_much_faster(producer, send, broker, *open) &&
+           !waits_for_backlog(producer, send, broker, *open) &&
+           !waits_for_overload(producer, broker, *open);
   };
   for (const std::string& broker : brokers_in(topic)) {
     if (!may_try(broker) &&

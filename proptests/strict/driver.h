@@ -13,7 +13,7 @@ namespace sidestep::proptests {
 
 struct Outcome {
   events::Action action{};
-  std::set<std::string> isolated{};   ///< the topic's isolated brokers, if the rule has selected
+  std::set<std::string> isolated{};   ///< the topic's isolated brokers, if the rule may choose
   std::set<std::string> forgotten{};  ///< [PR-52] tried brokers that nothing uses any more
 };
 

@@ -133,8 +133,8 @@ std::optional<Transition> Observer::observe_event(const Event& event, const Outc
     return std::nullopt;
   }
   SendHistory& send = sends_[*slot];
-  Transition transition{now_, tolerance_,     selections_,     last_ack_latency_,
-                        send, outcome.action, outcome.isolated};
+  Transition transition{now_,           tolerance_, selections_,    last_ack_latency_,
+                        overloaded_at_, send,       outcome.action, outcome.isolated};
   transition.is_begin = std::holds_alternative<Begin>(event);
   transition.fits = waits_for(send, event, transition.does<NoAction>() != nullptr);
   if (!transition.fits) return transition;
@@ -190,8 +190,8 @@ void Observer::observe_action(const Transition& transition) {
     if (transition.may_return())
       send.backs_off_until = std::max(send.backs_off_until, send.timer_due);
   } else if (const auto* end = transition.does<Finished>()) {
-    if (end->outcome == SendOutcome::client_error && send.has_open_attempt())
-      last_ack_latency_ = std::clamp<Millis>(send.request.timeout, 0, kMaxWait);
+    if (end->outcome == SendOutcome::client_error && send.has_open_attempt() && !send.request.queue)
+      observe_timeout(send.request.timeout);
     abandon_attempts(send);
     send.is_open = false;
   }
@@ -268,6 +268,11 @@ void Observer::end_attempt(const SendHistory& send, AttemptHistory& attempt, Att
     observe_start(*attempt.target, attempt.since, selections_);
   }
   observe_feedback(*attempt.target, feedback, wait, now_);
+}
+
+void Observer::observe_timeout(Millis timeout) {
+  if (timeout <= 2 * last_ack_latency_ + tolerance_) overloaded_at_ = now_;
+  last_ack_latency_ = std::clamp<Millis>(timeout, 0, kMaxWait);
 }
 
 void Observer::abandon_attempts(SendHistory& send) {

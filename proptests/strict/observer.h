@@ -150,6 +150,8 @@ struct Transition {
   std::int64_t selections = 0;
   /// how long the producer's latest confirmation took, or the timeout of a send that got none
   Millis last_ack_latency = 0;
+  /// the latest timeout of a send that was at most about twice `last_ack_latency`
+  Millis overloaded_at = core::kNever;
   SendHistory& send;
   const Action& action;
   /// the brokers that were isolated at the selection; only property 1 and may_return() read this
@@ -198,10 +200,11 @@ class Observer {
   void observe_begin(SendHistory& send, const Begin& event);
   void observe_outcome(Transition& transition, const Report& event);
   void end_attempt(const SendHistory& send, AttemptHistory& attempt, AttemptEnd end);
+  void observe_timeout(Millis timeout);
   void abandon_attempts(SendHistory& send);
   BrokerHistory& broker(const std::string& name);
 
-  Millis tolerance_, now_ = 0, last_ack_latency_ = 0;
+  Millis tolerance_, now_ = 0, last_ack_latency_ = 0, overloaded_at_ = core::kNever;
   std::int64_t selections_ = 0;
   std::map<std::string, BrokerHistory> brokers_;
   std::map<std::string, TopicHistory> topics_;

@@ -310,6 +310,11 @@ bool waits_behind_backlog(const Transition& m) {
   });
 }
 
+/// A timeout has indicated an overload within the last 10 s.
+bool is_overloaded(const Transition& m) {
+  return m.overloaded_at != core::kNever && m.now - m.overloaded_at < 10000;
+}
+
 /// How long a send may wait if each untried broker stores; nullopt if one does not.
 std::optional<Millis> wait_limit_given_all(const Transition& m) {
   Millis slowest = 0;
@@ -324,8 +329,9 @@ std::optional<Millis> wait_limit_given_all(const Transition& m) {
 }
 
 /// The longest of: `wait_limit`, the producer's usual latency, and, if an attempt is behind a
-/// backlog, half of the remaining time.
+/// backlog, half of the remaining time. During an overload there is no limit.
 Millis longest_wait(const Transition& m, Millis wait_limit) {
+  if (is_overloaded(m)) return core::kTimeEnd;
   const Millis backlog_limit = waits_behind_backlog(m) ? m.send.time_left(m.now) / 2 : 0;
   return std::max({wait_limit, 2 * m.last_ack_latency + m.tolerance, backlog_limit});
 }
@@ -369,6 +375,25 @@ bool has_waited(const Transition& m) {
     return a.is_open && elapsed_since(a.since, m.now) == shortest &&
            hedging_delay_of(m.send, a) <= shortest;
   });
+}
+
+/// The time that a hedged request to this broker is known to need at least.
+Millis time_needed(const Transition& m, const BrokerHistory& b) {
+  return std::max(b.last.is_confirmation() ? b.last.least : 0, b.silence(m.now));
+}
+
+/// The broker of the newest open attempt has confirmed a much later request, and the chosen broker
+/// may still confirm in time.
+bool replaces_lost_response(const Transition& m) {
+  const Millis wait = shortest_wait(m);
+  const auto is_lost = [&](const AttemptHistory& a) {
+    const BrokerHistory& b = *a.target;
+    return a.is_open && elapsed_since(a.since, m.now) == wait && b.last.is_confirmation() &&
+           b.unanswered_since == core::kNever &&
+           wait - elapsed_since(b.tried_at, m.now) > 2 * b.last.least + m.tolerance;
+  };
+  return std::ranges::any_of(m.send.attempts, is_lost) && m.chosen->last.is_confirmation() &&
+         time_needed(m, *m.chosen) < m.send.time_left(m.now);
 }
 
 bool has_reason_to_fail(const Transition& m) {
@@ -428,7 +453,7 @@ bool has_seen_no_overload(const Transition& m, const BrokerHistory& good) {
   if (m.is_first() || m.send.has_tried(good)) return true;
   const std::optional<Millis> delay = working_delay(m, good);
   const bool responds_fast = delay && *delay <= std::min<Millis>(25, about_as_fast(m));
-  return m.last_ack_latency <= 100 && (responds_fast || others_are_new(m));
+  return m.last_ack_latency <= 100 && !is_overloaded(m) && (responds_fast || others_are_new(m));
 }
 
 /// Drops the brokers for which this transition misses a condition of property 10.
@@ -707,16 +732,17 @@ Finding any_stored_message_counts(const Transition& m) {
   return broken_by("the send goes on waiting, although each untried broker stores much sooner");
 }
 
-// [ST-23] [ST-36]
+// [ST-23] [ST-36] [ST-40]
 Finding no_needless_hedge(const Transition& m) {
   if (!m.chooses() || !m.send.has_open_attempt()) return {};
+  if (replaces_lost_response(m)) return {Finding::holds};
   const Millis wait = shortest_wait(m);
   const BrokerHistory& b = *m.chosen;
   const std::string hedge =
       "after " + in_ms(wait) + " a hedged request goes to broker " + b.name + ", although ";
   if (wait <= 2 * m.last_ack_latency + m.tolerance)
     return broken_by(hedge + "the producer's last ack latency is " + in_ms(m.last_ack_latency));
-  const Millis needed = std::max(b.last.is_confirmation() ? b.last.least : 0, b.silence(m.now));
+  const Millis needed = time_needed(m, b);
   if (needed > 0 && wait <= 2 * needed + m.tolerance)
     return broken_by(hedge + "that broker needs " + in_ms(needed));
   if (wait >= 3 * effective_timeout(m)) return {Finding::holds};
@@ -727,6 +753,16 @@ Finding no_needless_hedge(const Transition& m) {
   if (b.last.kind == BrokerResult::untried || m.now - b.tried_at >= 2 * wait)
     return broken_by(hedge + "the producer has no recent data on that broker");
   return {Finding::holds};
+}
+
+// [ST-39]
+Finding no_hedge_during_overload(const Transition& m) {
+  if (!m.fits || !is_overloaded(m) || !m.send.has_open_attempt()) return {};
+  if (!m.chooses()) return holds_or_vacuous(can_try_another_broker(m) && has_waited(m));
+  const bool is_stranded = shortest_wait(m) >= 10000 && time_needed(m, *m.chosen) <= m.tolerance;
+  if (is_stranded || replaces_lost_response(m)) return {Finding::holds};
+  return broken_by("a hedged request goes to broker " + m.chosen->name + " only " +
+                   in_ms(elapsed_since(m.overloaded_at, m.now)) + " after a sign of an overload");
 }
 
 // [ST-19] [ST-33] [ST-37]

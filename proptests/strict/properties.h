@@ -74,7 +74,11 @@ Finding failed_broker_is_skipped(const Transition& m);
 /// 4. A send does not keep waiting if each untried broker stores much sooner, with whatever status.
 Finding any_stored_message_counts(const Transition& m);
 /// 7. A send hedges only to a broker that may be much faster, and not while all attempts take long.
+/// The exception is a lost response.
 Finding no_needless_hedge(const Transition& m);
+/// 7. For 10 s after a sign of an overload, a send hedges only after a lost response, or to an idle
+/// broker after a wait of 10 s.
+Finding no_hedge_during_overload(const Transition& m);
 /// 8. A send ends at once when no attempt is open and none may start.
 Finding hopeless_send_ends(const Transition& m);
 /// 7. At most 1 + retries attempts can store the message.
@@ -103,7 +107,7 @@ struct Property {
 };
 
 /// The properties of one run.
-inline constexpr std::array<Property, 21> kProperties{
+inline constexpr std::array<Property, 22> kProperties{
     {{1, "isolated_broker_is_never_chosen", properties::isolated_broker_is_never_chosen},
      {2, "avoidance", properties::avoidance},
      {3, "return_", properties::return_},
@@ -121,6 +125,7 @@ inline constexpr std::array<Property, 21> kProperties{
      {2, "failed_broker_is_skipped", properties::failed_broker_is_skipped},
      {4, "any_stored_message_counts", properties::any_stored_message_counts},
      {7, "no_needless_hedge", properties::no_needless_hedge},
+     {7, "no_hedge_during_overload", properties::no_hedge_during_overload},
      {7, "copies_are_bounded", properties::copies_are_bounded},
      {7, "request_rate_is_bounded", properties::request_rate_is_bounded},
      {7, "retry_pauses", properties::retry_pauses},

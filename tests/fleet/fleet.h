@@ -41,6 +41,9 @@ struct Scenario {
 };
 
 extern const std::vector<Scenario> kScenarios;
+/// A random cluster with one to three random faults, which end a minute before the sends do. It has
+/// no limits.
+Scenario random_scenario(std::uint32_t seed);
 
 struct SendRecord {
   Millis start = 0, latency = 0;

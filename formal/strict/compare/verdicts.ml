@@ -37,6 +37,7 @@ let properties = [
   ("failed_broker_is_skipped", at_latest failed_broker_is_skipped);
   ("any_stored_message_counts", at_latest any_stored_message_counts);
   ("no_needless_hedge", at_latest no_needless_hedge);
+  ("no_hedge_during_overload", at_latest no_hedge_during_overload);
   ("copies_are_bounded", at_latest copies_are_bounded);
   ("hopeless_send_ends", at_latest hopeless_send_ends);
   ("stored_if_one_broker_is_fast",
