@@ -25,7 +25,7 @@ runs:
     - uses: actions/cache@v4
       with:
         path: ${{ runner.temp }}/sidestep-ccache
-        key: sidestep-${{ runner.os }}-${{ runner.arch }}-${{ steps.source.outputs.hash }}
+        key: sidestep-${{ runner.os }}-${{ runner.arch }}-${{ inputs.rule && 'conform' || 'check' }}-${{ steps.source.outputs.hash }}
         restore-keys: sidestep-${{ runner.os }}-${{ runner.arch }}-
     - shell: bash
       env:
@@ -34,9 +34,11 @@ runs:
         OPTIONS: ${{ inputs.options }}
       run: |
         if ! command -v sidestep >/dev/null; then
+          # `conform` needs neither the producer nor its libraries.
+          if [ -n "$RULE" ]; then build=(build --conform) folder=conform; else build=(build) folder=release; fi
           # Without warnings, which the presets treat as errors: the runner's compiler may be newer than ours.
-          CXXFLAGS=-w CCACHE_DIR=$RUNNER_TEMP/sidestep-ccache "$GITHUB_ACTION_PATH/dev" build
-          PATH=$PATH:$GITHUB_ACTION_PATH/build/release/bin
+          CXXFLAGS=-w CCACHE_DIR=$RUNNER_TEMP/sidestep-ccache "$GITHUB_ACTION_PATH/dev" "${build[@]}"
+          PATH=$PATH:$GITHUB_ACTION_PATH/build/$folder/bin
         fi
         if [ -n "$RULE" ]; then
           sidestep conform --rule "$RULE" $OPTIONS -- sh -c "$COMMAND"

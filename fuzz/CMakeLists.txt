@@ -65,7 +65,7 @@ if(SIDESTEP_FUZZING_ENGINE)
   endforeach()
 endif()
 
-if(SIDESTEP_TOOLS)
+if(SIDESTEP_PRODUCER AND SIDESTEP_TOOLS)
   add_subdirectory(outer)
 endif()
 

@@ -16,11 +16,11 @@ packages() {
   case $1 in
     compiler) echo cmake make ninja-build g++ ;;
     reference) packages compiler; echo libboost{,-json}$boost-dev libgtest-dev librapidcheck-dev ;;
-    build)
+    conform)
       packages compiler
-      echo git ccache libboost{,-json}$boost-dev libcli11-dev libpugixml-dev libnghttp2-dev \
-        libprotozero-dev zlib1g-dev libssl-dev
+      echo ccache libboost{,-json}$boost-dev libcli11-dev libpugixml-dev
       ;;
+    build) packages conform; echo git libnghttp2-dev libprotozero-dev zlib1g-dev libssl-dev ;;
     test) packages reference; echo pkg-config python3 python3-h2 openssl ;;
     java) echo python3 maven default-jdk-headless bsdextrautils openssl ;;
     go) echo golang-go ;;

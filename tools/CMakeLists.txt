@@ -1,6 +1,8 @@
 # What a user runs: the command `sidestep` and its parts.
 add_subdirectory(common)
-add_subdirectory(test_cluster)
 add_subdirectory(conform)
-add_subdirectory(check)
+if(SIDESTEP_PRODUCER)
+  add_subdirectory(test_cluster)
+  add_subdirectory(check)
+endif()
 add_subdirectory(cli)

@@ -6,6 +6,8 @@ set(package_dir ${CMAKE_INSTALL_LIBDIR}/cmake/sidestep)
 set(libraries core)
 if(SIDESTEP_PRODUCER)
   list(APPEND libraries support protocol producer)
+elseif(SIDESTEP_TOOLS AND BUILD_SHARED_LIBS)
+  install(TARGETS sidestep_support)  # the command loads it
 endif()
 if(SIDESTEP_INSTALL_TESTING)
   list(APPEND libraries testing)

@@ -16,9 +16,11 @@ sidestep_summarize("TLS and access control" "the producer, SIDESTEP_TLS and Open
   SIDESTEP_PRODUCER AND SIDESTEP_TLS)
 sidestep_summarize("sidestep::testing" "SIDESTEP_INSTALL_TESTING, or a target that links it"
   SIDESTEP_TOOLS OR SIDESTEP_TESTS OR (SIDESTEP_INSTALL AND SIDESTEP_INSTALL_TESTING))
-sidestep_summarize("the command" "the producer and SIDESTEP_TOOLS" SIDESTEP_TOOLS)
+sidestep_summarize("the commands conform and demo" SIDESTEP_TOOLS SIDESTEP_TOOLS)
+sidestep_summarize("the other commands" "the producer and SIDESTEP_TOOLS"
+  SIDESTEP_PRODUCER AND SIDESTEP_TOOLS)
 sidestep_summarize("the tests of the core" "SIDESTEP_TESTS, GoogleTest, RapidCheck and Boost.JSON"
   SIDESTEP_TESTS)
-sidestep_summarize("all other tests" "the command and SIDESTEP_TESTS"
-  SIDESTEP_TESTS AND SIDESTEP_TOOLS)
+sidestep_summarize("all other tests" "all commands and SIDESTEP_TESTS"
+  SIDESTEP_PRODUCER AND SIDESTEP_TOOLS AND SIDESTEP_TESTS)
 sidestep_summarize("the fuzzers" SIDESTEP_FUZZING_ENGINE SIDESTEP_FUZZING_ENGINE)

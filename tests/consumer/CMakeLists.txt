@@ -88,6 +88,18 @@ set_tests_properties(consumer.core_page PROPERTIES FIXTURES_REQUIRED core_instal
 set_tests_properties(consumer.core_fetch_content
   PROPERTIES PASS_REGULAR_EXPRESSION "at 29999 ms:( broker-b/[01])+\n" LABELS consumer)
 
+# docs/test-your-port.md: `sidestep conform` builds without the producer's libraries. nghttp2 and
+# protozero have no CMake package, so the test hides all that find_path() would find.
+add_test(NAME consumer.conform_alone CONFIGURATIONS Long COMMAND ${CMAKE_CTEST_COMMAND}
+  --build-and-test ${PROJECT_SOURCE_DIR} ${work}/conform --build-generator ${CMAKE_GENERATOR}
+  --build-options -DSIDESTEP_PRODUCER=OFF -DSIDESTEP_TOOLS=ON -DBUILD_TESTING=OFF
+  -DCMAKE_BUILD_TYPE=None ${compiler} --no-warn-unused-cli
+  -DCMAKE_DISABLE_FIND_PACKAGE_OpenSSL=ON -DCMAKE_DISABLE_FIND_PACKAGE_ZLIB=ON
+  -DCMAKE_FIND_ROOT_PATH=${work}/nothing -DCMAKE_FIND_ROOT_PATH_MODE_INCLUDE=ONLY
+  --test-command ${work}/conform/bin/sidestep conform --rule modern --clock --part vectors
+    -- ${Python3_EXECUTABLE} -B ${PROJECT_SOURCE_DIR}/examples/port/adapter.py)
+set_tests_properties(consumer.conform_alone PROPERTIES LABELS consumer)
+
 # docs/test-in-cpp.md, without Boost. ./dev slow examples also runs its fuzzer, with FetchContent.
 add_test(NAME consumer.testing COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/testing_example.sh
   ${work}/testing "corpus regression property"

@@ -1,6 +1,7 @@
 // The entry point of the command. The exit codes are defined in commands.h.
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <array>
 #include <exception>
 #include <iostream>
 #include <numeric>
@@ -14,6 +15,16 @@
 
 namespace sidestep::cli {
 namespace {
+
+#if WITH_PRODUCER
+constexpr std::array kCommands{add_demo, add_check, add_conform, add_explain,
+                               add_list, add_send,  add_serve};
+constexpr const char* kOtherCommands = "  sidestep check -- python3 my_program.py\n";
+#else
+constexpr std::array kCommands{add_demo, add_conform};
+constexpr const char* kOtherCommands =
+    "\nFor check, explain, list, send and serve, build with -DSIDESTEP_PRODUCER=ON.\n";
+#endif
 
 /// A subcommand by its name; nullptr if there is none.
 const CLI::App* subcommand(const CLI::App& app, const std::string& name) {
@@ -71,17 +82,15 @@ int run(int argc, char** argv) {
   CLI::App app{"A reference for the RocketMQ producer's fault strategy, with tests for any client.",
                "sidestep"};
   app.set_version_flag("--version", "sidestep " PROJECT_VERSION);
-  app.footer(R"(Examples:
+  const std::string examples = R"(Examples:
   sidestep demo --steps
   sidestep conform --rule modern --clock -- python3 my_adapter.py
-  sidestep check -- python3 my_program.py
-
-Run `sidestep help COMMAND` for the options of a command.)");
+)";
+  app.footer(examples + kOtherCommands +
+             "\nRun `sidestep help COMMAND` for the options of a command.");
   app.require_subcommand(0, 1);
   int exit_code = kExitSuccess;
-  for (const auto add :
-       {add_demo, add_check, add_conform, add_explain, add_list, add_send, add_serve})
-    add(app, exit_code);
+  for (const auto add : kCommands) add(app, exit_code);
   try {
     const std::vector<std::string> words = with_help_as_option({argv + 1, argv + argc});
     if (!words.empty()) refuse_unknown_verb(app, words.front());
