@@ -1,5 +1,6 @@
 // The options and the errors of <sidestep/testing.h>. tests/consumer runs its example project.
 #include <gtest/gtest.h>
+#include <rapidcheck.h>
 
 #include "fault_strategy.h"
 #include "testing.h"
@@ -59,6 +60,99 @@ std::string replay_error(const SelectorFactory& factory, const Options& options,
     return error.what();
   }
   return "no error";
+}
+
+/// `modern`, with a shortcut for a topic without isolated brokers. The bug: a new route with the
+/// same number of queues does not end the shortcut.
+class StaleCache : public Selector {
+ public:
+  explicit StaleCache(bool enabled)
+      : strategy_({.send_latency_fault_enable = enabled, .seed = 1}) {}
+
+  void set_route(const std::string& topic, const Route& route) override {
+    TopicPublishInfo<Modern> info(strategy_, route);
+    const auto old = topics_.find(topic);
+    if (old == topics_.end() ||
+        old->second.message_queue_list().size() != info.message_queue_list().size())
+      healthy_.erase(topic);
+    topics_.insert_or_assign(topic, std::move(info));
+    turns_[topic] = 0;
+  }
+  void update(const std::string& broker, std::chrono::milliseconds latency, bool isolation,
+              bool reachable, Time now) override {
+    strategy_.update_fault_item(broker, latency, isolation, reachable, now);
+    healthy_.clear();
+  }
+  MessageQueue select(const std::string& topic, const std::string& last, Time now) override {
+    const std::vector<MessageQueue> queues = topics_.at(topic).message_queue_list();
+    const auto& table = strategy_.latency_fault_tolerance();
+    const auto is_available = [&](const MessageQueue& queue) {
+      return table.is_available(queue.broker_name, now);
+    };
+    if (std::ranges::all_of(queues, is_available)) healthy_.insert(topic);
+    if (last.empty() && healthy_.contains(topic)) return queues[turns_[topic]++ % queues.size()];
+    return strategy_.select_one_message_queue(topics_.at(topic), last, !last.empty(), now);
+  }
+
+ private:
+  MQFaultStrategy<Modern> strategy_;
+  std::map<std::string, TopicPublishInfo<Modern>> topics_;
+  std::map<std::string, std::size_t> turns_;
+  std::set<std::string> healthy_;
+};
+
+/// The shrunk script of the first violation in a property with RapidCheck's default settings.
+std::optional<std::string> found_by_a_property(const Checker& checker, std::uint64_t seed) {
+  rc::Random random(seed);
+  try {
+    for (int size = 0; size < rc::kNominalSize; ++size)
+      checker.check(rc::gen::arbitrary<std::vector<std::uint8_t>>()(random.split(), size).value());
+  } catch (const Violation& violation) {
+    EXPECT_EQ(violation.guarantee, "avoids") << violation.what();
+    return violation.script;
+  }
+  return std::nullopt;
+}
+
+TEST(Checker, FindsAndShrinksAStaleCache) {
+  const Checker checker([](bool on) { return std::make_unique<StaleCache>(on); });
+  EXPECT_THROW(checker.replay_corpus(), Violation);
+  int found = 0;
+  for (std::uint64_t seed = 0; seed < 20; ++seed) {
+    const std::optional<std::string> script = found_by_a_property(checker, seed);
+    if (!script) continue;
+    ++found;
+    EXPECT_LE(std::ranges::count(*script, '\n'), 10) << *script;
+    EXPECT_THROW(checker.replay(*script), Violation);
+  }
+  EXPECT_GE(found, 19);
+}
+
+/// Writes down its selections, with their times.
+class Recorder : public CustomClassic {
+ public:
+  Recorder(bool enabled, std::string& selections) : CustomClassic(enabled), lines_(selections) {}
+
+  MessageQueue select(const std::string& topic, const std::string& last, Time now) override {
+    lines_ += topic + " " + last + " " + std::to_string(now.time_since_epoch().count()) + "\n";
+    return CustomClassic::select(topic, last, now);
+  }
+
+ private:
+  std::string& lines_;
+};
+
+TEST(Checker, TurnsAnInputIntoAScriptWithoutRunningIt) {
+  std::string selections;
+  const Checker checker([&](bool on) { return std::make_unique<Recorder>(on, selections); },
+                        {.rule = "classic", .latency_table = kTable});
+  const std::vector<std::uint8_t> input{3, 1, 4, 1, 5, 9, 2, 6, 5, 3, 5, 8, 9, 7, 9, 3};
+  const std::string script = checker.to_script(input);
+  EXPECT_EQ(selections, "");
+  checker.check(input);
+  const std::string checked = std::exchange(selections, "");
+  checker.replay(script);  // runs it several times
+  EXPECT_TRUE(!checked.empty() && selections.starts_with(checked + checked)) << script;
 }
 
 TEST(Checker, JudgesByTheTablesOfTheUser) {

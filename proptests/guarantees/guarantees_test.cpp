@@ -105,6 +105,11 @@ TEST(Guarantees, TheLinesOfAScriptCanBeReadAgain) {
   }
 }
 
+TEST(Guarantees, AScriptMayHaveComments) {
+  EXPECT_EQ(lines_of(script_of("# why\ncase on\nroute T a#1 1  # one queue\n  #\nselect T - #")),
+            "case on\nroute T a#1 1\nselect T -\n");
+}
+
 TEST(Guarantees, ABadLineIsNamed) {
   const auto complaint = [](const std::string& lines) -> std::string {
     try {

@@ -90,11 +90,15 @@ class Checker {
   /// Runs the scenario that these bytes encode. Any bytes are valid. Each step takes four bytes,
   /// and bytes after the first 1024 are ignored.
   void check(std::span<const std::uint8_t> input) const;
+  /// The calls that check() makes for these bytes, as a script for replay(). It does not run the
+  /// selector, so it also works for an input on which that crashes.
+  std::string to_script(std::span<const std::uint8_t> input) const;
   /// Runs the fixed scenarios and the corpus of our fuzzer. Both are compiled into the library.
   /// Returns the known failures that did not occur, so that a test can notice a stale entry.
   std::set<std::string> replay_corpus() const;
   /// Runs the script of a Violation, or one that `sidestep conform` has saved. It is repeated,
-  /// because a selector may start at a random queue. Throws InputError for an invalid script.
+  /// because a selector may start at a random queue. A `#` at the start of a word begins a comment.
+  /// Throws InputError for an invalid script.
   void replay(const std::string& script) const;
 
  private:

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "fault_strategy.h"
+#include "testing/calls.h"
 #include "tools/vectors/steps.h"
 #include "util/files.h"
 

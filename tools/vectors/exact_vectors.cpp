@@ -121,6 +121,7 @@ bool depends_on_queue_order(model::Behaviour rule, const json::value& test) {
 json::object exact_vectors(const std::string& rule_name, json::object file) {
   const JavaRelease release = java_release(rule_name);
   file["javaRelease"] = release.name;
+  file["clockStartMs"] = kClockStartMs;
   for (json::value& test : file.at("cases").as_array()) {
     const model::Behaviour rule =
         java_release(member_or(test, "javaRelease", release.name)).behaviour;

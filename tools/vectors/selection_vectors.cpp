@@ -209,6 +209,7 @@ json::object selection_vectors(const std::string& rule_name) {
           {"license", kLicense},
           {"format", kFormat},
           {"runs", 1},
+          {"clockStartMs", kClockStartMs},
           {"flags", notes},
           {"cases", cases}};
 }

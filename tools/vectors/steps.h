@@ -11,7 +11,6 @@ namespace sidestep::testing::vectors {
 
 /// An exact case runs this often, so that its counters start at every position.
 inline constexpr std::uint32_t kStartsPerCase = 64;
-inline constexpr std::int64_t kClockStartMs = 1'800'000'000'000;
 
 /// Sorted, and without duplicates.
 inline json::array as_set(const json::array& values) {

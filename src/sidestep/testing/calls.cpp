@@ -132,7 +132,9 @@ Script script_of(const std::string& lines) {
   for (std::string line; std::getline(in, line);) try {
       ++number;
       std::istringstream line_in(line);
-      const Words words{std::istream_iterator<std::string>(line_in), {}};
+      Words words{std::istream_iterator<std::string>(line_in), {}};
+      const auto starts_a_comment = [](const std::string& word) { return word.starts_with('#'); };
+      words.erase(std::ranges::find_if(words, starts_a_comment), words.end());
       if (words.empty()) continue;
       if (!script) {
         script = Script{switch_in(words), {}};

@@ -44,6 +44,9 @@ struct Wait {
   Millis time = 0;
   bool operator==(const Wait&) const = default;
 };
+/// A time in February 2027, in ms since 1970. Its lower 32 bits overflow an int32 after 672 ms, so
+/// a port that truncates times fails in its first isolation.
+inline constexpr Millis kClockStartMs = 1'801'738'780'000;
 /// An adapter may read the time of a Wait as an int32.
 inline constexpr Millis kMaxWait = 1'000'000'000;
 
@@ -85,7 +88,8 @@ std::vector<std::string> queues_of(const std::vector<Broker>& brokers);
 std::string line_of(const Call& call);
 /// The line `case`, and one line for each call.
 std::string lines_of(const Script& script);
-/// Reads what lines_of() writes. Throws InputError that names the line.
+/// Reads what lines_of() writes, and ignores comments, which begin with the word that starts with
+/// `#`. Throws InputError that names the line.
 Script script_of(const std::string& lines);
 
 }  // namespace sidestep::testing

@@ -9,8 +9,7 @@ namespace sidestep::testing {
 
 namespace {
 
-/// Not 0, so that a selector which mistakes a duration for a time point fails.
-constexpr Time kStartTime{std::chrono::hours(1)};
+constexpr Time kStartTime{std::chrono::milliseconds(kClockStartMs)};
 
 /// Keeps a run short, and the sum of its waits within the range of Time.
 constexpr std::size_t kMaxInputBytes = 1024;
@@ -46,6 +45,10 @@ struct Checker::Impl {
   bool fail_on_inherited;
   std::set<std::string> known_failures;
 
+  Scenario decode(std::span<const std::uint8_t> input) const {
+    return scenario_of({input.data(), std::min(input.size(), kMaxInputBytes)}, rule, true);
+  }
+
   /// Returns the known failures that occurred.
   std::set<std::string> check(const Scenario& scenario, std::size_t runs) const {
     const Runner runner = [this](const Script& script) {
@@ -79,8 +82,11 @@ Checker::Checker(SelectorFactory factory, const Options& options) {
 }
 
 void Checker::check(std::span<const std::uint8_t> input) const {
-  const std::size_t size = std::min(input.size(), kMaxInputBytes);
-  impl_->check(scenario_of({input.data(), size}, impl_->rule, true), 1);
+  impl_->check(impl_->decode(input), 1);
+}
+
+std::string Checker::to_script(std::span<const std::uint8_t> input) const {
+  return lines_of(script_of(impl_->decode(input)).value());
 }
 
 std::set<std::string> Checker::replay_corpus() const {

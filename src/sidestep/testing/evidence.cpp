@@ -1,6 +1,7 @@
 #include "testing/evidence.h"
 
 #include <algorithm>
+#include <bit>
 #include <span>
 
 #include "support/text.h"
@@ -10,6 +11,8 @@ namespace sidestep::testing {
 namespace {
 
 constexpr std::size_t kTriesPerVariant = 6;
+/// A long script that stays long is a series, of which no call can go.
+constexpr std::size_t kMaxShorterScripts = 200;
 constexpr std::size_t kShownAnswers = 6;
 /// One period of Rounds has a selection for each of up to three topics, and an update.
 constexpr std::size_t kMaxPeriod = 4;
@@ -53,6 +56,34 @@ std::string last_answers(std::span<const std::string> answers) {
   return words;
 }
 
+/// Unlike Search::in(), it demands that each run fails. A port may start at a random queue, and a
+/// regression test with too few selections would then pass by luck.
+std::optional<Evidence> in_each_run(const Search& search, const Script& script) {
+  std::optional<Evidence> found;
+  for (std::size_t done = 0; done < kTriesPerVariant; ++done)
+    if (found = search.in(script, 1); !found) break;
+  return found;
+}
+
+/// Removes ever smaller chunks of calls, because one step of a scenario can be hundreds of them.
+Evidence with_fewer_calls(const Search& search, Evidence evidence, std::size_t max_scripts) {
+  for (std::size_t size = std::bit_floor(evidence.script.calls.size()); size > 0; size /= 2) {
+    // From the end, because the calls after a violation can mostly go.
+    for (std::size_t end = evidence.script.calls.size(); end >= size && max_scripts > 0;
+         end -= size) {
+      const std::vector<Call>& calls = evidence.script.calls;
+      Scenario fewer{evidence.script.send_latency_fault_enable, {calls.begin(), calls.end()}};
+      const auto chunk_end = fewer.steps.begin() + static_cast<std::ptrdiff_t>(end);
+      fewer.steps.erase(chunk_end - static_cast<std::ptrdiff_t>(size), chunk_end);
+      const std::optional<Script> script = script_of(fewer);
+      if (!script) continue;
+      --max_scripts;
+      if (std::optional<Evidence> found = in_each_run(search, *script)) evidence = *found;
+    }
+  }
+  return evidence;
+}
+
 }  // namespace
 
 std::optional<Evidence> Search::in(const Script& script, std::size_t tries) const {
@@ -84,7 +115,7 @@ Evidence Search::shrink(Scenario scenario, Evidence evidence, std::size_t max_sc
       ++in_vain;
     }
   }
-  return evidence;
+  return with_fewer_calls(*this, std::move(evidence), std::min(max_scenarios, kMaxShorterScripts));
 }
 
 std::vector<std::string> to_text(const Evidence& evidence, const IsolationRule& rule) {

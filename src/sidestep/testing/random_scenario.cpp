@@ -35,6 +35,8 @@ class Generator {
       add(any_route(random_.of(topics_)));
     else if (kind >= 66 && kind < 74)
       add(Select{random_.of(topics_), any_last_broker()});
+    else if (kind >= 86)
+      change_a_route_in_use();
     else
       add_rounds();
   }
@@ -61,14 +63,20 @@ class Generator {
   std::string any_broker() { return random_.of(routed_brokers()); }
   std::string any_last_broker() { return random_.percent(percent_of_retries_) ? any_broker() : ""; }
 
-  SetRoute any_route(const std::string& topic) {
+  /// The brokers in the routes, and those of the first `numbers` that may join one, shuffled.
+  std::vector<std::string> usable_brokers(int numbers) {
     // A broker that had an update must not return after it has left: see script_of().
     std::vector<std::string> names = routed_brokers();
-    for (int number = 0; number < (is_large_ ? 17 : 4); ++number) {
+    for (int number = 0; number < numbers; ++number) {
       const std::string name = broker_name(number);
       if (!updated_.contains(name) && std::ranges::count(names, name) == 0) names.push_back(name);
     }
     random_.shuffle(names);
+    return names;
+  }
+
+  SetRoute any_route(const std::string& topic) {
+    std::vector<std::string> names = usable_brokers(is_large_ ? 17 : 4);
     const std::size_t wanted = is_large_ ? random_.of<std::size_t>({2, 3, 9, 17})
                                          : random_.of<std::size_t>({1, 2, 2, 3, 3, 4});
     names.resize(std::min(names.size(), wanted));
@@ -120,6 +128,50 @@ class Generator {
     for (const Broker& broker : brokers)
       add(Update{broker.name, any_level(), false, random_.percent(50)});
     scenario_.steps.emplace_back(Rounds{topics_, any_last_broker()});
+  }
+
+  /// A selector may cache what it knows about a topic, and overlook a route that resembles the
+  /// previous one. Two independent random routes rarely do, so this step makes one small change.
+  void change_a_route_in_use() {
+    const std::string topic = random_.of(topics_);
+    std::vector<Broker> brokers = routes_.at(topic);
+    // Caches are mostly filled while the topic's own brokers are healthy.
+    if (has_clock_ && random_.percent(70)) wait_until_healthy(brokers);
+    const std::optional<std::string> newcomer = any_newcomer(brokers);
+    add(Select{topic});
+
+    random_.shuffle(brokers);
+    const std::uint64_t change = random_.below(100);
+    if (change < 50 && newcomer)
+      brokers.back().name = *newcomer;
+    else if (change < 65 && newcomer)
+      brokers.push_back({*newcomer, brokers.back().queues});
+    else if (change < 80 && brokers.size() > 1)
+      brokers.pop_back();
+    else
+      std::swap(brokers.front().queues, brokers.back().queues);
+    std::ranges::sort(brokers, {}, &Broker::name);
+    add(SetRoute{topic, brokers});
+    scenario_.steps.emplace_back(Rounds{{topic}});
+  }
+
+  void wait_until_healthy(const std::vector<Broker>& brokers) {
+    Millis longest = 0;
+    for (const Broker& broker : brokers)
+      longest = std::max(longest, cluster_.isolation_left(broker.name));
+    if (longest > 0) add(Wait{std::min(longest, kMaxWait)});
+  }
+
+  /// A broker that is not one of these. Mostly it has just had an update as part of another topic.
+  std::optional<std::string> any_newcomer(const std::vector<Broker>& brokers) {
+    std::vector<std::string> names = usable_brokers(is_large_ ? 18 : 6);
+    for (const Broker& broker : brokers) std::erase(names, broker.name);
+    if (names.empty()) return std::nullopt;
+    if (random_.percent(85)) {
+      add(SetRoute{"W", {{names.front(), 1}}});
+      add(any_update(names.front()));
+    }
+    return names.front();
   }
 
   void add_rounds() {

@@ -61,6 +61,34 @@ std::vector<Step> simpler_routes(const Scenario& scenario, const SetRoute& route
   return steps;
 }
 
+/// Applies a change to the brokers of each route. A bug may need two routes that resemble each
+/// other, and is then lost if only one of them gets simpler.
+void add_with_all_routes_changed(std::vector<Scenario>& scenarios, const Scenario& scenario,
+                                 const std::function<void(std::vector<Broker>&)>& change) {
+  Scenario changed = scenario;
+  for (Step& step : changed.steps)
+    if (auto* route = std::get_if<SetRoute>(std::get_if<Call>(&step))) change(route->brokers);
+  if (changed.steps != scenario.steps) scenarios.push_back(std::move(changed));
+}
+
+void add_with_simpler_brokers(std::vector<Scenario>& scenarios, const Scenario& scenario) {
+  add_with_all_routes_changed(scenarios, scenario, [](std::vector<Broker>& brokers) {
+    for (Broker& broker : brokers) broker.queues = 1;
+  });
+  std::set<std::string> names;
+  for (const Step& step : scenario.steps) {
+    if (const auto* route = std::get_if<SetRoute>(std::get_if<Call>(&step)))
+      for (const Broker& broker : route->brokers) names.insert(broker.name);
+  }
+  for (const std::string& name : names) {
+    if (is_a_last_broker(scenario, name)) continue;
+    add_with_all_routes_changed(scenarios, scenario, [&](std::vector<Broker>& brokers) {
+      if (brokers.size() > 1)
+        std::erase_if(brokers, [&](const Broker& broker) { return broker.name == name; });
+    });
+  }
+}
+
 std::vector<Step> simpler_steps(const Scenario& scenario, const Step& step) {
   if (const auto* rounds = std::get_if<Rounds>(&step)) {
     return {Rounds{{rounds->topics.front()}, rounds->last, rounds->responding},
@@ -127,6 +155,7 @@ std::vector<Scenario> simpler_scenarios(const Scenario& scenario) {
     for (const Step& simpler : simpler_steps(scenario, scenario.steps[i]))
       if (simpler != scenario.steps[i]) scenarios.emplace_back(scenario).steps[i] = simpler;
   }
+  add_with_simpler_brokers(scenarios, scenario);
   return scenarios;
 }
 

@@ -55,7 +55,8 @@ Scenario scenario_of(support::InputReader bytes, const IsolationRule& rule, bool
 /// The scenario of random bytes. It has up to about a dozen steps.
 Scenario random_scenario(support::Random& random, const IsolationRule& rule, bool has_clock);
 
-/// Each variant of the scenario in which one step is simpler, or is left out. Some have no script.
+/// Each variant of the scenario in which one step is simpler or is left out, or in which all routes
+/// are simpler. Some have no script.
 std::vector<Scenario> simpler_scenarios(const Scenario& scenario);
 
 }  // namespace sidestep::testing
