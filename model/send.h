@@ -97,7 +97,7 @@ class Send {
       attempt.timeout = std::min(attempt.timeout, *options_.attempt_timeout);  // [SL-23]
   }
 
-  /// [IX-10] Isolation is off, so a selection without a last broker takes the next queue.
+  /// [IX-12] Isolation is off, so a selection without a last broker takes the next queue.
   void skip_tried_brokers(Strategy& strategy, Topic& topic) const {
     Topic ahead = topic;
     for (std::size_t i = 0; i < topic.queues.size(); ++i) {

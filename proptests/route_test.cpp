@@ -1,4 +1,6 @@
 // Step 2 of a send: from route data to the queue list. Spec: spec/route.md.
+#include <set>
+
 #include "proptests/generators.h"
 #include "publish_info.h"
 
@@ -62,6 +64,57 @@ RC_GTEST_PROP(Route, order_configuration_alone_defines_the_list, ()) {
   }
 
   RC_ASSERT(std::get<PublishInfo>(to_publish_info(route)).list.queues == expected);
+}
+
+// [QL-6] [QL-7] [QL-16]
+RC_GTEST_PROP(Route, a_static_queue_belongs_to_its_newest_entry, ()) {
+  RouteData route;
+  route.topic_queue_mapping.emplace();
+  std::int32_t total = 0;
+  std::map<std::int32_t, std::set<std::pair<std::int64_t, std::string>>> claims;  // epoch, broker
+  for (const std::string broker : {"a", "b", "c"}) {
+    QueueMapping entry{
+        broker, "__global__", *between(-2, 1).as("epoch"), *between(0, 4).as("total"), {{}}};
+    if (entry.epoch >= -1) total = std::max(total, entry.total_queues);
+    for (const std::int32_t id : *list_of(between(0, 4), 4).as("ids")) {
+      entry.curr_id_map->emplace(id, 0);
+      claims[id].emplace(entry.epoch, broker);
+    }
+    route.topic_queue_mapping->emplace(broker, entry);
+  }
+  const std::string mock_broker = "__syslo__global__";
+  QueueList expected;
+  for (std::int32_t id = 0; id < total; ++id) {
+    expected.queues.push_back({mock_broker, id});
+    expected.owners.push_back(claims.contains(id) ? claims[id].rbegin()->second : mock_broker);
+  }
+
+  const QueueList list = std::get<PublishInfo>(to_publish_info(route)).list;
+  RC_ASSERT(list.queues == expected.queues);
+  RC_ASSERT(list.owners == expected.owners);
+}
+
+// [RT-5]
+RC_GTEST_PROP(Route, a_template_offers_at_most_its_read_queues, ()) {
+  const std::int32_t reads = *between(0, 8).as("reads"), writes = *between(0, 8).as("writes");
+  const std::int32_t wanted = *between(1, 8).as("defaultTopicQueueNums");
+  RouteData route = route_with({{"a", writes, 7, true}});
+  route.queue_datas->front().read_queue_nums = reads;
+
+  const auto converted = to_publish_info(from_template(route, wanted));
+  RC_ASSERT(std::ssize(std::get<PublishInfo>(converted).list.queues) == std::min(reads, wanted));
+}
+
+// [QL-14]
+RC_GTEST_PROP(Route, the_limit_counts_all_brokers, ()) {
+  // A list at the limit takes milliseconds, so most cases are above it, and fail at broker b.
+  const std::int32_t first = *between(1, 1000).as("queues of a");
+  const std::int32_t excess = *between(0, 100).as("queues above the limit");
+  RouteData route;
+  route.order_topic_conf =
+      "a:" + std::to_string(first) + ";b:" + std::to_string(kMaxQueues - first + excess);
+
+  RC_ASSERT(std::holds_alternative<RouteError>(to_publish_info(route)) == (excess > 0));
 }
 
 }  // namespace

@@ -1,31 +1,26 @@
-"""The send loop of `modern` (spec/send.md). Outcomes and results are pairs of a kind and a code,
-with the names of spec/vectors/README.md. Times are in ms."""
+"""The send loop of `modern` (spec/send.md). An outcome is a pair of a kind and a code, with the
+names of spec/vectors/README.md. A send returns the outcome that decides it. Times are in ms."""
 
 RETRIED_CODES = {1, 2, 14, 16, 17, 204, 205, 1500}
 TRANSPORT_ERRORS = {"connect_failed", "timed_out", "request_failed"}
-FAILED = "failed", None
-
-
-def result_of(kind, code):
-    """The result of a send that ends with this outcome."""
-    return (kind, code) if kind in ("stored", "written") else FAILED
+CALL_TIMEOUT = "call_timeout", None
 
 
 def send_to_queue(queue, transport, options):
-    return result_of(*transport(queue, options["sendMsgTimeout"]))
+    return transport(queue, options["sendMsgTimeout"])
 
 
 def send(strategy, topic, transport, clock, options):
     """`transport(queue, time_limit)` makes one attempt, and returns its outcome."""
     retries = 0 if options["mode"] == "oneway" else options["retryTimesWhenSendFailed"]
     deadline = clock() + options["sendMsgTimeout"]
-    last = stored = None
+    last = stored = error = None
     for attempt in range(1 + retries):
         queue = strategy.select_one_message_queue(topic, last, attempt > 0, clock())
         last, start = queue.broker, clock()
         limit = deadline - start
         if limit < 0:
-            break
+            return stored or CALL_TIMEOUT
         if attempt < retries:
             limit = min(limit, options.get("sendMsgMaxTimeoutPerRequest", limit))
 
@@ -36,9 +31,10 @@ def send(strategy, topic, transport, clock, options):
 
         if kind == "stored" and code != 0 and options["retryAnotherBrokerWhenNotStoreOK"]:
             stored = kind, code
-        elif kind == "error_code":
-            if code not in RETRIED_CODES:
+        elif kind in TRANSPORT_ERRORS or kind in ("client_error", "error_code"):
+            error = kind, code
+            if kind == "error_code" and code not in RETRIED_CODES:
                 break
-        elif kind not in TRANSPORT_ERRORS and kind != "client_error":
-            return result_of(kind, code)
-    return stored or FAILED
+        else:
+            return kind, code
+    return stored or error

@@ -12,10 +12,10 @@ CALLS = {"select", "send", "update"}  # a client without a fault table leaves ou
 class Stub:
     """The strategy, the transport and the clock of one case."""
 
-    def __init__(self, case):
-        self.case, self.now = case, 1_000_000
+    def __init__(self, case, now):
+        self.case, self.now = case, now
         calls = [call for call in case["expectedCalls"] if call["call"] in CALLS]
-        self.expected = iter([*calls, case["expectedResult"]])
+        self.expected = iter([*calls, case.get("expectedCause", case["expectedResult"])])
 
     def expect(self, **got):
         wanted = next(self.expected)
@@ -35,9 +35,10 @@ class Stub:
         self.expect(call="update", broker=name, latencyMs=ms, isolation=failed, reachable=reachable)
 
 
-for case in json.loads(pathlib.Path(sys.argv[1]).read_text())["cases"]:
+vectors = json.loads(pathlib.Path(sys.argv[1]).read_text())
+for case in vectors["cases"]:
     if set(case["flags"]).isdisjoint(sys.argv[2:]):
-        stub, options = Stub(case), case["options"]
+        stub, options = Stub(case, vectors["clockStartMs"]), case["options"]
         if options["mode"] == "named":
             kind, code = send_to_queue(MessageQueue("a", 0), stub.transport, options)
         else:

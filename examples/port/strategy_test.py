@@ -13,9 +13,9 @@ REAL_RANDRANGE = random.randrange
 
 
 class Run:
-    def __init__(self, options):
+    def __init__(self, options, now):
         random.randrange = REAL_RANDRANGE
-        self.strategy, self.topics, self.now = MQFaultStrategy(), {}, 1_800_000_000_000
+        self.strategy, self.topics, self.now = MQFaultStrategy(), {}, now
         if "sendLatencyFaultEnable" in options:
             self.strategy.enabled = options["sendLatencyFaultEnable"]
         if "latencyMax" in options:
@@ -78,8 +78,8 @@ EXPECTATIONS = {
 }
 
 
-def check(case):
-    run, results = Run(case["options"]), []
+def check(case, now):
+    run, results = Run(case["options"], now), []
     for step in case["steps"]:
         results += run.execute(step)
         for name, is_met in EXPECTATIONS.items():
@@ -88,10 +88,10 @@ def check(case):
                 results = []
 
 
-def passes(case, runs):
+def passes(case, runs, now):
     try:
         for _ in range(runs):
-            check(case)
+            check(case, now)
     except Exception as error:  # a crash of the port fails only this case
         print(f"{case['name']}\n    {error!r}")
         return False
@@ -100,6 +100,6 @@ def passes(case, runs):
 
 vectors = json.loads(pathlib.Path(sys.argv[1]).read_text())
 cases = [case for case in vectors["cases"] if set(case["flags"]).isdisjoint(sys.argv[2:])]
-failed = [case for case in cases if not passes(case, vectors["runs"])]
+failed = [case for case in cases if not passes(case, vectors["runs"], vectors["clockStartMs"])]
 assert not failed, f"{len(failed)} of {len(cases)} cases failed"
 print("passed")

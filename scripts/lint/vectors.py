@@ -3,7 +3,8 @@
 - Each requirement of classic.md and modern.md has an exact vector for its rule, or a reason in the
   list of untested requirements.
 - If the flags that a port skips leave a requirement untested, the file or the guide says so.
-- No case makes a port build a long queue list, even if its integers are wide or unsigned.
+- No case makes a port build a huge queue list, even if its integers are wide or unsigned.
+  Such cases have a file of their own, which a port runs at its own risk.
 """
 import json
 import re
@@ -12,6 +13,7 @@ import typing
 from . import citations, tree
 
 PAGE = "spec/vectors/README.md"
+EXTREME = "spec/vectors/route_extreme.json"
 # modern.md takes requirements over from classic.md as in `- **As SE-3** and IX-7:`.
 HEADING = re.compile(r"^- \*\*[^:\n]+:", re.MULTILINE)
 UNTESTED = re.compile(rf"^- ({citations.ID.pattern}): \S", re.MULTILINE)
@@ -19,6 +21,7 @@ RELEASE = r"\d\.\d+\.\d+"
 FIRST_MODERN = "5.1.4"
 QUEUE_NUMBERS = re.compile(r'"(?:\w+QueueNums|totalQueues|orderTopicConf)": ({.*?}|".*?"|-?\d+)')
 MAX_QUEUES = 100
+MAX_QUEUES_OF_A_LONG_LIST = 65537  # one more than QL-14 allows
 
 
 class Row(typing.NamedTuple):
@@ -49,7 +52,7 @@ def files_of(release):
     """The files that a port of this Java release runs."""
     rule = "classic" if version(release) < version(FIRST_MODERN) else "modern"
     names = f"{rule}_selection", f"{rule}_exact", f"{rule}_send", "route", "validation"
-    return [f"spec/vectors/{name}.json" for name in names]
+    return [f"spec/vectors/{name}.json" for name in names] + [EXTREME]
 
 
 def tested_by(cases):
@@ -98,9 +101,11 @@ def check_cases(file, vectors):
     for case in vectors["cases"]:
         for flag in set(case["flags"]) - set(vectors["flags"]):
             yield f"{file}: {case['name']}: the header does not explain {flag}"
-        for number in re.findall(r"-?\d+", " ".join(QUEUE_NUMBERS.findall(json.dumps(case)))):
-            if not 0 <= int(number) <= MAX_QUEUES:
-                yield f"{file}: {case['name']}: {number} queues could harm a port; use a unit test"
+        most = MAX_QUEUES_OF_A_LONG_LIST if "LongList" in case["flags"] else MAX_QUEUES
+        numbers = QUEUE_NUMBERS.findall(json.dumps(case, ensure_ascii=False))
+        for number in re.findall(r"-?\d+", " ".join(numbers)):
+            if file != EXTREME and not 0 <= int(number) <= most:
+                yield f"{file}: {case['name']}: {number} queues could harm a port; use {EXTREME}"
 
 
 def check(root):

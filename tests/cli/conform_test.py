@@ -16,7 +16,7 @@ import xml.etree.ElementTree
 from .running import ROOT, SIDESTEP, Scratch, adapter, content, ended, eventually, run
 
 SAMPLE = pathlib.Path(ROOT, "examples/port")
-CHANGED_FILES = "port.py", "adapter.py", "send.py", "send_test.py"
+CHANGED_FILES = "port.py adapter.py send.py send_test.py strategy_test.py validation.py route.py"
 RESET = "topic.counter = random.randrange(len(topic.queues))"
 NEXT = "queue = self.queues[self.counter % len(self.queues)]"
 ANSWER = 'print(f"sidestep: {queue.broker}/{queue.id}", flush=True)'
@@ -70,10 +70,37 @@ LOOP_BUGS = [
     ("204, 205", "204"),
     ("if limit < 0:", "if limit < 0 and not (stored := None):"),
     ("in RETRIED_CODES:", "in RETRIED_CODES and not (stored := None):"),
-    ("stored or FAILED", "FAILED"),
-    (' and kind != "client_error"', ""),
+    ("stored or error", "error"),
+    ('("client_error", "error_code")', '("error_code",)'),
+    ("error = kind, code", "error = error or (kind, code)"),
+    ("error = kind, code", 'error = kind.replace("timed_out", "request_failed"), code'),
+    ("error = kind, code", "error = error if error and error[1] and not code else (kind, code)"),
+    ("stored or CALL_TIMEOUT", "stored or error"),
     ("stored = kind, code", "stored = stored or (kind, code)"),
 ]
+# The file of vectors -> bugs that C++ makes unlikely, so that the mutants lack them.
+INPUT_BUGS = {
+    "validation.json": [
+        ("a-zA-Z", "A-z"),
+        ("a-zA-Z0-9%|_", r"\w%|"),
+        ('_-]+")', '_-]+", re.IGNORECASE)'),
+        ('_-]+")', r'_-]+\n?")'),
+        ("topic in SYSTEM_TOPICS", "topic.upper() in SYSTEM_TOPICS"),
+    ],
+    "route.json": [
+        ("[+-]?[0-9]+", r"[+-]?\d+"),
+        ("[+-]?[0-9]+", "[+-]?[0-9_]+"),
+        ('.encode("utf-16-be")', ".lower()"),
+        ('(item[1]["epoch"], item[0])', '(str(item[1]["epoch"]), item[0])'),
+        ('(item[1]["epoch"], item[0])', 'item[1]["epoch"]'),
+        (
+            'required(entry, "currIdMap")',
+            'required(entry, "currIdMap") if entry["epoch"] > -2 else []',
+        ),
+        ("configuration is None and", "not configuration and"),
+    ],
+    "route_extreme.json": [("-(2**31) <=", "0 <="), ("< 2**31", "< 2**63"), ("max(n, 0)", "n")],
+}
 # The flag of a defect -> its fix.
 FIXES = {
     "AttemptWithoutTime": ("limit < 0", "limit <= 0"),
@@ -110,7 +137,7 @@ class Ports(Scratch):
         """The folder of a changed copy of the sample."""
         files = {path.name: path.read_text(encoding="utf-8") for path in SAMPLE.glob("*.py")}
         for old, new in changes:
-            name = next(name for name in CHANGED_FILES if old in files[name])
+            name = next(name for name in CHANGED_FILES.split() if old in files[name])
             self.assertEqual(files[name].count(old), 1, old)
             files[name] = files[name].replace(old, new)
         for name, text in files.items():
@@ -136,6 +163,14 @@ class Ports(Scratch):
 
     def passes_selection_vectors(self, changes, rule="modern"):
         return self.passes(changes, "strategy_test.py", f"{rule}_selection.json")
+
+
+class InputVectors(Ports):
+    def test_the_sample_passes_and_each_bug_fails(self):
+        for file, bugs in INPUT_BUGS.items():
+            self.assertTrue(self.passes([], "input_test.py", file, "Fallback"))
+            for bug in bugs:
+                self.assertFalse(self.passes([bug], "input_test.py", file, "Fallback"), bug)
 
 
 class SendVectors(Ports):
@@ -228,6 +263,19 @@ class Findings(Ports):
             with self.subTest(bug):
                 self.assertEqual(findings(self.conform([bug], "--part=vectors")[1]), [name])
                 self.assertFalse(self.passes_selection_vectors([bug]))
+
+    def test_truncated_times_and_lost_fault_items_fail_the_vectors(self):
+        int32 = "({} + 2**31) % 2**32 - 2**31".format
+        end = "max(self.isolated_until[broker], end)"
+        query = "now >= self.isolated_until[broker]"
+        route = 'self.topics[step["topic"]] = TopicPublishInfo(step["writeQueueNums"])'
+        others = 'set(self.strategy.isolated_until) - set(step["writeQueueNums"])'
+        for bug in [
+            (end, int32(end)),
+            (query, int32("now - (self.isolated_until[broker] or now)") + " >= 0"),
+            (route, f"{route}; [self.strategy.isolated_until.pop(b) for b in {others}]"),
+        ]:
+            self.assertFalse(self.passes_selection_vectors([bug]), bug)
 
     def test_hot_queues_of_the_only_broker_are_inherited_only_with_javas_stride(self):
         for stride, origin in (2, "own"), (3, "inherited"):

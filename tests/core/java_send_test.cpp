@@ -121,7 +121,7 @@ TYPED_TEST(JavaSend, GoesToTheOwnerOfAStaticQueue) {
   EXPECT_EQ(step.broker, "b");
 }
 
-// [IX-10]
+// [IX-12]
 TYPED_TEST(JavaSend, ARetrySkipsTriedBrokersOnceAnotherSendHasMovedTheCounter) {
   this->strategy.set_send_latency_fault_enable(false);
   Send send(this->strategy, this->topic, {.retries = 3});

@@ -88,7 +88,7 @@ class SendContract : public testing::Test, public Client {
 };
 TYPED_TEST_SUITE(SendContract, AllRules, );
 
-// [IX-10]
+// [IX-12]
 TYPED_TEST(SendContract, InterleavedSendsSucceedAndShareTheQueuesEvenly) {
   for (const char* down : {"a", "ab"}) {
     // Classic's retries are defective even one at a time [SE-5], so that is its baseline.
@@ -102,7 +102,7 @@ TYPED_TEST(SendContract, InterleavedSendsSucceedAndShareTheQueuesEvenly) {
   }
 }
 
-// [IX-10]
+// [IX-12]
 TYPED_TEST(SendContract, BurstsShareTheQueuesEvenlyAlsoAfterAnOutage) {
   EXPECT_LE(this->run_sends(1000, 1000, "").deviation, 0.1);
   EXPECT_EQ(this->run_sends(1000, 1000, "ab").failed, 0);

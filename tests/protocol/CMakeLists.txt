@@ -10,12 +10,10 @@ add_executable(protocol_test
   recorded_test.cpp
   requests_test.cpp
   route_document_test.cpp
-  signature_test.cpp
-  vectors_test.cpp)
+  signature_test.cpp)
 # Replaces operator new: nothing else may see its definition.
 set_source_files_properties(largest_allocation.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-target_compile_definitions(protocol_test PRIVATE TEST_DATA="${CMAKE_CURRENT_SOURCE_DIR}/data"
-  VECTORS="${PROJECT_SOURCE_DIR}/spec/vectors/")
+target_compile_definitions(protocol_test PRIVATE TEST_DATA="${CMAKE_CURRENT_SOURCE_DIR}/data")
 target_link_libraries(protocol_test
   PRIVATE sidestep_server_protocol Boost::json GTest::gtest_main sidestep_warnings)
 gtest_discover_tests(protocol_test PROPERTIES LABELS protocol)

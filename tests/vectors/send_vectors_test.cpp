@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 
 #include "fault_strategy.h"
+#include "testing/calls.h"
 #include "tools/vectors/members.h"
 #include "tools/vectors/send_names.h"
 #include "util/files.h"
@@ -106,7 +107,7 @@ class VectorRun {
 
   const json::value& test_;
   Client real_, twin_;
-  Time now_{std::chrono::hours(1)};
+  Time now_{milliseconds(kClockStartMs)};
   Send<Rule> send_{real_.strategy, real_.topic, options_of(test_.at("options"))};
   Step step_ = send_.start(now_);
   std::size_t attempts_ = 0;

@@ -1,7 +1,5 @@
 #include "send_cases.h"
 
-#include "core/common/codes.h"
-
 namespace sidestep::testing::vectors {
 namespace {
 
@@ -28,19 +26,34 @@ const NamedOutcomes kFailures{{"a failed connect", kRefused},
                               {"SERVICE_NOT_AVAILABLE", kUnavailable},
                               {"REQUEST_CODE_NOT_SUPPORTED", kNotRetried}};
 
-const std::map<std::int32_t, std::string> kErrorCodes{
-    {1, "SYSTEM_ERROR"},           {2, "SYSTEM_BUSY"},    {13, "MESSAGE_ILLEGAL"},
-    {15, "VERSION_NOT_SUPPORTED"}, {16, "NO_PERMISSION"}, {17, "TOPIC_NOT_EXIST"},
-    {29, "INVALID_PARAMETER"},     {204, "NO_BUYER_ID"},  {205, "NOT_IN_CURRENT_UNIT"},
-    {215, "FLOW_CONTROL"},         {1500, "GO_AWAY"},     {9999, "an unknown code"}};
+/// The codes that some rule retries, their neighbours, and the others that a send can get.
+const std::map<std::int32_t, std::string> kErrorCodes{{1, "SYSTEM_ERROR"},
+                                                      {2, "SYSTEM_BUSY"},
+                                                      {13, "MESSAGE_ILLEGAL"},
+                                                      {15, "VERSION_NOT_SUPPORTED"},
+                                                      {16, "NO_PERMISSION"},
+                                                      {17, "TOPIC_NOT_EXIST"},
+                                                      {18, "TOPIC_EXIST_ALREADY"},
+                                                      {29, "INVALID_PARAMETER"},
+                                                      {203, "TRANSACTION_STATE_GROUP_WRONG"},
+                                                      {204, "NO_BUYER_ID"},
+                                                      {205, "NOT_IN_CURRENT_UNIT"},
+                                                      {206, "CONSUMER_NOT_ONLINE"},
+                                                      {215, "FLOW_CONTROL"},
+                                                      {501, "NOT_LEADER_FOR_QUEUE"},
+                                                      {1500, "GO_AWAY"},
+                                                      {9999, "an unknown code"}};
 
-Cases each_outcome(model::Behaviour rule) {
+Cases each_outcome() {
   const model::SendOptions retry_not_ok{.retry_not_ok = true};
   Cases cases;
   for (const auto& [name, status] : kStoreStatuses) {
     cases.push_back({name + " with the default options", {"SL-36", "SL-50"}, {status}});
     cases.push_back(
         {name + " with retryAnotherBrokerWhenNotStoreOK", {"SL-36"}, {status, kOk}, retry_not_ok});
+    if (status.code != 0)
+      cases.push_back(
+          {name + " outlasts two failures", {"SL-36"}, {status, kRefused}, retry_not_ok});
   }
   for (const auto& [name, failure] : kFailures) {
     const std::string retry = failure.kind == "invalid_response" ? "SL-29" : "SL-30";
@@ -54,9 +67,27 @@ Cases each_outcome(model::Behaviour rule) {
         {name + " after FLUSH_DISK_TIMEOUT", {"SL-36"}, {kNotFlushed, failure}, retry_not_ok});
   }
   for (const auto& [code, name] : kErrorCodes) {
-    if (rule == model::modern && code == core::kGoAway) continue;  // its transport handles this
     cases.push_back(
         {name + " at the first broker", {"SL-30", "SL-31"}, {{"error_code", code}, kOk}});
+  }
+  return cases;
+}
+
+/// Each order of two failures, so that no kind of error can outrank the latest one.
+Cases latest_errors() {
+  const NamedOutcomes retried{
+      {"a failed connect", kRefused},          {"a failed request", {"request_failed"}},
+      {"a timeout", timed_out(700)},           {"a client error", {"client_error"}},
+      {"SERVICE_NOT_AVAILABLE", kUnavailable}, {"NO_PERMISSION", {"error_code", 16}}};
+  Cases cases;
+  for (const auto& [first_name, first] : retried) {
+    for (const auto& [last_name, last] : retried) {
+      if (first_name == last_name) continue;
+      cases.push_back({"the latest error counts: " + first_name + ", then " + last_name,
+                       {"SL-32"},
+                       {first, last},
+                       {.retries = 1}});
+    }
   }
   return cases;
 }
@@ -65,8 +96,33 @@ Cases retries() {
   return {
       {"no retries are allowed", {"SL-20"}, {kUnavailable}, {.retries = 0}},
       {"a client error without retries", {"SL-50"}, {{"client_error"}}, {.retries = 0}, true},
+      {"each retry updates with its own flags",
+       {"SL-50"},
+       {kRefused, kUnavailable, timed_out(700)},
+       {},
+       true},
+      {"SYSTEM_BUSY updates like any error code",
+       {"SL-50"},
+       {{"error_code", 2}},
+       {.retries = 0},
+       true},
       {"one retry is allowed", {"SL-20"}, {kRefused}, {.retries = 1}},
       {"there are more retries than brokers", {"SL-20"}, {kRefused}, {.retries = 4}},
+      {"there are 17 retries", {"SL-20"}, {{"connect_failed", 0, 1}}, {.retries = 17}},
+      {"a code that is not retried ends a retry", {"SL-30"}, {kUnavailable, kNotRetried, kOk}},
+      {"a store status ends a retry by default", {"SL-36"}, {kRefused, kNotFlushed, kOk}},
+      {"a store status without retries",
+       {"SL-20", "SL-36"},
+       {kNotFlushed},
+       {.retries = 0, .retry_not_ok = true}},
+      {"the latest store status is the result even if its code is smaller",
+       {"SL-36"},
+       {{"stored", 12}, kNotFlushed, kRefused},
+       {.retry_not_ok = true}},
+      {"a store status outlasts a failure and a code that is not retried",
+       {"SL-36"},
+       {kNotFlushed, kRefused, kNotRetried},
+       {.retry_not_ok = true}},
       {"a broker without an address does not end the send",
        {"SL-30"},
        {{"client_error", 0, 0}, kOk}},
@@ -95,6 +151,11 @@ Cases time_limits() {
       {"a response takes no time", {"SL-50"}, {{"stored", 0, 0}}},
       {"a response after the timeout still counts", {"SL-21"}, {{"stored", 0, 3001}}},
       {"a longer timeout", {"SL-21"}, {timed_out(4000), kRefused, kOk}, {.timeout = 10000}},
+      {"a shorter timeout", {"SL-21"}, {timed_out(30), kOk}, {.timeout = 50}},
+      {"a timeout of two minutes",
+       {"SL-21", "SL-50"},
+       {timed_out(70000), kOk},
+       {.timeout = 120000}},
       {"1 ms is left for a retry", {"SL-21"}, {timed_out(2999), {"stored", 0, 1}}},
       {"0 ms are left for a retry", {"SL-21", "SL-22"}, {timed_out(3000), {"stored", 0, 0}}},
       {"the first attempt exceeds the timeout", {"SL-21", "SL-22"}, {timed_out(3001), kOk}},
@@ -102,6 +163,18 @@ Cases time_limits() {
        {"SL-21", "SL-22"},
        {timed_out(1500), {"error_code", 14, 1501}, kOk}},
       {"the last attempt exceeds the timeout", {"SL-32"}, {kRefused, kRefused, timed_out(3001)}},
+      {"the last attempt uses all the time left", {"SL-32"}, {kRefused, kRefused, timed_out(2600)}},
+      {"the last attempt gets an error code after the timeout",
+       {"SL-32"},
+       {kRefused, kRefused, {"error_code", 14, 3001}}},
+      {"a code that is not retried comes after the timeout",
+       {"SL-30"},
+       {{"error_code", 3, 3001}, kOk}},
+      {"a failed connect exceeds the timeout", {"SL-22"}, {{"connect_failed", 0, 3001}, kOk}},
+      {"a store status to be retried comes after the timeout",
+       {"SL-22", "SL-36"},
+       {{"stored", 10, 3001}, kOk},
+       {.retry_not_ok = true}},
       {"the timeout passes after a store status",
        {"SL-22", "SL-36"},
        {kNotFlushed, timed_out(2401), kOk},
@@ -132,6 +205,14 @@ Cases limits_per_request() {
        {"SL-23"},
        {timed_out(500)},
        {.retries = 3, .attempt_timeout = 500}},
+      {"the limit per request with two attempts",
+       {"SL-23"},
+       {kRefused, kOk},
+       {.retries = 1, .attempt_timeout = 700}},
+      {"the limit per request after a store status",
+       {"SL-23", "SL-36"},
+       {kNotFlushed},
+       {.retry_not_ok = true, .attempt_timeout = 700}},
       {"the limit per request without retries",
        {"SL-23"},
        {kOk},
@@ -157,6 +238,18 @@ Cases single_attempts() {
       {"oneway: the request is written", {"SL-50"}, {{"written"}}, {.oneway = true}, true},
       {"oneway: a failed connect", {"SL-20", "SL-32"}, {kRefused}, {.oneway = true}},
       {"oneway: a client error", {"SL-20", "SL-32"}, {{"client_error"}}, {.oneway = true}},
+      {"oneway: a failed request",
+       {"SL-20", "SL-50"},
+       {{"request_failed"}},
+       {.oneway = true},
+       true},
+      {"oneway: a timeout", {"SL-20", "SL-32"}, {timed_out(700)}, {.oneway = true}},
+      {"oneway: an interruption", {"SL-30"}, {{"interrupted"}}, {.oneway = true}},
+      {"oneway: other options",
+       {"SL-20", "SL-21"},
+       {{"written"}},
+       {.timeout = 5000, .retries = 4, .retry_not_ok = true, .oneway = true}},
+      {"named queue: a longer timeout", {"SL-12"}, {kOk}, {.timeout = 5000, .queue = {{"a"}}}},
   };
   const model::SendOptions named{.retry_not_ok = true, .queue = {{"a"}}};
   for (const NamedOutcomes& outcomes : {kStoreStatuses, kFailures})
@@ -170,7 +263,7 @@ Cases single_attempts() {
 std::vector<SendCase> send_cases(model::Behaviour rule) {
   Cases cases;
   for (const Cases& group :
-       {each_outcome(rule), retries(), time_limits(),
+       {each_outcome(), latest_errors(), retries(), time_limits(),
         rule == model::modern ? limits_per_request() : shared_timeouts(), single_attempts()})
     cases.insert(cases.end(), group.begin(), group.end());
   return cases;

@@ -13,6 +13,9 @@ const std::map<std::string, std::string> kFlagNotes{
     {"AttemptWithoutTime",
      "Java makes an attempt with 0 ms left, which isolates a healthy broker."},
     {"ClientErrorIsolates", "Java isolates a broker for an error inside the client."},
+    {"GoAwayRetried",
+     "The loop retries GO_AWAY, as in Java since 5.3.1. Skip it if your transport never passes "
+     "this code on."},
     {"Interruption", "The sending thread is interrupted."},
     {"InvalidResponseEscapes", "Java neither retries nor isolates after an invalid response."},
     {"LimitPerRequest", "The case sets sendMsgMaxTimeoutPerRequest."},
@@ -74,7 +77,10 @@ class RecordedSend {
                       {"outcomes", outcomes_},
                       {"expectedCalls", calls_},
                       {"expectedResult", result_}};
-    if (!java_error_.empty()) test["javaError"] = java_error_;
+    if (!java_error_.empty()) {
+      test["expectedCause"] = cause_;
+      test["javaError"] = java_error_;
+    }
     if (test_.shares_timeout) test["javaRelease"] = "4.9.8";
     return test;
   }
@@ -126,11 +132,13 @@ class RecordedSend {
 
     json::object outcome{{"kind", outcome_.kind}};
     if (outcome_.kind == "stored" || outcome_.kind == "error_code") outcome["code"] = outcome_.code;
+    cause_ = outcome;
     outcome["latencyMs"] = outcome_.latency;
     outcomes_.push_back(outcome);
     if (outcome_.kind == "stored") is_stored_ = true;
     if (outcome_.kind == "interrupted") flags_.insert("Interruption");
     if (is_modern_ && outcome_.code == core::kSystemBusy) flags_.insert("SystemBusyRetried");
+    if (is_modern_ && outcome_.code == core::kGoAway) flags_.insert("GoAwayRetried");
   }
 
   void record_update(const std::string& name, Millis latency, bool isolation, bool reachable) {
@@ -150,6 +158,7 @@ class RecordedSend {
     if (has_code(end.outcome)) result_["code"] = end.code;
     if (end.outcome != stored && end.outcome != written)
       java_error_ = std::exchange(result_, json::object{{"kind", "failed"}});
+    if (end.outcome == call_timeout) cause_ = {{"kind", "call_timeout"}};
     if (calls_.back().at("call") == "select") flags_.insert("SelectsAfterTimeout");
     if (end.outcome == unchecked) flags_.insert("InvalidResponseEscapes");
     if (end.outcome != stored && is_stored_) flags_.insert("StoreStatusLost");
@@ -170,7 +179,7 @@ class RecordedSend {
   bool is_stored_ = false;
   Names requirements_, flags_;
   json::array selections_, outcomes_, calls_;
-  json::object result_, java_error_;
+  json::object result_, cause_, java_error_;
 };
 
 }  // namespace
@@ -189,6 +198,7 @@ json::object send_vectors(const std::string& rule_name) {
           {"version", kVersion},
           {"license", kLicense},
           {"format", kFormat},
+          {"clockStartMs", kClockStartMs},
           {"flags", notes},
           {"cases", cases}};
 }

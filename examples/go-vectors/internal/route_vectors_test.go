@@ -14,8 +14,8 @@ import (
 
 func TestRouteVectors(t *testing.T) {
 	vectors.Run(t, "route.json", checkRouteVector,
-		"Fallback", "StaticTopic", // features that the client lacks
-		"NullAddress", "Utf16Order") // harmless differences
+		"Fallback", "SkipsReported", "StaticTopic", // features that the client lacks
+		"IncompleteRoute", "NullAddress", "Utf16Order") // harmless differences
 }
 
 // stubNameServer responds to each request with the same route.

@@ -4,6 +4,8 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -29,6 +31,7 @@ type sendVector struct {
 	Outcomes       []attemptOutcome
 	ExpectedCalls  []vectors.Object
 	ExpectedResult vectors.Object
+	ExpectedCause  vectors.Object
 }
 
 type attemptOutcome struct {
@@ -116,7 +119,11 @@ func checkSendVector(data []byte) error {
 			stub.expected = append(stub.expected, call)
 		}
 	}
-	stub.expected = append(stub.expected, test.ExpectedResult)
+	if test.ExpectedCause != nil {
+		stub.expected = append(stub.expected, test.ExpectedCause)
+	} else {
+		stub.expected = append(stub.expected, test.ExpectedResult)
+	}
 
 	p, err := NewDefaultProducer(
 		WithInstanceName("vectors"),
@@ -146,11 +153,26 @@ var storeStatusCodes = map[primitive.SendStatus]interface{}{
 func resultOfSend(p *defaultProducer, mode string) vectors.Object {
 	message := primitive.NewMessage("T", []byte("body"))
 	if mode == "oneway" {
-		if p.SendOneWay(context.Background(), message) == nil {
-			return vectors.Object{"kind": "written"}
+		if err := p.SendOneWay(context.Background(), message); err != nil {
+			return causeOf(err)
 		}
-	} else if result, err := p.SendSync(context.Background(), message); err == nil {
-		return vectors.Object{"kind": "stored", "code": storeStatusCodes[result.Status]}
+		return vectors.Object{"kind": "written"}
 	}
-	return vectors.Object{"kind": "failed"}
+	result, err := p.SendSync(context.Background(), message)
+	if err != nil {
+		return causeOf(err)
+	}
+	return vectors.Object{"kind": "stored", "code": storeStatusCodes[result.Status]}
+}
+
+// The client's own errors differ only in their text.
+func causeOf(err error) vectors.Object {
+	var code int
+	if _, failed := fmt.Sscanf(err.Error(), "CODE: %d,", &code); failed == nil {
+		return vectors.Object{"kind": "error_code", "code": code}
+	}
+	if strings.HasSuffix(err.Error(), "route info not found") {
+		return vectors.Object{"kind": "client_error"}
+	}
+	return vectors.Object{"kind": err.Error()} // an error of sendStub
 }

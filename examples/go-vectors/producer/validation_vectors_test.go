@@ -11,7 +11,7 @@ import (
 
 func TestValidationVectors(t *testing.T) {
 	vectors.Run(t, "validation.json", checkValidationVector,
-		"CustomLimit",   // the client has no such option
+		"CustomLimit", "ErrorPart", // the client lacks these
 		"TemplateTopic") // today's Java client allows it, too
 }
 

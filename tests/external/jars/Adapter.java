@@ -79,6 +79,9 @@ final class Adapter {
     /** Returns a JSON object with the error of each failed case, by its name. */
     private String failedVectors(String path) throws Exception {
         JSONObject file = JSON.parseObject(Files.readString(Path.of(path)));
+        if (file.containsKey("clockStartMs")) {
+            Injected.clockStart = file.getLong("clockStartMs");
+        }
         JSONObject failures = new JSONObject();
         for (JSONObject test : file.getJSONArray("cases").toJavaList(JSONObject.class)) {
             newProducer(false);

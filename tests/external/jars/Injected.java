@@ -14,6 +14,8 @@ public final class Injected {
     private static final Random RANDOM = new Random(1);
 
     static long now;
+    /** A file of test vectors sets its own. */
+    static long clockStart = 1_800_000_000_000L;
     /** Each random number. If null, the numbers vary, and are far from a counter's overflow. */
     static Integer randomNumber;
     /** The order of the brokers after each shuffle. If null, it varies. */
@@ -23,7 +25,7 @@ public final class Injected {
     static SendVector vector;
 
     static void reset() {
-        now = 1_800_000_000_000L;
+        now = clockStart;
         randomNumber = null;
         order = null;
         vector = null;

@@ -28,22 +28,23 @@ final class InputVector {
     static void check(JSONObject test, DefaultMQProducer producer) throws Exception {
         Map<?, ?> expected = (Map<?, ?>) test.getOrDefault("expectedInJava", test.get("expected"));
         Map<String, ?> got = test.containsKey("route") ? convert(test, producer, expected)
-                                                       : Map.of("valid", isValid(test, producer));
+                                                       : validate(test, producer);
         if (!got.entrySet().containsAll(expected.entrySet())) {
             throw new AssertionError("expected " + expected + ", got " + got);
         }
     }
 
-    private static boolean isValid(JSONObject test, DefaultMQProducer producer) {
+    private static Map<String, ?> validate(JSONObject test, DefaultMQProducer producer) {
         if (test.containsKey("maxMessageSize")) {
             producer.setMaxMessageSize(test.getInteger("maxMessageSize"));
         }
         try {
             byte[] body = new byte[test.getInteger("bodySize")];
             Validators.checkMessage(new Message(test.getString("topic"), body), producer);
-            return true;
+            return Map.of("valid", true);
         } catch (MQClientException e) {
-            return false;
+            boolean namesBody = e.getErrorMessage().contains("message body");
+            return Map.of("valid", false, "part", namesBody ? "body" : "topic");
         }
     }
 
@@ -66,13 +67,16 @@ final class InputVector {
         List<Object> owners = new ArrayList<>();
         if (expected.containsKey("owners")) {
             for (MessageQueue queue : queues) {
-                owners.add(Reflect.call(client, "getBrokerNameFromMessageQueue", queue));
+                String owner =
+                        (String) Reflect.call(client, "getBrokerNameFromMessageQueue", queue);
+                owners.add(owner.startsWith("__syslo__") ? null : owner); // a mock broker
             }
         }
         return Map.of("valid", true, "queues",
                 queues.stream().map(Adapter::nameOf).collect(toList()), "sortedQueues",
                 queues.stream().map(Adapter::nameOf).sorted().collect(toList()), "orderTopic",
-                info.isOrderTopic(), "owners", owners, "writeQueueNums", writeQueueNums(info));
+                info.isOrderTopic(), "owners", owners, "writeQueueNums",
+                expected.containsKey("writeQueueNums") ? writeQueueNums(info) : Map.of());
     }
 
     /** The client's transport is a stub, which responds to each request with this route. */

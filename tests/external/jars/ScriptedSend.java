@@ -1,6 +1,9 @@
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
@@ -23,6 +26,9 @@ final class ScriptedSend {
 
     private final Iterator<String> words;
     private final StringBuilder attempts = new StringBuilder();
+    /** The outcome for which an attempt has thrown each exception. */
+    private final Map<Throwable, Map<String, Object>> outcomes = new HashMap<>();
+    private Exception error;
 
     ScriptedSend(String[] line) {
         words = Arrays.asList(line).listIterator(1);
@@ -40,8 +46,18 @@ final class ScriptedSend {
             Reflect.call(producer, "setSendMsgMaxTimeoutPerRequest", Integer.parseInt(cap));
         }
         Injected.send = this;
-        String ending = send(producer, message, mode);
+        String ending = send(producer, message, mode, thrown -> error = thrown);
         return attempts + ending;
+    }
+
+    /** The outcome whose exception the send has thrown or wrapped; null if there is none. */
+    Map<String, Object> cause() {
+        for (Throwable cause = error; cause != null; cause = cause.getCause()) {
+            if (outcomes.containsKey(cause)) {
+                return outcomes.get(cause);
+            }
+        }
+        return null;
     }
 
     SendResult attempt(MessageQueue queue, long timeout) throws Exception {
@@ -49,6 +65,15 @@ final class ScriptedSend {
         String outcome = words.next();
         int code = nextNumber();
         Injected.now += nextNumber();
+        try {
+            return resultOf(outcome, code);
+        } catch (Exception e) {
+            outcomes.put(e, Map.of("kind", outcome, "code", code));
+            throw e;
+        }
+    }
+
+    private static SendResult resultOf(String outcome, int code) throws Exception {
         switch (outcome) {
             case "stored":
                 SendResult result = new SendResult();
@@ -68,7 +93,8 @@ final class ScriptedSend {
     }
 
     /** Returns how a blocking send has ended. */
-    static String send(DefaultMQProducer producer, Message message, String mode) {
+    static String send(
+            DefaultMQProducer producer, Message message, String mode, Consumer<Exception> onError) {
         try {
             if (mode.equals("oneway")) {
                 producer.sendOneway(message);
@@ -78,19 +104,24 @@ final class ScriptedSend {
                     ? producer.send(message, new MessageQueue(message.getTopic(), "a", 0))
                     : producer.send(message);
             return "stored " + STATUS_CODES.get(STATUSES.indexOf(result.getSendStatus()));
-        } catch (MQClientException e) {
-            return "client_error " + e.getResponseCode();
-        } catch (MQBrokerException e) {
-            return "broker_error " + e.getResponseCode();
-        } catch (RemotingTooMuchRequestException e) {
-            return "call_timeout";
-        } catch (RemotingException e) {
-            return "transport_error";
-        } catch (InterruptedException e) {
-            return "interrupted";
-        } catch (NullPointerException e) {
-            return "unchecked_error";
+        } catch (MQClientException | MQBrokerException | RemotingException | InterruptedException
+                | NullPointerException e) {
+            onError.accept(e);
+            return nameOf(e);
         }
+    }
+
+    private static String nameOf(Exception error) {
+        if (error instanceof MQClientException) {
+            return "client_error " + ((MQClientException) error).getResponseCode();
+        } else if (error instanceof MQBrokerException) {
+            return "broker_error " + ((MQBrokerException) error).getResponseCode();
+        } else if (error instanceof RemotingTooMuchRequestException) {
+            return "call_timeout";
+        } else if (error instanceof RemotingException) {
+            return "transport_error";
+        }
+        return error instanceof InterruptedException ? "interrupted" : "unchecked_error";
     }
 
     private int nextNumber() {

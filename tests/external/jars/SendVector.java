@@ -21,11 +21,16 @@ final class SendVector {
     /** Throws AssertionError at the first difference. */
     void check(DefaultMQProducer producer) throws ReflectiveOperationException {
         Injected.vector = this;
-        String[] events = new ScriptedSend(sendLine()).run(producer).split(", ");
+        ScriptedSend send = new ScriptedSend(sendLine());
+        String[] events = send.run(producer).split(", ");
         String[] result = events[events.length - 1].split(" ");
         boolean fails = test.getJSONObject("expectedResult").get("kind").equals("failed");
         compare(test.get(fails ? "javaError" : "expectedResult"),
                 Map.of("kind", result[0], "code", result.length > 1 ? result[1] : "none"));
+        if (fails) {
+            compare(test.get("expectedCause"),
+                    send.cause() == null ? Map.of("kind", result[0]) : send.cause());
+        }
         expectedCalls.forEachRemaining(missing -> compare(missing, Map.of()));
     }
 

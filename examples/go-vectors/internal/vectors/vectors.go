@@ -1,6 +1,6 @@
 // Package vectors runs the test vectors of sidestep, which it reads from testdata in the root of
 // the module. That folder also has known_failures.txt, with a line "FILE: CASE" for each case that
-// is expected to fail.
+// is expected to fail. A CASE that ends with * stands for all names with this prefix.
 package vectors
 
 import (
@@ -26,6 +26,7 @@ func Run(t *testing.T, file string, check Check, skippedFlags ...string) {
 		t.Fatal(err)
 	}
 	known := knownFailures(t, file)
+	used := map[string]bool{}
 	for _, data := range vectors.Cases {
 		var header struct {
 			Name  string
@@ -37,21 +38,35 @@ func Run(t *testing.T, file string, check Check, skippedFlags ...string) {
 		if intersects(header.Flags, skippedFlags) {
 			continue
 		}
+		entry := entryFor(header.Name, known)
+		used[entry] = true
 		t.Run(header.Name, func(t *testing.T) {
 			switch err := recovering(check, data); {
-			case known[header.Name] && err == nil:
+			case entry != "" && err == nil:
 				t.Error("the case passes; remove it from known_failures.txt")
-			case known[header.Name]:
+			case entry != "":
 				t.Skip("known failure:", err)
 			case err != nil:
 				t.Errorf("%s: %s\n%v", file, header.Name, err)
 			}
 		})
-		delete(known, header.Name)
 	}
-	for name := range known {
-		t.Errorf("no case %q has run; remove it from known_failures.txt", name)
+	for _, entry := range known {
+		if !used[entry] {
+			t.Errorf("no case %q has run; remove it from known_failures.txt", entry)
+		}
 	}
+}
+
+// entryFor returns the first known failure that matches the name of a case, or "".
+func entryFor(name string, known []string) string {
+	for _, entry := range known {
+		prefix := strings.TrimSuffix(entry, "*")
+		if name == entry || (prefix != entry && strings.HasPrefix(name, prefix)) {
+			return entry
+		}
+	}
+	return ""
 }
 
 // Compare looks only at the members that expected has. It compares their JSON, in which all types
@@ -87,11 +102,11 @@ func recovering(check Check, data []byte) (err error) {
 	return check(data)
 }
 
-func knownFailures(t *testing.T, file string) map[string]bool {
-	names := map[string]bool{}
+func knownFailures(t *testing.T, file string) []string {
+	var names []string
 	for _, line := range strings.Split(string(read(t, "known_failures.txt")), "\n") {
 		if name := strings.TrimPrefix(line, file+": "); name != line {
-			names[strings.TrimSpace(name)] = true
+			names = append(names, strings.TrimSpace(name))
 		}
 	}
 	return names
