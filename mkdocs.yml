@@ -67,9 +67,9 @@ nav:
           - api/producer/result.md
           - api/producer/counters.md
           - api/producer/durations.md
-          - api/producer/io/log.md
-          - api/producer/secure/credentials.md
-          - api/producer/secure/tls.md
+          - api/producer/log.md
+          - api/producer/credentials.md
+          - api/producer/tls.md
       - Testing:
           - api/testing.md
       - api/supporting-types.md

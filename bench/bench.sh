@@ -40,7 +40,7 @@ cmd_bench() {
   esac
   need build test bench java
   need_programs go
-  build bench sidestep_bench sidestep_bench_client sidestep_bench_bare sidestep
+  build test sidestep_bench sidestep_bench_client sidestep_bench_bare sidestep
   say "timing the compiler"
   time_include sidestep/producer/producer.h
   time_include functional map memory string vector

@@ -82,12 +82,22 @@ can_install() {
   [ "$(id -u)" = 0 ] || { has sudo && { [ -t 0 ] || sudo -n true 2>/dev/null; }; }
 }
 
-# Two commands of ./dev may run at the same time, but apt does not wait for its locks.
+# apt does not wait for its locks, which another program may hold, such as an automatic upgrade. Two
+# commands of ./dev take turns through flock, without a limit.
 apt_get() {
-  as_root flock --close "${BASH_SOURCE[0]}" env DEBIAN_FRONTEND=noninteractive \
-    apt-get -qq -o Acquire::Retries=3 "$@"
+  local errors waited=0 limit=${SIDESTEP_APT_WAIT:-600}
+  until errors=$(as_root flock --close "${BASH_SOURCE[0]}" \
+    env LC_ALL=C DEBIAN_FRONTEND=noninteractive \
+    apt-get -qq -o Acquire::Retries=3 "$@" 2>&1 >/dev/null); do
+    [[ $errors == *"Could not get lock"* ]] || die "apt-get $* failed:"$'\n'"$errors"
+    [ "$waited" -lt "$limit" ] || die "apt is still locked after $limit s:"$'\n'"$errors"
+    [ $waited != 0 ] || say "another program is using apt; waiting for at most $limit s"
+    sleep 2
+    waited=$((waited + 2))
+  done
 }
 
+# Returns false if the user declines, and stops if the installation fails.
 install_packages() {
   local answer
   if [ -t 0 ]; then
@@ -96,7 +106,8 @@ install_packages() {
     [[ $answer == [yY]* ]] || return 1
   fi
   say "installing $*"
-  apt_get update && apt_get -y -o Dpkg::Use-Pty=0 install --no-install-recommends "$@" >/dev/null
+  apt_get update
+  apt_get -y -o Dpkg::Use-Pty=0 install --no-install-recommends "$@"
 }
 
 # need GROUP…: installs the missing packages of these groups. If that is not possible, their

@@ -11,7 +11,7 @@ macro(sidestep_find_boost)
   if(TARGET Boost::json)
     set(Boost_FOUND TRUE)
   else()
-    find_package(Boost 1.75 QUIET CONFIG COMPONENTS json)
+    find_package(Boost 1.81 QUIET CONFIG COMPONENTS json)
   endif()
 endmacro()
 
@@ -48,7 +48,7 @@ endfunction()
 
 macro(sidestep_require_boost)
   sidestep_find_boost()
-  sidestep_require(Boost_FOUND "Boost 1.75 or newer, with Boost.JSON"
+  sidestep_require(Boost_FOUND "Boost 1.81 or newer, with Boost.JSON"
     "libboost-json-dev; on Debian 12 libboost-json1.81-dev")
 endmacro()
 

@@ -22,12 +22,12 @@ NEEDED = ("CMakeLists.txt", "scripts/cmake", "src", "tests/consumer", "examples/
 COMPILERS = [("GCC", version) for version in ("11", "12", "13", "14")] + [
     ("Clang", version) for version in ("14", "16", "17", "18", "19")
 ]
-BOOST = [f"1.{minor}" for minor in range(75, 92) if minor != 87]  # conda-forge has no 1.87
+BOOST = [f"1.{minor}" for minor in range(81, 92) if minor != 87]  # conda-forge has no 1.87
 # Each compiler with an old and a new release of Boost. Together they have all releases.
 COMBINATIONS = [
     (*compiler, boost)
     for i, compiler in enumerate(COMPILERS)
-    for boost in (BOOST[i % 8], BOOST[-1 - i % 8])
+    for boost in (BOOST[i % 5], BOOST[-1 - i % 5])
 ]
 # By name: the release of Debian, its Boost, and the package and the command of the compiler.
 # conda-forge has no Clang 15.
@@ -191,7 +191,7 @@ def main():
         metavar="NAME",
         help=(
             "only the combinations whose name contains one of these texts, such as 'GCC 12, Boost"
-            " 1.75'"
+            " 1.84'"
         ),
     )
     parser.add_argument(

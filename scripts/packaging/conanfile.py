@@ -35,7 +35,7 @@ class Sidestep(ConanFile):
         cmake_layout(self)
 
     def requirements(self):
-        self.requires("boost/[>=1.75]", transitive_headers=True)
+        self.requires("boost/[>=1.81]", transitive_headers=True)
         self.requires("zlib/[>=1.2]")
         if self.options.tls:
             self.requires("openssl/[>=1.1.1]")

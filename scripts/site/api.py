@@ -23,9 +23,6 @@ CLASSES = ("class", "struct")
 NEED_COMMENT = (*CLASSES, "enum", "concept", "function", "friend")
 TYPES = (*CLASSES, "enum", "concept", "typedef")
 SUPPORTING = LIBRARY + "supporting-types.h"  # no such header exists; it only names the page
-FORWARD_DECLARED = [LIBRARY + "producer/io/environment.h"]  # no public header includes it
-# Doxygen ignores an opaque type, such as TlsContext, unless it sees a definition.
-OPAQUE_DEFINITIONS = [LIBRARY + "producer/secure/without_openssl.cpp"]
 # Each page begins with its main class. That is its first class, unless it is listed here.
 MAIN_CLASSES = "MQFaultStrategy Strategy MessageQueue Step RouteData Settings SendResult"
 MAIN_CLASSES += " Counters Checker"
@@ -248,7 +245,7 @@ def pages(root, nav):
     for file in root.glob(LIBRARY + "*.h"):
         if LIBRARY + file.name not in headers:
             LOG.warning("add %s to nav in mkdocs.yml", page_of(file.name))
-    parsed = parse(root, with_includes(root, headers + FORWARD_DECLARED) + OPAQUE_DEFINITIONS)
+    parsed = parse(root, with_includes(root, headers))
     nodes = [n for n in parsed if location(n)[0] in headers and "::detail::" not in n.get("path")]
     targets = {
         requirement: file.relative_to(root).as_posix()

@@ -28,7 +28,8 @@ TEST(Validation, Report_1843_AllowsOnlyLettersDigitsAndFourSigns) {
   EXPECT_EQ(verdict_on(" "), "topic contains ' ', which topic names may not have");
   EXPECT_EQ(verdict_on("\nT"), "topic contains the byte 0x0A, which topic names may not have");
   EXPECT_EQ(verdict_on("\xC3"), "topic contains the byte 0xC3, which topic names may not have");
-  EXPECT_EQ(verdict_on(std::string(300, '.')), "topic contains '.', which topic names may not have");
+  EXPECT_EQ(verdict_on(std::string(300, '.')),
+            "topic contains '.', which topic names may not have");
 }
 
 // [VA-4]

@@ -117,20 +117,23 @@ class VectorRun {
 };
 
 template <class Rule>
-void check_file(const std::string& name, const std::string& skipped_flag) {
+void check_file(const std::string& name, const Names& skipped_flags) {
   const json::array cases = json::parse(util::read_file(VECTORS + name)).at("cases").as_array();
   ASSERT_FALSE(cases.empty());
   for (const json::value& test : cases) {
-    if (member<Names>(test, "flags").contains(skipped_flag)) continue;
+    const auto is_skipped = [&](const std::string& flag) { return skipped_flags.contains(flag); };
+    if (std::ranges::any_of(member<Names>(test, "flags"), is_skipped)) continue;
     SCOPED_TRACE(test.at("name"));
     for (const bool enabled : {false, true}) VectorRun<Rule>(test, enabled).check();
   }
 }
 
-TEST(SendVectors, Classic) { check_file<Classic>("classic_send.json", "SharedTimeout"); }
+TEST(SendVectors, Classic) { check_file<Classic>("classic_send.json", {"SharedTimeout"}); }
 
-// In SendOptions, an attempt_timeout of 0 means no limit.
-TEST(SendVectors, Modern) { check_file<Modern>("modern_send.json", "ZeroLimit"); }
+// In SendOptions, an attempt_timeout of 0 means no limit. And Send fixes one defect [SL-62].
+TEST(SendVectors, Modern) {
+  check_file<Modern>("modern_send.json", {"ZeroLimit", "AttemptWithoutTime"});
+}
 
 }  // namespace
 }  // namespace sidestep::testing::vectors

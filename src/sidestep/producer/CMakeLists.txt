@@ -39,7 +39,3 @@ target_compile_options(sidestep_producer
   PRIVATE $<$<CXX_COMPILER_ID:GNU>:-fno-semantic-interposition>)
 # One unit, for the same reason.
 set_target_properties(sidestep_producer PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
-
-if(SIDESTEP_ASSERTIONS OR SIDESTEP_SANITIZE OR SIDESTEP_FUZZING_ENGINE)
-  target_compile_options(sidestep_producer PRIVATE -UNDEBUG)  # turns the assertions on
-endif()

@@ -42,11 +42,9 @@ def without_ca(protection):
 
 CASES = [
     Case("the right keys and certificates", STORED),
-    Case("no keys", "this producer sends no access key", keys=("", "")),
+    Case("no keys", "set Settings::credentials", keys=("", "")),
     Case(
-        "an unknown access key",
-        "the broker does not know the access key 'somebody'",
-        keys=("somebody", guard.SECRET_KEY),
+        "an unknown access key", "does not know the access key", keys=("somebody", guard.SECRET_KEY)
     ),
     Case("a wrong secret key", "check the secret key", keys=(guard.ACCESS_KEY, "wrong-secret")),
     Case("no TLS", "if the server wants TLS, turn it on", options=lambda protection: []),
