@@ -41,11 +41,7 @@ inline std::string prometheus(const sidestep::producer::Counters& counters) {
            counters.failed.contains(kind) ? counters.failed.at(kind) : 0);
   }
 
-  declare("send_duration_seconds", "histogram", "Duration of the successful sends.");
-  for (std::size_t i = 0; i < counters.latency_buckets.size(); ++i)
-    out << metric << "_bucket{le=\"" << static_cast<double>(counters.kBounds[i]) / 1000 << "\"} "
-        << counters.latency_buckets[i] << '\n';
-  sample(label("le", "+Inf"), counters.sent, "_bucket");
+  declare("send_duration_seconds", "summary", "Duration of the successful sends.");
   sample("", std::chrono::duration<double>(counters.total_time).count(), "_sum");
   sample("", counters.sent, "_count");
 

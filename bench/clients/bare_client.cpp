@@ -27,7 +27,7 @@ constexpr std::size_t kBatchBytes = 65536;  ///< the default of sidestep
 class BareLink {
  public:
   BareLink(asio::io_context& context, const std::string& address) : socket_(context) {
-    const producer::Address to = producer::parse_address(address);
+    const producer::Address to = producer::parse_address(address).value();
     socket_.connect({asio::ip::make_address(to.host), to.port});
     socket_.set_option(asio::ip::tcp::no_delay(true));
   }

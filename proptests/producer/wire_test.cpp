@@ -109,6 +109,7 @@ RC_GTEST_PROP(Wire, overlapping_sends_end_once_and_truthfully, ()) {
   for (int i = 0, count = *between(1, 40).as("sends"); i < count; ++i) {
     Send& send = sends.emplace_back();
     send.call = any_call(std::to_string(i));
+    send.call.blocks = send.call.mode != core::Mode::async;
     const auto record = [&send](auto&&... values) {
       send.results.push_back(std::get<SendResult&>(std::tie(values...)));
     };
@@ -117,7 +118,7 @@ RC_GTEST_PROP(Wire, overlapping_sends_end_once_and_truthfully, ()) {
           send.call.message, send.call.options,
           boost::asio::bind_cancellation_slot(send.cancellation.slot(), record));
     else
-      wire.producer->submit(send.call, /*blocks=*/true, record);
+      wire.producer->submit({record}, send.call);
     wire.environment.run_for(*one_of<Millis>({0, 0, 1, 10, 400}).as("gap"));
     const int event = *between(0, 9).as("8: brokers change, 9: a cancellation");
     if (event == 8) wire.set_down(any_brokers_down(wire.route));

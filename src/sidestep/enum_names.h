@@ -36,17 +36,11 @@ inline const char* name_of(RouteQueryFailure failure) {
   return kNames.at(static_cast<std::size_t>(failure));
 }
 
-/// Prints name_of(failure).
-inline std::ostream& operator<<(std::ostream& out, RouteQueryFailure failure) {
-  return out << name_of(failure);
-}
-/// Prints name_of(what).
-inline std::ostream& operator<<(std::ostream& out, AttemptOutcome what) {
-  return out << name_of(what);
-}
-/// Prints name_of(outcome).
-inline std::ostream& operator<<(std::ostream& out, SendOutcome outcome) {
-  return out << name_of(outcome);
+/// Prints name_of(value), for these enumerators and those of the producer.
+template <class Enum>
+  requires std::is_enum_v<Enum> && requires(Enum value) { name_of(value); }
+std::ostream& operator<<(std::ostream& out, Enum value) {
+  return out << name_of(value);
 }
 
 }  // namespace sidestep::core

@@ -50,7 +50,8 @@ std::vector<SendRecord> run(const Scenario& scenario, const producer::Settings& 
   for (std::size_t i = 0; i < sends.size(); ++i) {
     SendRecord& send = sends[i];
     clock.run_until(epoch + send.start);
-    const producer::Call call{.message = {.topic = "T", .body = std::to_string(i)}, .mode = mode};
+    const producer::Call call{
+        .message = {.topic = "T", .body = std::to_string(i)}, .mode = mode, .blocks = blocks};
     const auto record = [&](const producer::SendResult& result) {
       send.latency = clock.now() - epoch - send.start;
       if (result.ok())
@@ -58,7 +59,7 @@ std::vector<SendRecord> run(const Scenario& scenario, const producer::Settings& 
       else
         send.latency = std::max(send.latency, producer::in_ms(timeout));
     };
-    producers[random() % producers.size()]->submit(call, blocks, record);
+    producers[random() % producers.size()]->submit({record}, call);
   }
 
   // Let the sends end, and the brokers store what is left in their queues.

@@ -106,8 +106,6 @@ TEST_F(Monitoring, TheCountersAddUp) {
   EXPECT_EQ(counters.failed, (decltype(counters.failed){{SendErrorKind::broker_error, 1}}));
   EXPECT_EQ(counters.pending, 1U);
   EXPECT_EQ(counters.total_time, retried.duration + 7ms);
-  EXPECT_EQ(counters.latency_buckets[2], 0U) << "up to 5 ms";
-  EXPECT_EQ(counters.latency_buckets[3], 1U) << "up to 10 ms";
   EXPECT_EQ(counters.brokers["a"].attempts.at(AttemptStatus::busy), 1U);
   EXPECT_EQ(counters.brokers["a"].attempts.at(AttemptStatus::stored), 1U);
   EXPECT_EQ(counters.brokers["b"].attempts.at(AttemptStatus::rejected), 1U);

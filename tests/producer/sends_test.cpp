@@ -242,7 +242,7 @@ TEST(Sends, AFutureThrowsOnlyIfItsSendHasFailed) {
   } catch (const boost::system::system_error& error) {
     EXPECT_EQ(error.code(), SendErrorKind::no_route);
     EXPECT_EQ(std::error_code(error.code()), SendErrorKind::no_route);
-    EXPECT_CONTAINS(error.code().message(), "the topic is unknown");
+    EXPECT_CONTAINS(error.code().message(), "no_route");
   }
 }
 

@@ -51,7 +51,7 @@ TEST(Settings, AnErrorNamesTheInvalidSetting) {
 }
 
 TEST(Settings, NameServersMayHaveSeveralSeparatorsAndIpv6) {
-  EXPECT_EQ(producer::parse_addresses(" a:1 ;; [::1]:9876 ,,2001:db8::7:1234;a:1;"),
+  EXPECT_EQ(producer::parse_name_servers(" a:1 ;; [::1]:9876 ,,2001:db8::7:1234;a:1;"),
             (std::vector<Address>{{"a", 1}, {"::1", 9876}, {"2001:db8::7", 1234}}));
   EXPECT_EQ(producer::text(Address{"::1", 9876}), "[::1]:9876");
 }

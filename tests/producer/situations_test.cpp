@@ -212,11 +212,13 @@ void expect_few_failures(const Situation& situation, Mode mode) {
                           .mode = mode == blocking ? core::Mode::sync : core::Mode::async};
       if (mode == async_by_key)
         call.options.selector = producer::by_key("k" + std::to_string(sends % 16));
-      world.producer->submit(call, mode == blocking, [&, sends](const SendResult& result) {
+      call.blocks = mode == blocking;
+      const auto record = [&, sends](const SendResult& result) {
         ++ended;
         if (!result.may_be_stored) (result.ok() ? confirmed : absent).insert(sends);
         if (!result.ok() && failed++ == 0) example = result.error->text;
-      });
+      };
+      world.producer->submit({record}, call);
     }
     world.environment.run_for(world.gap);
   }

@@ -78,13 +78,12 @@ TEST(Tls, SendsToServersThatItTrusts) {
   EXPECT_EQ(send_result(servers.names_proxy.address(), trusting_test_ca(), random_body(3000000)),
             "stored");
   const producer::Address by_name{"localhost", servers.names_proxy.address().port};
-  EXPECT_CONTAINS(send_result(by_name, trusting_test_ca()),
-                  "the server's certificate is for another host");
+  EXPECT_CONTAINS(send_result(by_name, trusting_test_ca()), "mismatch");
   Tls named = trusting_test_ca();
   named.server_name = "server";
   EXPECT_EQ(send_result(by_name, named), "stored");
   EXPECT_CONTAINS(send_result(servers.names_proxy.address(), Tls{}),
-                  "no trusted authority has signed the server's certificate");
+                  "the server's certificate is rejected");
   EXPECT_EQ(send_result(servers.names_proxy.address(), Tls{.verify = false}), "stored");
 }
 
@@ -96,7 +95,7 @@ TEST(Tls, AnUnusualNameDoesNotTurnTheCheckOff) {
     Tls named = trusting_test_ca();
     named.server_name = name;
     EXPECT_CONTAINS(send_result(servers.names_proxy.address(), named),
-                    "the server's certificate is for another host");
+                    name.starts_with("fe80") ? "IP address mismatch" : "name is invalid");
   }
 }
 
@@ -131,7 +130,7 @@ TEST(Tls, AGlobalProducerSendsItsMessagesAtTheEndOfTheProgram) {
 TEST(Tls, AnExpiredCertificateIsRejected) {
   TlsCluster servers("expired");
   EXPECT_CONTAINS(send_result(servers.names_proxy.address(), trusting_test_ca()),
-                  "the server's certificate has expired");
+                  "certificate has expired");
   EXPECT_EQ(send_result(servers.names_proxy.address(), Tls{.verify = false}), "stored");
 }
 
@@ -148,7 +147,7 @@ TEST(Tls, TheErrorSaysWhichSideHasNoTls) {
 TEST(Tls, ShowsItsOwnCertificateIfAServerWantsOne) {
   TlsCluster servers("server", true);
   EXPECT_CONTAINS(send_result(servers.names_proxy.address(), trusting_test_ca()),
-                  "the server wants a client certificate that it trusts");
+                  "certificate required");
   Tls own = trusting_test_ca();
   own.certificate_file = certificates() + "/client.pem";
   own.key_file = certificates() + "/client.key";
@@ -191,7 +190,7 @@ TEST(Tls, TheErrorSaysThatAServersVersionIsTooOld) {
   TlsCluster servers;
   boost::asio::post(servers.context, [&servers] { servers.names_proxy.limit_version(); });
   EXPECT_CONTAINS(send_result(servers.names_proxy.address(), trusting_test_ca()),
-                  "enable TLS 1.2 or later");
+                  "protocol version");
 }
 
 TEST(Tls, AServerThatDoesNotRespondToTheHandshakeTimesOut) {

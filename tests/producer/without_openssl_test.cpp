@@ -19,7 +19,7 @@ std::string start_result(producer::Settings settings) {
 
 TEST(WithoutOpenssl, TlsAndCredentialsAreRejected) {
   const std::string missing =
-      ": this build of sidestep has no OpenSSL; install OpenSSL and build again with "
+      ": needs OpenSSL; build sidestep with "
       "-DSIDESTEP_TLS=ON";
   EXPECT_EQ(start_result({.tls = producer::Tls{}}), "tls" + missing);
   EXPECT_EQ(start_result({.credentials = producer::Credentials{"me", "secret"}}),

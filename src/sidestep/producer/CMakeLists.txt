@@ -3,7 +3,6 @@
 
 sidestep_library(producer
   address.cpp
-  centre/connection.cpp
   centre/outcome.cpp
   centre/request.cpp
   centre/route_choice.cpp
@@ -20,8 +19,6 @@ else()
 endif()
 if(SIDESTEP_TLS)
   target_sources(sidestep_producer PRIVATE sockets/hmac.cpp sockets/tls.cpp)
-  set_source_files_properties(sockets/hmac.cpp sockets/tls.cpp
-    PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   target_link_libraries(sidestep_producer PRIVATE OpenSSL::SSL OpenSSL::Crypto)
 else()
   target_sources(sidestep_producer PRIVATE sockets/without_openssl.cpp)

@@ -1,69 +1,47 @@
 #include "address.h"
 
-#include <algorithm>
-#include <boost/algorithm/string/split.hpp>
-#include <boost/algorithm/string/trim.hpp>
+#include <boost/algorithm/string.hpp>
 #include <boost/asio/ip/address_v6.hpp>
 #include <charconv>
 
+#include "settings.h"
+
 namespace sidestep::producer {
-
-namespace {
-
-bool is_host_character(char c) {
-  return static_cast<unsigned char>(c) > ' ' && c != '[' && c != ']' && c != '/' && c != 127;
-}
-
-std::uint16_t parse_port(std::string_view port, std::string_view whole) {
-  std::uint16_t value = 0;
-  const auto [stop, error] = std::from_chars(port.data(), port.data() + port.size(), value);
-  if (error != std::errc() || stop != port.data() + port.size() || value == 0)
-    throw AddressError{std::string(whole), "the port must be a number from 1 to 65535"};
-  return value;
-}
-
-}  // namespace
 
 std::string text(const Address& address) {
   const bool is_v6 = address.host.find(':') != std::string::npos;
   return (is_v6 ? "[" + address.host + "]" : address.host) + ":" + std::to_string(address.port);
 }
 
-Address parse_address(std::string_view text) {
-  if (text.find("://") != std::string_view::npos)
-    throw AddressError{
-        std::string(text),
-        "expected host:port, not a URL; write the server's own address, without http://"};
+std::optional<Address> parse_address(std::string_view text) {
   const std::size_t colon = text.rfind(':');
-  if (colon == std::string_view::npos || colon + 1 == text.size() || text.ends_with(']'))
-    throw AddressError{std::string(text), "expected host:port, but the port is missing"};
+  if (colon == text.npos) return std::nullopt;
+  std::uint16_t port = 0;  // stays 0 unless the number fits
+  const char* const end = text.data() + text.size();
+  if (std::from_chars(text.data() + colon + 1, end, port).ptr != end) return std::nullopt;
+
   std::string_view host = text.substr(0, colon);
   if (host.starts_with('[') && host.ends_with(']')) host = host.substr(1, host.size() - 2);
-  if (host.empty())
-    throw AddressError{std::string(text), "expected host:port, but the host is missing"};
-  if (!std::ranges::all_of(host, is_host_character))
-    throw AddressError{std::string(text), "the host contains an invalid character"};
-  boost::system::error_code v6_error;
-  if (host.find(':') != std::string_view::npos) boost::asio::ip::make_address_v6(host, v6_error);
-  if (v6_error)
-    throw AddressError{std::string(text),
-                       "expected host:port, but the host has a colon and is not an IPv6 address"};
-  return {std::string(host), parse_port(text.substr(colon + 1), text)};
+  boost::system::error_code not_v6;
+  if (host.find(':') != host.npos) boost::asio::ip::make_address_v6(host, not_v6);
+  const auto is_illegal = [](unsigned char c) { return c <= ' ' || c == '[' || c == '/'; };
+  if (port == 0 || host.empty() || not_v6 || std::ranges::any_of(host, is_illegal))
+    return std::nullopt;
+  return Address{std::string(host), port};
 }
 
-std::vector<Address> parse_addresses(std::string_view list) {
+std::vector<Address> parse_name_servers(std::string_view list) {
   std::vector<std::string> parts;
-  boost::algorithm::split(parts, list, [](char c) { return c == ';' || c == ','; });
   std::vector<Address> addresses;
-  for (std::string& part : parts) {
-    boost::algorithm::trim(part);
+  for (std::string& part : boost::split(parts, list, boost::is_any_of(";,"))) {
+    boost::trim(part);
     if (part.empty()) continue;
-    const Address address = parse_address(part);
-    if (std::ranges::count(addresses, address) == 0) addresses.push_back(address);
+    const auto address = parse_address(part);
+    if (!address)
+      throw SettingsError("name_servers", "'" + part + "' is not of the form host:port");
+    if (std::ranges::count(addresses, *address) == 0) addresses.push_back(*address);
   }
-  if (addresses.empty())
-    throw AddressError{std::string(list),
-                       "expected host:port, with ; or , between several addresses"};
+  if (addresses.empty()) throw SettingsError("name_servers", "needs at least one host:port");
   return addresses;
 }
 

@@ -1,10 +1,9 @@
 // The address of a server: a host and a port.
 #pragma once
 
-#include <compare>
 #include <cstdint>
+#include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace sidestep::producer {
@@ -18,18 +17,12 @@ struct Address {
 /// Returns `host:port`, or `[address]:port` for IPv6.
 std::string text(const Address& address);
 
-/// Thrown for an invalid address.
-struct AddressError {
-  std::string part;  ///< the invalid text
-  std::string message;
-};
-
 /// Reads `host:port`. For an IPv6 address, both `[address]:port` and `address:port` are accepted.
-/// Throws AddressError.
-Address parse_address(std::string_view text);
+/// Returns nothing for any other text.
+std::optional<Address> parse_address(std::string_view text);
 
-/// Reads addresses separated by `;` or `,`. Ignores spaces, empty entries and repeated addresses.
-/// Throws AddressError with the invalid address, or with the whole list if the list has no address.
-std::vector<Address> parse_addresses(std::string_view list);
+/// Reads Settings::name_servers. Ignores spaces, empty entries and repeated addresses. Throws
+/// SettingsError, which quotes the invalid address.
+std::vector<Address> parse_name_servers(std::string_view list);
 
 }  // namespace sidestep::producer

@@ -1,12 +1,8 @@
 // What producer.h passes to the compiled library. Private to that header.
 #pragma once
 
-#include <functional>
 #include <memory>
-#include <span>
-#include <vector>
 
-#include "message.h"
 #include "result.h"
 
 namespace sidestep::producer {
@@ -18,6 +14,7 @@ struct Call {
   bool as_batch = false;
   core::Mode mode = core::Mode::sync;
   SendOptions options{};
+  bool blocks = false;  ///< the caller waits, so the send has the defaults of a blocking one
 
   std::span<const Message> messages() const {
     return as_batch ? std::span(batch_messages) : std::span(&message, 1);
@@ -27,11 +24,15 @@ struct Call {
   }
 };
 
-/// Called exactly once.
-using SendCallback = std::function<void(SendResult&&)>;
-
 struct Cancellation;
 /// [PR-48] Ends the operation that was started with `cancellation`, if it is still in progress.
 void cancel(const std::shared_ptr<Cancellation>& cancellation);
+
+/// How an operation ends. `Result` is the type of its result, if it has one.
+template <class... Result>
+struct Callback {
+  std::function<void(Result&&...)> done;         ///< is called exactly once
+  std::shared_ptr<Cancellation> cancellation{};  ///< null if the caller cannot cancel
+};
 
 }  // namespace sidestep::producer

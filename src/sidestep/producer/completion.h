@@ -14,13 +14,15 @@
 
 namespace sidestep::producer::completion {
 
+namespace asio = boost::asio;
+
 /// Returns null unless the handler can be cancelled. Otherwise it connects the handler to the
 /// result of `make()`. [PR-48] The type `total` promises no side effects, so it is ignored.
 template <class Handler, class Make>
 std::shared_ptr<Cancellation> connect_cancellation(Handler& handler, Make make) {
-  auto slot = boost::asio::get_associated_cancellation_slot(handler);
+  auto slot = asio::get_associated_cancellation_slot(handler);
   if (!slot.is_connected()) return nullptr;
-  using Type = boost::asio::cancellation_type;
+  using Type = asio::cancellation_type;
   const std::shared_ptr<Cancellation> cancellation = make();
   slot.assign([cancellation](Type type) {
     if ((type & (Type::terminal | Type::partial)) != Type::none) cancel(cancellation);
@@ -31,30 +33,25 @@ std::shared_ptr<Cancellation> connect_cancellation(Handler& handler, Make make) 
 /// The function that starts an operation. Adapters such as cancel_after need its executor.
 template <class IoObject, class Function>
 struct Initiation : Function {
-  using executor_type = boost::asio::any_io_executor;
+  using executor_type = asio::any_io_executor;
   executor_type get_executor() const noexcept { return object->get_executor(); }
   IoObject* object;
 };
 
-template <class Signature, class Token, class IoObject, class Function, class... Arguments>
-auto initiate(IoObject* object, Function start, Token& token, Arguments&&... arguments) {
-  return boost::asio::async_initiate<Token, Signature>(
-      Initiation<IoObject, Function>{std::move(start), object}, token,
-      std::forward<Arguments>(arguments)...);
-}
-
 /// [PR-117] A handler gets an error code before its result, if there is one.
+template <class Result>
+using CodeOf = boost::system::error_code;
+
 template <class Handler, class... Result>
 void invoke(Handler& handler, Result&&... result) {
-  if (auto slot = boost::asio::get_associated_cancellation_slot(handler); slot.is_connected())
+  if (auto slot = asio::get_associated_cancellation_slot(handler); slot.is_connected())
     slot.clear();
-  std::move(handler)(
-      (result.error ? make_error_code(result.error->kind) : boost::system::error_code())...,
-      std::move(result)...);
+  std::move(handler)((result.error ? make_error_code(result.error->kind) : CodeOf<Result>())...,
+                     std::move(result)...);
 }
 
 /// What Asio associates with a handler that has no executor of its own.
-using NoExecutor = boost::asio::associated_executor_t<void (*)()>;
+using NoExecutor = asio::associated_executor_t<void (*)()>;
 
 template <class A, class B>
 inline constexpr bool kIsSameTemplate = false;
@@ -62,25 +59,24 @@ template <template <class...> class Template, class... A, class... B>
 inline constexpr bool kIsSameTemplate<Template<A...>, Template<B...>> = true;
 
 /// The executor of use_future, for a future of void. It only passes exceptions to the promise.
-using FutureExecutor = boost::asio::associated_executor_t<
-    boost::asio::async_result<boost::asio::use_future_t<>, void()>::completion_handler_type>;
+using FutureExecutor = asio::associated_executor_t<
+    asio::async_result<asio::use_future_t<>, void()>::completion_handler_type>;
 
 /// Keeps the executor's context running while the result exists.
 template <class Executor>
 auto keep_running(const Executor& executor) {
-  namespace execution = boost::asio::execution;
+  namespace execution = asio::execution;
   // A work guard would let the context end before it has destroyed its own copy of a strand.
   if constexpr (execution::is_executor<Executor>::value)
-    return boost::asio::prefer(executor, execution::outstanding_work.tracked);
+    return asio::prefer(executor, execution::outstanding_work.tracked);
   else
-    return boost::asio::make_work_guard(executor);
+    return asio::make_work_guard(executor);
 }
 
 /// [PR-118] Wraps a completion handler in a function that can be copied. The handler runs and is
 /// destroyed on its associated executor, or directly if it has none.
 template <class Signature, class Handler>
 std::function<Signature> once(Handler handler) {
-  namespace asio = boost::asio;
   using Executor = asio::associated_executor_t<Handler>;
   if constexpr (std::is_same_v<Executor, NoExecutor> && std::is_copy_constructible_v<Handler>) {
     return [handler = std::move(handler)](auto&&... result) mutable {

@@ -1,11 +1,6 @@
 // The producer's metrics.
 #pragma once
 
-#include <array>
-#include <cstdint>
-#include <map>
-#include <string>
-
 #include "result.h"
 
 namespace sidestep::producer {
@@ -30,10 +25,6 @@ inline const char* name_of(AttemptStatus status) {
                     "broker_error", "connect_failed", "connection_lost", "timed_out", "cancelled"}
       .at(static_cast<std::size_t>(status));
 }
-/// Prints name_of(status).
-inline std::ostream& operator<<(std::ostream& out, AttemptStatus status) {
-  return out << name_of(status);
-}
 
 /// The metrics of one broker.
 struct BrokerCounters {
@@ -50,18 +41,12 @@ inline constexpr std::size_t kMaxCountedBrokers = 1000;
 
 /// What a producer has done since it was created.
 struct Counters {
-  /// The upper bounds of the latency histogram, in ms.
-  static constexpr std::array<Millis, 12> kBounds{1,   2,   5,   10,   20,   50,
-                                                  100, 200, 500, 1000, 2000, 5000};
-
   /// Successful sends.
   std::uint64_t sent = 0;
   /// Failed sends, by kind of error.
   std::map<SendErrorKind, std::uint64_t> failed{};
   /// Pending sends.
   std::size_t pending = 0;
-  /// Successful sends that took at most kBounds[i] ms.
-  std::array<std::uint64_t, kBounds.size()> latency_buckets{};
   /// The total duration of all successful sends.
   milliseconds total_time{};
   /// By name, each broker that has had an attempt. With `linger`, sends share attempts.

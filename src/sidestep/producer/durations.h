@@ -1,8 +1,6 @@
 // Users give and get std::chrono durations. Inside, the producer counts whole ms.
 #pragma once
 
-#include <chrono>
-
 #include "../strategy_types.h"
 
 namespace sidestep::producer {

@@ -1,13 +1,13 @@
 // The producer's log: its records, and the type of Settings::log.
 #pragma once
 
-#include <array>
-#include <cstdint>
 #include <functional>
-#include <ostream>
-#include <string>
+
+#include "../enum_names.h"
 
 namespace sidestep::producer {
+
+using core::operator<<;
 
 /// The severity of a LogRecord, in ascending order.
 enum class LogLevel : std::uint8_t {
@@ -19,8 +19,6 @@ enum class LogLevel : std::uint8_t {
 inline const char* name_of(LogLevel level) {
   return std::array{"info", "warning"}.at(static_cast<std::size_t>(level));
 }
-/// Prints name_of(level).
-inline std::ostream& operator<<(std::ostream& out, LogLevel level) { return out << name_of(level); }
 
 /// [PR-110] One event. All strings are safe to print [PR-54].
 struct LogRecord {

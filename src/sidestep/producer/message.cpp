@@ -1,4 +1,3 @@
-#include "message.h"
 
 #include "message_ref.h"
 #include "send_types.h"

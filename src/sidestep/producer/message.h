@@ -1,13 +1,8 @@
 // A message, and the options of a send.
 #pragma once
 
-#include <cstdint>
 #include <functional>
-#include <optional>
 #include <span>
-#include <string>
-#include <string_view>
-#include <vector>
 
 #include "../protocol/properties.h"
 #include "durations.h"

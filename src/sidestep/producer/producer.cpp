@@ -6,8 +6,6 @@
 #include <future>
 
 #include "producer/layers/pipeline.h"
-#include "producer/sockets/openssl.h"
-#include "producer/sockets/platform.h"
 
 namespace sidestep::producer {
 
@@ -15,13 +13,9 @@ namespace {
 
 using IoExecutor = asio::io_context::executor_type;
 
-constexpr const char* kForked =
-    "fork() does not copy the producer's thread; create a new producer in the child process";
+constexpr const char* kForked = "a producer does not survive fork(); create one in the child";
 
 SendError forked_error() { return {SendErrorKind::forked, 0, "", kForked}; }
-SendError context_gone_error() {
-  return {SendErrorKind::cancelled, 0, "", "the io_context of the producer was destroyed"};
-}
 
 Duration checked_limit(Duration limit) { return std::clamp(limit, Duration::zero(), kMaxDuration); }
 
@@ -65,15 +59,27 @@ std::future<T> future_of(const auto& start) {
   return future;
 }
 
+/// Starts an operation with a callback, and waits for the callback's argument.
+template <class Result>
+Result result_of(const auto& start, Result if_context_gone) try {
+  return future_of<Result>(start).get();
+} catch (const std::future_error&) {
+  if_context_gone.error = {SendErrorKind::cancelled, 0, "",
+                           "the io_context of the producer was destroyed"};
+  return if_context_gone;
+}
+
 }  // namespace
 
 struct Producer::Impl {
-  Impl(std::shared_ptr<Network> network, Settings settings)
-      : tcp(std::dynamic_pointer_cast<TcpNetwork>(network)), has_tls(settings.tls.has_value()) {
+  Impl(std::shared_ptr<Network> network, Settings settings) {
     try {
       check(settings);
-      if (has_tls && !tcp) throw SettingsError("tls", "needs the producer's own network");
-      if (has_tls) tcp->set_streams(load_tls(*settings.tls));
+      if (settings.tls) {
+        encrypted = std::dynamic_pointer_cast<TcpNetwork>(network);
+        if (!encrypted) throw SettingsError("tls", "needs a real network");
+        encrypted->set_streams(load_tls(*settings.tls));
+      }
       pipeline = Pipeline::create(network, std::move(settings));
     } catch (const SettingsError&) {  // start() reports it, so no send uses these settings
       invalid_settings = std::current_exception();
@@ -88,18 +94,15 @@ struct Producer::Impl {
   }
   void refuse_to_block(const std::string& function) const {
     if (!is_in_child() && pipeline->network().running_in_this_thread())
-      throw std::logic_error(function + "() would block forever on a thread that runs the " +
-                             "producer; use async_" + function + "()");
+      throw std::logic_error("this thread runs the producer, so use async_" + function + "()");
   }
 
   const unsigned forks_at_creation = forks();
   std::shared_ptr<OwnThread> own;  ///< destroyed after the sockets and timers of the next members
   std::thread thread;
-  const std::shared_ptr<TcpNetwork> tcp;
-  const bool has_tls;
+  std::shared_ptr<TcpNetwork> encrypted;  ///< the network, if the settings have TLS
   std::shared_ptr<Pipeline> pipeline;
   std::exception_ptr invalid_settings;
-  Impl* leaked_before = nullptr;
 };
 
 Producer::Producer(Settings settings) {
@@ -125,17 +128,14 @@ Producer::Producer(std::shared_ptr<Network> network, Settings settings)
 
 Producer::~Producer() {
   if (impl_->is_in_child()) {
-    // Its destructor might wait for a lock. The list keeps it reachable for leak checkers.
-    static std::atomic<Impl*> last_leaked = nullptr;
-    impl_->leaked_before = last_leaked.exchange(impl_.get());
-    std::ignore = impl_.release();
+    std::ignore = impl_.release();  // its destructor might wait for a lock
     return;
   }
   const bool waits = impl_->own && !impl_->pipeline->network().running_in_this_thread();
   if (waits)
     shutdown();
   else if (!impl_->pipeline->has_ended())
-    begin_shutdown(kMaxDuration, [] {}, nullptr);
+    begin_shutdown({[] {}}, kMaxDuration);
   if (!impl_->own) return;
   impl_->own->guard.reset();
   if (!waits) {
@@ -175,26 +175,17 @@ SendResult Producer::send_oneway(Message message, SendOptions options) {
 
 SendResult Producer::wait_for(Call call) {
   impl_->refuse_to_block("send");
-  auto result = future_of<SendResult>(
-      [&](SendCallback done) { submit(std::move(call), /*blocks=*/true, std::move(done)); });
-  try {
-    return result.get();
-  } catch (const std::future_error&) {
-    return {.error = context_gone_error(), .may_be_stored = true};
-  }
+  call.blocks = true;
+  return result_of([&](auto done) { submit({std::move(done)}, std::move(call)); },
+                   SendResult{.may_be_stored = true});
 }
 
-void Producer::submit(Call call, bool blocks, SendCallback done,
-                      std::shared_ptr<Cancellation> cancellation) {
+void Producer::submit(Callback<SendResult> callback, Call call) {
   if (impl_->is_in_child()) {
     const auto messages = call.messages();
-    return done({.error = forked_error(), .messages = {messages.begin(), messages.end()}});
+    return callback.done({.error = forked_error(), .messages = {messages.begin(), messages.end()}});
   }
-  auto job = std::make_shared<Job>(std::move(call));
-  job->blocks = blocks;
-  job->done = std::move(done);
-  job->cancellation = std::move(cancellation);
-  impl_->pipeline->submit(std::move(job));
+  impl_->pipeline->submit(std::make_shared<Job>(std::move(call), std::move(callback)));
 }
 
 std::shared_ptr<Cancellation> Producer::make_cancellation() const {
@@ -215,19 +206,13 @@ void cancel(const std::shared_ptr<Cancellation>& cancellation) {
 QueuesResult Producer::queues(std::string topic) {
   impl_->refuse_to_block("queues");
   if (impl_->pipeline->has_ended()) return {shut_down_error()};  // the context may have stopped
-  auto result = future_of<QueuesResult>(
-      [&](auto done) { begin_queues(std::move(topic), std::move(done), nullptr); });
-  try {
-    return result.get();
-  } catch (const std::future_error&) {
-    return {context_gone_error()};
-  }
+  return result_of([&](auto done) { begin_queues({std::move(done)}, std::move(topic)); },
+                   QueuesResult());
 }
 
-void Producer::begin_queues(std::string topic, std::function<void(QueuesResult&&)> done,
-                            std::shared_ptr<Cancellation> cancellation) {
-  if (impl_->is_in_child()) return done({forked_error()});
-  impl_->pipeline->find_queues(std::move(topic), std::move(done), std::move(cancellation));
+void Producer::begin_queues(Callback<QueuesResult> callback, std::string topic) {
+  if (impl_->is_in_child()) return callback.done({forked_error()});
+  impl_->pipeline->find_queues(topic, std::move(callback));
 }
 
 bool Producer::flush(SaturatedDuration limit) {
@@ -235,31 +220,29 @@ bool Producer::flush(SaturatedDuration limit) {
   if (impl_->is_in_child() || impl_->pipeline->has_ended()) return true;
   const auto cancellation = make_cancellation();
   const auto ended =
-      future_of<void>([&](auto done) { begin_flush(std::move(done), cancellation); });
+      future_of<void>([&](auto done) { begin_flush({std::move(done), cancellation}); });
   if (ended.wait_for(checked_limit(limit)) == std::future_status::ready) return true;
   cancel(cancellation);
   return pending() == 0;
 }
 
-void Producer::begin_flush(std::function<void()> done, std::shared_ptr<Cancellation> cancellation) {
-  if (impl_->is_in_child()) return done();
-  impl_->pipeline->flush(std::move(done), std::move(cancellation));
+void Producer::begin_flush(Callback<> callback) {
+  if (impl_->is_in_child()) return callback.done();
+  impl_->pipeline->flush(std::move(callback));
 }
 
 void Producer::shutdown(SaturatedDuration limit) {
   impl_->refuse_to_block("shutdown");
   if (impl_->pipeline->has_ended()) return;  // the user's context may have stopped
-  const auto ended =
-      future_of<void>([&](auto done) { begin_shutdown(limit, std::move(done), nullptr); });
+  const auto ended = future_of<void>([&](auto done) { begin_shutdown({std::move(done)}, limit); });
   if (impl_->own) return ended.wait();
   // [PR-116] If the user's context runs, the shutdown ends soon after its limit. But it may not.
   ended.wait_for(checked_limit(limit) + 2s);
 }
 
-void Producer::begin_shutdown(Duration limit, std::function<void()> done,
-                              std::shared_ptr<Cancellation> cancellation) {
-  if (impl_->is_in_child()) return done();
-  impl_->pipeline->shut_down(checked_limit(limit), std::move(done), std::move(cancellation));
+void Producer::begin_shutdown(Callback<> callback, Duration limit) {
+  if (impl_->is_in_child()) return callback.done();
+  impl_->pipeline->shut_down(checked_limit(limit), std::move(callback));
 }
 
 void Producer::set_credentials(Credentials credentials) {
@@ -271,10 +254,9 @@ void Producer::set_credentials(Credentials credentials) {
 void Producer::set_tls(Tls tls) {
   impl_->refuse_in_child();
   // [PR-33] The open connections would stay unencrypted.
-  if (!impl_->has_tls || !impl_->tcp)
-    throw SettingsError("tls", "cannot be turned on later; create the producer with Settings::tls");
+  if (!impl_->encrypted) throw SettingsError("tls", "cannot be turned on later");
   asio::post(get_executor(),
-             [tcp = impl_->tcp, streams = load_tls(tls)] { tcp->set_streams(streams); });
+             [tcp = impl_->encrypted, streams = load_tls(tls)] { tcp->set_streams(streams); });
 }
 
 Counters Producer::counters() const {

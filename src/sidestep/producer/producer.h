@@ -122,8 +122,9 @@ class Producer {
   /// which GCC 12 destroys twice. The same holds for `SendOptions{…}`.
   template <IsMessage M = MessageRef, class Token = boost::asio::deferred_t>
   auto async_send(M&& message, OptionsRef options = {}, Token&& token = {}) {
-    return initiate({std::forward<M>(message), {}, false, core::Mode::async, options.copy()},
-                    std::forward<Token>(token));
+    return initiate<Token>(
+        token, &Producer::submit,
+        Call{std::forward<M>(message), {}, false, core::Mode::async, options.copy()});
   }
   /// The same without options.
   template <IsMessage M = MessageRef, IsToken Token>
@@ -134,8 +135,8 @@ class Producer {
   template <class Token = boost::asio::deferred_t>
   auto async_send_batch(std::vector<Message> messages, OptionsRef options = {},
                         Token&& token = {}) {
-    return initiate({{}, std::move(messages), true, core::Mode::async, options.copy()},
-                    std::forward<Token>(token));
+    return initiate<Token>(token, &Producer::submit,
+                           Call{{}, std::move(messages), true, core::Mode::async, options.copy()});
   }
   template <IsToken Token>
   auto async_send_batch(std::vector<Message> messages, Token&& token) {
@@ -144,8 +145,9 @@ class Producer {
   /// Completes when the request was handed to the socket.
   template <IsMessage M = MessageRef, class Token = boost::asio::deferred_t>
   auto async_send_oneway(M&& message, OptionsRef options = {}, Token&& token = {}) {
-    return initiate({std::forward<M>(message), {}, false, core::Mode::oneway, options.copy()},
-                    std::forward<Token>(token));
+    return initiate<Token>(
+        token, &Producer::submit,
+        Call{std::forward<M>(message), {}, false, core::Mode::oneway, options.copy()});
   }
   template <IsMessage M = MessageRef, IsToken Token>
   auto async_send_oneway(M&& message, Token&& token) {
@@ -155,23 +157,13 @@ class Producer {
   /// QueuesResult).
   template <class Token = boost::asio::deferred_t>
   auto async_queues(std::string topic, Token&& token = {}) {
-    const auto start = [this](auto handler, std::string name) {
-      auto cancellation = cancellation_of(handler);
-      begin_queues(std::move(name), completion::once<void(QueuesResult&&)>(std::move(handler)),
-                   cancellation);
-    };
-    return completion::initiate<void(boost::system::error_code, QueuesResult), Token>(
-        this, start, token, std::move(topic));
+    return initiate<Token>(token, &Producer::begin_queues, std::move(topic));
   }
   /// shutdown() without blocking. `token` is a completion token for void(). A cancellation acts as
   /// if `limit` had expired.
   template <class Token = boost::asio::deferred_t>
   auto async_shutdown(SaturatedDuration limit = kMaxDuration, Token&& token = {}) {
-    const auto start = [this, limit](auto handler) {
-      auto cancellation = cancellation_of(handler);
-      begin_shutdown(limit, completion::once<void()>(std::move(handler)), cancellation);
-    };
-    return completion::initiate<void(), Token>(this, start, token);
+    return initiate<Token>(token, &Producer::begin_shutdown, Duration(limit));
   }
   template <IsToken Token>
   auto async_shutdown(Token&& token) {
@@ -181,11 +173,7 @@ class Producer {
   /// the wait; see pending().
   template <class Token = boost::asio::deferred_t>
   auto async_flush(Token&& token = {}) {
-    const auto start = [this](auto handler) {
-      auto cancellation = cancellation_of(handler);
-      begin_flush(completion::once<void()>(std::move(handler)), cancellation);
-    };
-    return completion::initiate<void(), Token>(this, start, token);
+    return initiate<Token>(token, &Producer::begin_flush);
   }
 
   /// Returns the current metrics. examples/prometheus.h exports them to Prometheus.
@@ -194,33 +182,30 @@ class Producer {
   std::size_t pending() const;
 
  protected:
-  /// Starts a send of any mode. `blocks`: it has the defaults and exemptions of a blocking send.
-  void submit(Call call, bool blocks, SendCallback done,
-              std::shared_ptr<Cancellation> cancellation = {});
+  /// Starts a send of any mode, by passing it to Pipeline::submit() in layers/pipeline.h.
+  void submit(Callback<SendResult> callback, Call call);
 
  private:
   struct Impl;
 
-  template <class Token>
-  auto initiate(Call call, Token&& token) {
-    const auto start = [this](auto handler, auto&& own_call) {
-      auto cancellation = cancellation_of(handler);
-      submit(std::forward<decltype(own_call)>(own_call), /*blocks=*/false,
-             completion::once<void(SendResult&&)>(std::move(handler)), std::move(cancellation));
+  /// Starts an operation as Asio expects it, with one of the functions that take a Callback.
+  template <class Token, class... Result, class... Arguments>
+  auto initiate(Token& token, void (Producer::*begin)(Callback<Result...>, Arguments...),
+                Arguments&&... arguments) {
+    const auto start = [this, begin](auto handler, auto&&... own) {
+      auto cancellation =
+          completion::connect_cancellation(handler, [this] { return make_cancellation(); });
+      (this->*begin)({completion::once<void(Result && ...)>(std::move(handler)), cancellation},
+                     std::forward<decltype(own)>(own)...);
     };
-    return completion::initiate<void(boost::system::error_code, SendResult), Token>(
-        this, start, token, std::move(call));
-  }
-  template <class Handler>
-  std::shared_ptr<Cancellation> cancellation_of(Handler& handler) const {
-    return completion::connect_cancellation(handler, [this] { return make_cancellation(); });
+    return boost::asio::async_initiate<Token, void(completion::CodeOf<Result>..., Result...)>(
+        completion::Initiation<Producer, decltype(start)>{start, this}, token,
+        std::move(arguments)...);
   }
   std::shared_ptr<Cancellation> make_cancellation() const;
-  void begin_queues(std::string topic, std::function<void(QueuesResult&&)> done,
-                    std::shared_ptr<Cancellation> cancellation);
-  void begin_flush(std::function<void()> done, std::shared_ptr<Cancellation> cancellation);
-  void begin_shutdown(Duration limit, std::function<void()> done,
-                      std::shared_ptr<Cancellation> cancellation);
+  void begin_queues(Callback<QueuesResult> callback, std::string topic);
+  void begin_flush(Callback<> callback);
+  void begin_shutdown(Callback<> callback, Duration limit);
   SendResult wait_for(Call call);
 
   std::unique_ptr<Impl> impl_;

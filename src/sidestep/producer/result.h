@@ -2,11 +2,6 @@
 #pragma once
 
 #include <boost/system/error_code.hpp>
-#include <cstdint>
-#include <optional>
-#include <string>
-#include <system_error>
-#include <vector>
 
 #include "../enum_names.h"
 #include "message.h"
@@ -15,6 +10,7 @@ namespace sidestep::producer {
 
 using core::AttemptOutcome;
 using core::name_of;
+using core::operator<<;
 
 /// How safely the message is stored; the numbers are the broker's codes.
 enum class SendStatus : std::int32_t {
@@ -26,10 +22,6 @@ enum class SendStatus : std::int32_t {
 
 /// The name of the enumerator.
 const char* name_of(SendStatus status);
-/// Prints name_of(status).
-inline std::ostream& operator<<(std::ostream& out, SendStatus status) {
-  return out << name_of(status);
-}
 
 /// Why a send failed. It converts to an error code: `error == SendErrorKind::queue_full`.
 enum class SendErrorKind : std::uint8_t {
@@ -52,10 +44,6 @@ enum class SendErrorKind : std::uint8_t {
 
 /// The name of the enumerator.
 const char* name_of(SendErrorKind kind);
-/// Prints name_of(kind).
-inline std::ostream& operator<<(std::ostream& out, SendErrorKind kind) {
-  return out << name_of(kind);
-}
 
 /// [PR-117] The category of the error codes of sends. Its name is "sidestep.send".
 const boost::system::error_category& send_category();

@@ -2,18 +2,13 @@
 // carries out its steps. Start reading at Client::send().
 #pragma once
 
-#include <list>
-
 #include "routes.h"
-#include "support/json/printable.h"
 
 namespace sidestep::producer {
 
 /// The error of a send that was cancelled.
-inline SendError cancelled_error(bool may_be_stored = false) {
-  return {SendErrorKind::cancelled, 0, "",
-          may_be_stored ? "the send was cancelled; the message may be stored"
-                        : "the send was cancelled; the message is not stored"};
+inline SendError cancelled_error() {
+  return {SendErrorKind::cancelled, 0, "", "the send was cancelled"};
 }
 
 /// Use it on the network's executor.
@@ -26,8 +21,8 @@ class Client {
         rule_(rule),
         client_id_(std::move(client_id)),
         routes_(context, name_servers, rule),
-        brokers_(context, to_command(protocol::Heartbeat{client_id_, {context.settings.group}}),
-                 true) {}
+        brokers_(context, {to_command(protocol::Heartbeat{client_id_, {context.settings.group}}),
+                           /*is_heartbeat=*/true}) {}
 
   /// One send, from its validation to its result, which has no messages or ids yet. To cancel the
   /// send, cancel its mailbox. Java: sendDefaultImpl.
@@ -37,9 +32,9 @@ class Client {
         make_request(submission, context_.settings.max_message_size, context_.network.wall_clock());
     if (const SendError* error = std::get_if<SendError>(&request)) co_return SendResult{*error};
 
-    // 2. Find the topic's queues [RT-2]. If there are none, the rule asks for them below. But it
-    // does not for a named queue, whose broker needs an address all the same, or for an outdated
-    // route.
+    // 2. Find the topic's queues [RT-2]. This starts a query if the topic is new, and the rule then
+    // waits for it in step 4. But the rule does not wait for an outdated route, nor for a named
+    // queue, whose broker needs an address all the same.
     const std::shared_ptr<Topic> topic = routes_.use(submission.topic);
     if (topic->is_outdated || (submission.queue && topic->route.masters.empty())) {
       const auto error = co_await find_queues(*topic, mailbox, submission.deadline(),
@@ -92,6 +87,7 @@ class Client {
       routes_.query(topic, mailbox);
       const Event event = co_await mailbox.receive(deadline);
       if (event.kind == Event::cancelled) co_return cancelled_error();
+      if (event.kind == Event::deadline) topic.is_outdated = false;  // later sends need not wait
       const bool is_final = !is_patient || topic.failure == RouteQueryFailure::unknown_topic;
       if (event.kind == Event::deadline || (event.kind == Event::route && is_final)) break;
     }
@@ -136,15 +132,15 @@ class Client {
         return mailbox_.post({Event::request, step.attempt, AttemptOutcome::no_address});
 
       attempt.endpoint.address = master->second;
-      const bool is_oneway = submission_.mode == core::Mode::oneway;
-      if (!is_oneway) client_.routes_.suspect(master->second, client_.context_.now() + 1s);
-      const std::shared_ptr<Connection>& connection = client_.brokers_.to(attempt.endpoint);
-      if (topic_.is_behind_proxy) connection->limit_in_flight(kMaxInFlightAtProxy);
-      const auto encode = [this, &step](std::int32_t opaque) {
-        return client_.context_.encoder.head(submission_, request_, step, opaque);
-      };
-      attempt.exchange.emplace(connection, encode, request_.body(submission_), is_oneway, mailbox_,
-                               step.attempt);
+      Exchange& exchange = attempt.exchange.emplace(mailbox_, step.attempt);
+      exchange.body = request_.body(submission_);
+      exchange.is_oneway = submission_.mode == core::Mode::oneway;
+      if (!exchange.is_oneway) client_.routes_.suspect(master->second, context_.now() + 1s);
+      Connection& connection = client_.brokers_.to(attempt.endpoint);
+      if (topic_.is_behind_proxy) connection.limit_in_flight(kMaxInFlightAtProxy);
+      connection.send(exchange, [&](std::int32_t opaque) {
+        return context_.encoder.head(submission_, request_, step, opaque);
+      });
     }
 
     /// Records an Event::request, and reports it to the rule.
@@ -159,13 +155,13 @@ class Client {
       const bool pins_key = outcome.may_be_stored && submission_.key && !submission_.queue;
       const std::int32_t code = pins_key ? outcome.code : rule.code_of(outcome);
       close(attempt, outcome, code);
-      return rule.report(event.number, outcome.what, code, client_.context_.now());
+      return rule.report(event.number, outcome.what, code, context_.now());
     }
 
     /// Gives up an attempt without a response.
     void abandon(std::int32_t number, AttemptOutcome what = AttemptOutcome::timed_out) {
       const auto attempt = std::ranges::find(open_, number, &Attempt::number);
-      const bool was_sent = attempt->exchange && attempt->exchange->was_sent();
+      const bool was_sent = attempt->exchange && attempt->exchange->was_sent;
       Outcome outcome{.what = what, .may_be_stored = was_sent};
       if (what == AttemptOutcome::timed_out) {
         const milliseconds wait = age() - result_.attempts[attempt->index].started;
@@ -182,7 +178,9 @@ class Client {
         const auto master = topic_.route.masters.find(attempt.endpoint.broker);
         const bool is_replaced =
             master != topic_.route.masters.end() && master->second != attempt.endpoint.address;
-        if (is_replaced && attempt.exchange) attempt.exchange->abort("the broker has a new master");
+        auto& exchange = attempt.exchange;
+        if (is_replaced && exchange && exchange->connection->withdraw(*exchange))
+          exchange->fail(AttemptOutcome::connect_timed_out, "the broker has a new master");
       }
     }
 
@@ -199,7 +197,7 @@ class Client {
       if (is_delivered_)
         result_.may_be_stored = false;
       else if (is_cancelled)
-        result_.error = cancelled_error(result_.may_be_stored);
+        result_.error = cancelled_error();
       else if (!result_.attempts.empty())
         result_.error = errors_.at(end.outcome == SendOutcome::broker_error ? end.code : 0);
       else if (!topic_.has_queues())
@@ -230,7 +228,7 @@ class Client {
         result_.queue = record.queue;
       }
       if (what != AttemptOutcome::response)
-        return {.what = what, .may_be_stored = exchange.was_sent(), .reason = exchange.reason};
+        return {.what = what, .may_be_stored = exchange.was_sent, .reason = exchange.reason};
 
       auto response = protocol::read_send_response(exchange.response, std::move(exchange.fields));
       Outcome outcome = outcome_of(response, {age() - record.started, submission_.is_batch,
@@ -265,7 +263,7 @@ class Client {
         client_.routes_.on_confirmed(address);
       else if (core::connect_failed(outcome.what) ||
                outcome.counts_as == core::kServiceNotAvailable)
-        client_.routes_.suspect(address, client_.context_.now());
+        client_.routes_.suspect(address, context_.now());
 
       std::string reason;
       if (!outcome.reason.empty()) {
@@ -273,15 +271,16 @@ class Client {
         reason = printable_line(reason + ": " + outcome.reason);
         errors_[0] = errors_[code] = {kind_of(outcome.what), code, "", reason};
       }
-      client_.context_.observer.on_attempt(broker, record, reason);
+      context_.observer.on_attempt(broker, record, reason);
       open_.erase(attempt);
     }
 
     milliseconds age() const {
-      return std::chrono::floor<milliseconds>(client_.context_.now() - submission_.called_at);
+      return std::chrono::floor<milliseconds>(context_.now() - submission_.called_at);
     }
 
     Client& client_;
+    Context& context_ = client_.context_;
     const Submission& submission_;
     const Request& request_;
     Topic& topic_;
@@ -297,7 +296,7 @@ class Client {
   Rule& rule_;
   const std::string client_id_;
   Routes routes_;
-  Connections brokers_;
+  Pool brokers_;
 };
 
 }  // namespace sidestep::producer

@@ -3,8 +3,8 @@
 
 #include <deque>
 
-#include "connection.h"
 #include "outcome.h"
+#include "pool.h"
 #include "publish_info.h"
 
 namespace sidestep::producer {
@@ -28,7 +28,7 @@ class NameServers {
  public:
   NameServers(Context& context, const std::vector<Address>& addresses)
       : context_(context),
-        connections_(context, to_command(protocol::RouteRequest{core::kTemplateTopic}), false) {
+        connections_(context, {to_command(protocol::RouteRequest{core::kTemplateTopic})}) {
     for (const Address& address : addresses) hosts_.push_back({address});
   }
 
@@ -133,11 +133,11 @@ class NameServers {
     };
 
     void ask(std::size_t index) {
-      const auto encode = [this](auto opaque) {
+      Server& server = servers_[index];
+      server.exchange.emplace(mailbox, static_cast<std::int32_t>(index));
+      owner_.connections_.to(server.endpoint).send(*server.exchange, [this](auto opaque) {
         return owner_.context_.encoder.head(request_, opaque);
-      };
-      servers_[index].exchange.emplace(owner_.connections_.to(servers_[index].endpoint), encode, "",
-                                       false, mailbox, static_cast<std::int32_t>(index));
+      });
     }
 
     /// Returns why the response has no usable route, or an empty text.
@@ -185,7 +185,7 @@ class NameServers {
   Context& context_;
   std::vector<Host> hosts_;
   WaitList resolved_;  ///< the queries in progress
-  Connections connections_;
+  Pool connections_;
   bool is_stopped_ = false;
 };
 

@@ -4,10 +4,7 @@
 
 #include <boost/asio/any_io_executor.hpp>
 #include <boost/asio/awaitable.hpp>
-#include <memory>
 #include <span>
-#include <string>
-#include <vector>
 
 #include "producer/address.h"
 #include "producer/durations.h"

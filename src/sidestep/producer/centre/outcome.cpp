@@ -39,19 +39,17 @@ constexpr Refusal kRefusals[] = {
     {kMessageIllegal, "expected type is UNSPECIFIED", kServiceNotAvailable,
      Refusal::if_worked_through_proxy}};
 
-/// [PR-32] [PR-67] Parts of remarks, each with its remedy. The first match counts.
+/// [PR-32] [PR-67] Parts of remarks that do not say what is wrong, each with an explanation. The
+/// first match counts.
 constexpr std::pair<std::string_view, const char*> kRemedies[] = {
-    {"No accessKey is configured", "the server has access control; set Settings::credentials"},
-    {"username cannot be null", "the server has access control; set Settings::credentials"},
+    {"No accessKey is configured", "set Settings::credentials"},
+    {"username cannot be null", "set Settings::credentials"},
     {"No acl config for", "the server does not know the access key"},
     {"User:", "the server does not know the access key, or it lacks a permission"},
-    {"heck signature failed", "the signature does not match the access key; check the secret key"},
+    {"heck signature failed", "check the secret key"},
     {"expected type is UNSPECIFIED", "the proxy cannot find the topic or its type"},
-    {"expected type is FIFO",
-     "the topic has the type FIFO; send with by_key(), and without Settings::linger if the keys "
-     "differ"},
-    {"actual type is FIFO", "send without by_key(), or to a topic of the type FIFO"},
-    {"TopicMessageType validate failed", "the proxy takes only messages of the topic's type"}};
+    {"expected type is FIFO", "send with by_key(), and without linger if the keys differ"},
+    {"actual type is FIFO", "send without by_key(), or to a topic of the type FIFO"}};
 
 bool contains(std::string_view text, std::string_view part) { return text.find(part) != text.npos; }
 

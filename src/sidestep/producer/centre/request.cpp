@@ -17,16 +17,18 @@ namespace property = protocol::property;
 
 constexpr std::size_t kMaxPropertyBytes = 32767;  ///< brokers store the length in two bytes
 
-/// The properties that members of Message set, each with its member.
-constexpr std::pair<std::string_view, const char*> kMembers[] = {
-    {property::kKeys, "keys"},         {property::kTags, "tags"},
-    {property::kDelay, "delay_level"}, {property::kDelayMs, "delay"},
-    {"TIMER_DELAY_SEC", "delay"},      {property::kDeliverAt, "deliver_at"},
-    {property::kWait, "wait_stored"},  {property::kUniqueKey, "id"}};
+/// The properties that the members of Message stand for.
+constexpr std::string_view kMembers[] = {property::kKeys,     property::kTags, property::kDelay,
+                                         property::kDelayMs,  property::kWait, "TIMER_DELAY_SEC",
+                                         property::kDeliverAt};
 
 /// Throws a SendError, which make_request() returns.
 void require(bool condition, std::string_view part, const char* problem) {
   if (!condition) throw invalid(std::string(part), problem);
+}
+
+void require_utf8(std::string_view text, std::string_view part) {
+  require(protocol::is_utf8(text), part, "must be valid UTF-8");
 }
 
 /// [PR-46] Subscriptions list tags as `a || b`, and consumers remove the blanks around each tag.
@@ -36,15 +38,12 @@ bool can_be_subscribed(std::string_view tag) {
          !is_trimmed(tag.back());
 }
 
-/// [PR-44] With a reserved property, a broker might store the message but never deliver it.
-void check_user_property(const std::string& name) {
+void check_user_property(const std::string& name, const std::string& value) {
   const std::string part = "properties." + name;
-  for (const auto& [reserved, member] : kMembers) {
-    if (name == reserved)
-      throw invalid(part, std::string("reserved: set Message::") + member + " instead");
-  }
-  require(!protocol::is_internal_property(name), part,
-          "reserved for RocketMQ itself; if you copy a message, leave this property out");
+  // [PR-44] With a reserved property, a broker might store the message but never deliver it.
+  require(!std::ranges::count(kMembers, name), part, "is reserved; set its member of Message");
+  require(!protocol::is_internal_property(name), part, "is reserved for RocketMQ; leave it out");
+  require_utf8(name + "=" + value, part);
 }
 
 void add_delay(protocol::Properties& properties, const Message& message) {
@@ -63,26 +62,23 @@ void add_delay(protocol::Properties& properties, const Message& message) {
 /// The properties that only some messages have.
 protocol::Properties optional_properties(const Message& message, std::string_view key) {
   protocol::Properties all = message.properties;
-  for (const auto& [name, value] : all) check_user_property(name);
+  for (const auto& [name, value] : all) check_user_property(name, value);
   if (!message.tags.empty()) {
-    require(can_be_subscribed(message.tags), "tags",
-            "no subscription can select a tag that is *, contains ||, or has | or a blank at "
-            "either end; a message has one tag");
+    require(
+        can_be_subscribed(message.tags), "tags",
+        "no subscription can select a tag that is *, contains ||, or has | or a blank at an end");
+    require_utf8(message.tags, "tags");
     all.emplace(property::kTags, message.tags);
   }
-  for (const std::string& word : message.keys)
-    require(!word.empty() && word.find(' ') == word.npos, "keys",
-            "each key must be one word, without spaces");
+  for (const std::string& word : message.keys) {
+    require(!word.empty() && word.find(' ') == word.npos, "keys", "each key must be one word");
+    require_utf8(word, "keys");
+  }
   if (!message.keys.empty()) all.emplace(property::kKeys, boost::join(message.keys, " "));
   add_delay(all, message);
   require(key.empty() || all.emplace(property::kShardingKey, key).second,
           "properties.__SHARDINGKEY", "is set by by_key(); leave it out");
-  for (const auto& [name, value] : all) {
-    if (protocol::is_utf8(name) && protocol::is_utf8(value)) continue;
-    const auto member = std::ranges::find(kMembers, name, [](auto entry) { return entry.first; });
-    throw invalid(member == std::end(kMembers) ? "properties." + name : member->second,
-                  "must be valid UTF-8");
-  }
+  require_utf8(key, "selector");
   return all;
 }
 
@@ -100,10 +96,8 @@ std::string properties_of(const Submission::Part& part) {
   text->reserve(text->size() + 80);
   protocol::append_property(*text, property::kUniqueKey, message.id);
   append_wait(*text, message);
-  if (text->size() > kMaxPropertyBytes)
-    throw invalid("properties", "take " + std::to_string(text->size()) +
-                                    " bytes with names, keys and tags, but brokers accept at "
-                                    "most 32767");
+  require(text->size() <= kMaxPropertyBytes, "properties",
+          "must take at most 32767 bytes, with names, keys and tags");
   return std::move(*text);
 }
 

@@ -41,10 +41,7 @@ std::variant<TopicRoute, SendError> to_route(const RouteData& data, const MapAdd
   auto converted = to_publish_info(data);
   if (const RouteError* error = std::get_if<RouteError>(&converted)) {
     const std::string part = printable_line(error->part);
-    const char* const problem = error->kind == RouteError::too_many_queues
-                                    ? "the topic has more than 65536 queues: "
-                                    : "the route is invalid: ";
-    return SendError{SendErrorKind::bad_route, 0, part, problem + part};
+    return SendError{SendErrorKind::bad_route, 0, part, name_of(error->kind) + (": " + part)};
   }
   PublishInfo& info = std::get<PublishInfo>(converted);
   TopicRoute route{.list = std::move(info.list), .skipped = std::move(info.skipped)};
@@ -53,10 +50,9 @@ std::variant<TopicRoute, SendError> to_route(const RouteData& data, const MapAdd
     constexpr std::int64_t kMaster = 0;
     if (!broker || !addresses || !addresses->contains(kMaster)) continue;
     const std::string address = addresses->at(kMaster).value_or("");
-    try {
-      route.masters.emplace(*broker, parse_address(map_address ? map_address(address) : address));
-    } catch (const AddressError&) {  // attempts at this broker fail, and the others still work
-    }
+    // Without a valid address, attempts at this broker fail, and the others still work.
+    if (const auto master = parse_address(map_address ? map_address(address) : address))
+      route.masters.emplace(*broker, *master);
   }
   return route;
 }

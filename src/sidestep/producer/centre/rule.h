@@ -2,7 +2,6 @@
 #pragma once
 
 #include "java_strategy.h"
-#include "network.h"
 #include "outcome.h"
 #include "request.h"
 #include "strict.h"

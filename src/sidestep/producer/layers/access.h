@@ -5,7 +5,6 @@
 
 #include "producer/centre/context.h"
 #include "producer/sockets/openssl.h"
-#include "protocol/signature.h"
 
 namespace sidestep::producer {
 

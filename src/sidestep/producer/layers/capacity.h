@@ -3,7 +3,6 @@
 
 #include <atomic>
 #include <condition_variable>
-#include <mutex>
 
 #include "job.h"
 
@@ -38,12 +37,12 @@ class Capacity {
     return std::nullopt;
   }
 
-  /// Counts the job and calls `start`, or returns why it is refused. [PR-62] If there is no room,
-  /// the call waits for at most `patience`. `start` runs under the lock, so that no send starts
-  /// after close() has returned.
-  std::optional<SendError> admit(const Job& job, Duration patience,
-                                 const std::function<void()>& start) {
-    std::unique_lock lock(mutex_);
+  std::unique_lock<std::mutex> lock() { return std::unique_lock(mutex_); }
+
+  /// Counts the job, or returns why it is refused. [PR-62] If there is no room, the call releases
+  /// the result of lock(), and waits for at most `patience`.
+  std::optional<SendError> admit(std::unique_lock<std::mutex>& lock, const Job& job,
+                                 Duration patience) {
     const auto is_decided = [&] { return state_ != State::open || sends_ == 0 || has_room(job); };
     if (patience > Duration::zero() && !is_decided()) changed_.wait_for(lock, patience, is_decided);
     if (auto error = check_open()) return error;
@@ -53,7 +52,6 @@ class Capacity {
       return SendError{SendErrorKind::queue_full, 0, limit,
                        std::string(limit) + " is reached; raise it, or set block_when_full"};
     }
-    start();
     ++sends_;
     bytes_ += job.bytes;
     return std::nullopt;
@@ -79,7 +77,7 @@ class Capacity {
   /// The number of threads bounds the blocking sends. And an empty queue takes any message that is
   /// not itself larger than the limit.
   bool has_room(const Job& job) const {
-    if (job.blocks) return true;
+    if (job.call.blocks) return true;
     if (sends_ == 0) return job.call.message.body.size() <= settings_.max_pending_bytes;
     return sends_ < settings_.max_pending && bytes_ + job.bytes <= settings_.max_pending_bytes;
   }

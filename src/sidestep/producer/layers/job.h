@@ -2,21 +2,19 @@
 #pragma once
 
 #include "producer/call.h"
-#include "producer/centre/mailbox.h"
-#include "producer/centre/request.h"
+#include "producer/centre/context.h"
 
 namespace sidestep::producer {
 
 struct Job : ListHook {
-  explicit Job(Call&& given) : call(std::move(given)) {}
+  Job(Call&& given, Callback<SendResult>&& end)
+      : call(std::move(given)), callback(std::move(end)) {}
 
   Call call;
-  SendCallback done;
-  std::shared_ptr<Cancellation> cancellation;  ///< null if the caller cannot cancel the send
-  bool blocks = false;                         ///< the caller waits for the result
-  std::size_t bytes = 0;                       ///< that the send holds [PR-61]
-  std::uint64_t number = 0;                    ///< counts the sends in call order
-  Mailbox* mailbox = nullptr;                  ///< while the send is in progress
+  Callback<SendResult> callback;
+  std::size_t bytes = 0;       ///< that the send holds [PR-61]
+  std::uint64_t number = 0;    ///< counts the sends in call order
+  Mailbox* mailbox = nullptr;  ///< while the send is in progress
 
   std::string topic;       ///< with its namespace
   std::string compressed;  ///< the body, if compressing has made it smaller

@@ -2,8 +2,6 @@
 // messages for a named queue are sent one request at a time, which keeps each key in order.
 #pragma once
 
-#include <list>
-
 #include "job.h"
 #include "producer/centre/client.h"
 #include "protocol/batch.h"
@@ -34,9 +32,10 @@ inline std::size_t size_in_batch(const Job& job) {
 /// Whether the batch is not stored, and may have failed for its size or for one of its messages.
 inline bool may_succeed_in_halves(const SendResult& result) {
   if (result.ok() || result.may_be_stored) return false;
-  // Java's rules report a batch that is too large with the code 1.
-  return result.error->kind == SendErrorKind::invalid_message ||
-         result.error->code == core::kMessageIllegal || result.error->code == core::kSystemError;
+  const SendError& error = *result.error;
+  // Java's rules report a batch that is too large with the code 1, like a failing broker.
+  return error.kind == SendErrorKind::invalid_message || error.code == core::kMessageIllegal ||
+         error.text.find("size exceeded") != std::string::npos;
 }
 
 class Linger {
@@ -57,8 +56,8 @@ class Linger {
     Member member{job};
     const auto place = lane.waiting.insert(lane.waiting.end(), &member);
     lane.bytes += size_in_batch(*job);
-    if (job->blocks) lane.flushed_at = context_.now();
-    if (job->blocks || lane.waiting.size() == 1 || lane.bytes >= context_.settings.batch_size)
+    if (job->call.blocks) lane.flushed_at = context_.now();
+    if (job->call.blocks || lane.waiting.size() == 1 || lane.bytes >= context_.settings.batch_size)
       lane.changed.notify();
 
     const Time limit = job->wait_limit(context_.now());
@@ -70,7 +69,7 @@ class Linger {
         std::vector<Member*>& members = member.batch->members;
         *std::ranges::find(members, &member) = nullptr;
         if (std::ranges::none_of(members, std::identity())) member.batch->mailbox.cancel();
-        co_return SendResult{cancelled_error(true), true};
+        co_return SendResult{cancelled_error(), /*may_be_stored=*/true};
       }
       if (!member.batch && (event.kind == Event::cancelled || event.kind == Event::deadline)) {
         lane.waiting.erase(place);

@@ -1,7 +1,6 @@
 // A layer: the counters [PR-111] and the log [PR-110]. It only observes. Thread-safe.
 #pragma once
 
-#include <boost/asio/post.hpp>
 #include <mutex>
 
 #include "core/strict/retry.h"
@@ -11,9 +10,6 @@
 #include "throttled_log.h"
 
 namespace sidestep::producer {
-
-/// A broker has recovered if it stores a message, and has no problem for so long.
-constexpr std::chrono::seconds kRecovery{5};
 
 inline AttemptStatus status_of(const AttemptRecord& attempt) {
   using enum AttemptStatus;
@@ -35,13 +31,12 @@ inline AttemptStatus status_of(const AttemptRecord& attempt) {
 
 class Monitor final : public Observer {
  public:
-  Monitor(const Network& network, const Settings& settings)
-      : network_(network), settings_(settings) {
+  Monitor(const Network& network, const Log& log) : network_(network) {
     // The user's function runs outside of the producer's code, so it may call the producer, or
     // throw.
-    if (settings.log)
-      log_.emplace([&network, log = std::make_shared<Log>(settings.log)](const LogRecord& record) {
-        asio::post(network.executor(), [log, record] { (*log)(record); });
+    if (log)
+      log_.emplace([&network, shared = std::make_shared<Log>(log)](const LogRecord& record) {
+        asio::post(network.executor(), [shared, record] { (*shared)(record); });
       });
   }
 
@@ -52,13 +47,10 @@ class Monitor final : public Observer {
     const AttemptStatus status = status_of(attempt);
     ++counters.attempts[status];
     if (status == AttemptStatus::cancelled || status == AttemptStatus::rejected) return;
-    if (!reason.empty()) {
-      Problem& problem = problems_[name];
-      problem = {.seen_at = network_.now(), .was_isolated = problem.was_isolated};
+    if (!reason.empty())
       log(LogLevel::warning, "attempts " + name, "an attempt failed at " + reason, name);
-    } else if (const auto problem = problems_.find(name); problem != problems_.end()) {
-      problem->second.has_succeeded_since = true;
-    }
+    else if (!counters.isolated && unrecovered_.erase(name) > 0)
+      log(LogLevel::info, "state " + name, "broker " + name + " has recovered", name);
   }
 
   void on_route_change(const std::string& topic, const TopicRoute& route) override {
@@ -82,8 +74,6 @@ class Monitor final : public Observer {
     if (result.ok()) {
       ++counters_.sent;
       counters_.total_time += result.duration;
-      for (std::size_t i = 0; i < Counters::kBounds.size(); ++i)
-        counters_.latency_buckets[i] += result.duration.count() <= Counters::kBounds[i] ? 1U : 0U;
       return;
     }
     const SendError& error = *result.error;
@@ -96,22 +86,14 @@ class Monitor final : public Observer {
   /// Call it once a second, with the brokers that the rule isolates.
   void update(const std::set<std::string>& isolated) {
     const std::lock_guard lock(mutex_);
-    const Time now = network_.now();
     for (auto& [name, counters] : counters_.brokers) counters.isolated = false;
     for (const std::string& broker : isolated) {
       auto& [name, counters] = entry_of(broker);
       counters.isolated = true;
-      if (!std::exchange(problems_[name], {.seen_at = now, .was_isolated = true}).was_isolated)
+      if (unrecovered_.insert(name).second)
         log(LogLevel::warning, "state " + name, "broker " + name + " is isolated", name);
     }
-    std::erase_if(problems_, [&](const auto& entry) {
-      const auto& [name, problem] = entry;
-      const bool has_recovered = problem.has_succeeded_since && now >= problem.seen_at + kRecovery;
-      if (has_recovered)
-        log(LogLevel::info, "state " + name, "broker " + name + " has recovered", name);
-      return has_recovered;
-    });
-    if (log_) log_->advance(now);
+    if (log_) log_->advance(network_.now());
   }
 
   /// Logs what has been held back. Later records are dropped.
@@ -127,11 +109,6 @@ class Monitor final : public Observer {
   }
 
  private:
-  /// A broker that has been logged as failing or isolated.
-  struct Problem {
-    Time seen_at{};
-    bool has_succeeded_since = false, was_isolated = false;
-  };
   std::pair<const std::string, BrokerCounters>& entry_of(const std::string& broker) {
     std::map<std::string, BrokerCounters>& brokers = counters_.brokers;
     if (const auto known = brokers.find(broker); known != brokers.end()) return *known;
@@ -144,15 +121,15 @@ class Monitor final : public Observer {
 
   void log(LogLevel level, const std::string& subject, const std::string& text,
            const std::string& broker = {}) {
-    if (log_ && level >= settings_.log_level)
+    if (log_)
       log_->add(subject, {level, printable_line(text), printable_line(broker)}, network_.now());
   }
 
   const Network& network_;
-  const Settings& settings_;
   mutable std::mutex mutex_;
   Counters counters_;
-  std::map<std::string, Problem> problems_;
+  /// The brokers that are isolated, or have not stored a message since they were.
+  std::set<std::string> unrecovered_;
   std::optional<ThrottledLog> log_;
 };
 

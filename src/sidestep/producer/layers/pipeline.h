@@ -1,9 +1,7 @@
 // Puts the layers around the centre, and owns them all. Pipeline::send() is the way of one send.
 #pragma once
 
-#include <atomic>
 #include <boost/asio/ip/host_name.hpp>
-#include <boost/asio/use_awaitable.hpp>
 
 #include "access.h"
 #include "capacity.h"
@@ -21,12 +19,6 @@ inline Settings with_namespace(Settings settings) {
   return settings;
 }
 
-/// Random numbers tell producers apart better than the addresses and process ids of containers.
-inline protocol::ClientOrigin random_origin(Network& network) {
-  return {
-      {127, 0, 0, 1}, network.random_number(), static_cast<std::uint32_t>(network.random_number())};
-}
-
 inline std::optional<SendError> check_topic(const std::string& name) {
   const auto problem = validate_topic(name);
   return problem ? std::optional(invalid("topic", *problem)) : std::nullopt;
@@ -36,9 +28,7 @@ inline std::optional<SendError> check_topic(const std::string& name) {
 inline std::optional<SendError> run_selector(Job& job,
                                              const std::vector<MessageQueue>& queues) try {
   const std::size_t index = job.call.options.selector(queues);
-  if (index >= queues.size())
-    return invalid("selector", "returned " + std::to_string(index) + ", but the topic has " +
-                                   std::to_string(queues.size()) + " queues");
+  if (index >= queues.size()) return invalid("selector", "returned an index beyond the last queue");
   job.submission.queue = queues[index];
   return std::nullopt;
 } catch (const std::exception& thrown) {
@@ -73,44 +63,43 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
     return true;
   }
 
+  /// Starts send() for the job, unless the producer has no room for it or is not running.
   /// [PR-23] Calls the job's callback exactly once, inside this call if it refuses the job.
   void submit(std::shared_ptr<Job> job) {
     prepare(*job);
     const bool may_block = settings_.block_when_full && !network_->running_in_this_thread();
-    const auto start = [this, &job] {
-      run([this, job](Mailbox& mailbox) { return send(enter(job, mailbox)); },
-          [this, job](SendResult&& result) {
-            leave(*job);
-            complete(*job, std::move(result));
-          },
-          job->cancellation);
-    };
     const Duration patience = may_block ? job->submission.timeout / 3 * 2 : Duration::zero();
-    if (auto refusal = capacity_.admit(*job, patience, start))
-      refuse(std::move(job), std::move(*refusal));
+    std::unique_lock lock = capacity_.lock();  // no send may start after a shutdown has begun
+    if (auto refusal = capacity_.admit(lock, *job, patience)) {
+      lock.unlock();
+      return refuse(std::move(job), std::move(*refusal));
+    }
+    run([this, job](Mailbox& mailbox) { return send(job, mailbox); },
+        [this, job](SendResult&& result) {
+          leave(*job);
+          complete(*job, std::move(result));
+        },
+        job->callback.cancellation);
   }
 
-  void find_queues(std::string topic, std::function<void(QueuesResult&&)> done,
-                   std::shared_ptr<Cancellation> cancellation) {
-    topic = protocol::in_namespace(settings_.name_space, topic);
-    run([this, topic](Mailbox& mailbox) { return query_queues(topic, mailbox); }, std::move(done),
-        std::move(cancellation));
+  void find_queues(const std::string& topic, Callback<QueuesResult> callback) {
+    run([this, topic](Mailbox& mailbox) { return query_queues(topic, mailbox); },
+        std::move(callback.done), callback.cancellation);
   }
 
-  /// [PR-41] Calls `done` when all earlier sends have ended.
-  void flush(std::function<void()> done, std::shared_ptr<Cancellation> cancellation) {
+  /// [PR-41] Completes when all earlier sends have ended.
+  void flush(Callback<> callback) {
     run([this](Mailbox& mailbox) { return wait_for_earlier_sends(mailbox, Time::max()); },
-        std::move(done), std::move(cancellation));
+        std::move(callback.done), callback.cancellation);
   }
 
   /// [PR-23] Refuses new sends, cancels those that are still pending after `limit`, and closes all
   /// connections.
-  void shut_down(Duration limit, std::function<void()> done,
-                 std::shared_ptr<Cancellation> cancellation) {
+  void shut_down(Duration limit, Callback<> callback) {
     capacity_.close();
     const Time deadline = context_.now() + limit;
-    run([this, deadline](Mailbox& mailbox) { return stop(mailbox, deadline); }, std::move(done),
-        std::move(cancellation));
+    run([this, deadline](Mailbox& mailbox) { return stop(mailbox, deadline); },
+        std::move(callback.done), callback.cancellation);
   }
 
   void set_credentials(Credentials credentials) {
@@ -135,9 +124,8 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
   Pipeline(std::shared_ptr<Network> network, Settings settings)
       : network_(std::move(network)),
         settings_(with_namespace(std::move(settings))),
-        origin_(random_origin(*network_)),
         rule_(settings_, [this] { return network_->random_number(); }),
-        client_(context_, rule_, parse_addresses(settings_.name_servers),
+        client_(context_, rule_, parse_name_servers(settings_.name_servers),
                 asio::ip::host_name() + "@" + settings_.instance + "@" +
                     std::to_string(origin_.instance)),
         windows_{settings_.window,
@@ -146,10 +134,11 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
     context_.map_address = make_address_mapping(settings_.broker_addresses);
   }
 
-  /// The layers in their order, and then the centre.
-  awaitable<SendResult> send(std::shared_ptr<Job> job) {
+  /// The layers in their order, and then the centre. A plain send only takes a slot in the window,
+  /// which it gets at once unless many sends are in flight.
+  awaitable<SendResult> send(std::shared_ptr<Job> job, Mailbox& mailbox) {
     Submission& submission = job->submission;
-    Mailbox& mailbox = *job->mailbox;
+    enter(*job, mailbox);
 
     if (job->call.options.selector) {
       const std::optional<SendError> error = co_await choose_queue(*job);
@@ -224,7 +213,7 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
     submission.mode = call.mode;
     submission.queue = options.queue;
     submission.timeout =
-        std::clamp<Duration>(options.timeout.value_or(rule_.default_timeout(job.blocks)),
+        std::clamp<Duration>(options.timeout.value_or(rule_.default_timeout(job.call.blocks)),
                              Duration::zero(), kMaxDuration);
   }
 
@@ -237,7 +226,7 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
     // A callback that sends again must not recurse, and an adapter such as cancel_after expects its
     // completion on the executor.
     thread_local int depth = 0;
-    if (!job->blocks && (depth > 0 || job->cancellation))
+    if (!job->call.blocks && (depth > 0 || job->callback.cancellation))
       return asio::post(network_->executor(), refusal);
     ++depth;
     const std::unique_ptr<int, void (*)(int*)> restore(&depth, [](int* value) { --*value; });
@@ -245,15 +234,14 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
   }
 
   /// Registers a send that begins, and gives its messages their ids [PR-68].
-  const std::shared_ptr<Job>& enter(const std::shared_ptr<Job>& job, Mailbox& mailbox) {
-    job->mailbox = &mailbox;
-    job->number = ++last_job_;
-    jobs_.push_back(*job);
-    for (Message& message : job->call.messages()) {
+  void enter(Job& job, Mailbox& mailbox) {
+    job.mailbox = &mailbox;
+    job.number = ++last_job_;
+    jobs_.push_back(job);
+    for (Message& message : job.call.messages()) {
       if (message.id.empty())
         message.id = *protocol::message_id(origin_, network_->wall_clock(), ++last_id_);
     }
-    return job;
   }
 
   void leave(Job& job) {
@@ -270,7 +258,7 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
     if (result.error) result.messages.assign(messages.begin(), messages.end());  // [PR-68]
     result.duration = std::chrono::floor<milliseconds>(context_.now() - job.submission.called_at);
     monitor_.on_result(job.topic, result);
-    std::exchange(job.done, nullptr)(std::move(result));
+    std::exchange(job.callback.done, nullptr)(std::move(result));
   }
 
   /// Runs `operation(mailbox)`, and passes its result, if it has one, to `done`.
@@ -291,13 +279,15 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
   }
 
   awaitable<QueuesResult> query_queues(std::string name, Mailbox& mailbox) {
+    name = protocol::in_namespace(settings_.name_space, name);
     QueuesResult result{check_topic(name)};
     if (!result.error) result.error = capacity_.check_open();
     if (result.error) co_return result;
     const std::shared_ptr<Topic> topic = client_.use_topic(name);
     const Time deadline = context_.now() + settings_.timeout;
     result.error = co_await client_.find_queues(*topic, mailbox, deadline, false);
-    if (!result.error) result.queues = topic->route.list.queues;
+    result.queues = topic->route.list.queues;
+    if (result.error) result.error = capacity_.check_open().value_or(*result.error);
     co_return result;
   }
 
@@ -331,8 +321,11 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
 
   const std::shared_ptr<Network> network_;
   const Settings settings_;
-  const protocol::ClientOrigin origin_;
-  Monitor monitor_{*network_, settings_};
+  /// Random numbers tell producers apart better than the addresses and process ids of containers.
+  const protocol::ClientOrigin origin_{{127, 0, 0, 1},
+                                       network_->random_number(),
+                                       static_cast<std::uint32_t>(network_->random_number())};
+  Monitor monitor_{*network_, settings_.log};
   Context context_{*network_, settings_, monitor_};
   Rule rule_;
   Client client_;

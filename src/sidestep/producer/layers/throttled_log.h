@@ -1,8 +1,6 @@
 // Keeps a log from flooding [PR-110].
 #pragma once
 
-#include <map>
-
 #include "producer/durations.h"
 #include "producer/log.h"
 

@@ -2,8 +2,6 @@
 // or in a broker's queue, the wait would cause busy responses, hedges and duplicates.
 #pragma once
 
-#include <map>
-
 #include "producer/centre/mailbox.h"
 
 namespace sidestep::producer {

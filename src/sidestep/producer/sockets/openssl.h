@@ -7,10 +7,9 @@
 
 namespace sidestep::producer {
 
-/// Returns a function that gives the HMAC-SHA1 of a text in Base64. One thread at a time may call
-/// it.
+/// Returns a function that gives the HMAC-SHA1 of a text in Base64.
 using Hmac = std::function<std::string(std::string_view)>;
-Hmac hmac_sha1(std::string_view key);
+Hmac hmac_sha1(const std::string& key);
 
 /// [PR-33] Loads the certificates and the key, and returns a function that makes encrypted streams.
 /// Throws SettingsError for the first invalid file.

@@ -1,7 +1,6 @@
 // The real network, on Boost.Asio.
 #pragma once
 
-#include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/redirect_error.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/use_awaitable.hpp>
@@ -12,11 +11,10 @@
 
 namespace sidestep::producer {
 
-using asio::use_awaitable;
+using asio::use_awaitable, asio::ip::tcp, boost::system::error_code;
 
-using asio::ip::tcp;
-
-using boost::system::error_code;
+/// The completion token for a coroutine that does not want an exception.
+inline auto error_into(error_code& error) { return asio::redirect_error(use_awaitable, error); }
 
 class SteadyTimer final : public Timer {
  public:
@@ -24,7 +22,7 @@ class SteadyTimer final : public Timer {
 
   awaitable<void> wait(Time deadline) override {
     timer_.expires_at(deadline);
-    return timer_.async_wait(asio::redirect_error(use_awaitable, ignored_));
+    return timer_.async_wait(error_into(ignored_));
   }
   void cancel() override { timer_.cancel(); }
 
@@ -61,7 +59,7 @@ class TcpStream : public Stream {
   bool is_retransmitting() override { return retransmissions(socket_) >= 2; }
 
  protected:
-  asio::ip::tcp::socket socket_;
+  Socket socket_;
 };
 
 using MakeStream = std::function<std::unique_ptr<Stream>(const asio::any_io_executor&)>;
@@ -95,8 +93,7 @@ class TcpNetwork final : public Network {
     asio::ip::make_address(host, error);
     if (!error) co_return std::vector(1, host);
     tcp::resolver resolver(executor_);
-    const auto found =
-        co_await resolver.async_resolve(host, "", asio::redirect_error(use_awaitable, error));
+    const auto found = co_await resolver.async_resolve(host, "", error_into(error));
     if (found.empty()) throw std::runtime_error("host not found: " + error.message());
     std::vector<std::string> ips;
     for (const auto& entry : found) ips.push_back(entry.endpoint().address().to_string());

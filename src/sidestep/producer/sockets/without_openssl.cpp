@@ -3,10 +3,9 @@
 
 namespace sidestep::producer {
 
-constexpr const char* kNoOpenSsl =
-    "this build of sidestep has no OpenSSL; install OpenSSL and build again with -DSIDESTEP_TLS=ON";
+constexpr const char* kNoOpenSsl = "needs OpenSSL; build sidestep with -DSIDESTEP_TLS=ON";
 
-Hmac hmac_sha1(std::string_view) { throw SettingsError("credentials", kNoOpenSsl); }
+Hmac hmac_sha1(const std::string&) { throw SettingsError("credentials", kNoOpenSsl); }
 MakeStream load_tls(const Tls&) { throw SettingsError("tls", kNoOpenSsl); }
 
 }  // namespace sidestep::producer
