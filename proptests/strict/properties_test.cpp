@@ -47,8 +47,8 @@ TEST_P(StrictProperty, holds) {
   const std::string_view property = GetParam().name;
   const Tally& tally = kTallies.at(property);
   std::cout << tally.premise_met << " of " << tally.scenarios << " scenarios meet the condition\n";
-  // Each condition is met in more than 4 % of the scenarios. With 2000 of them, the probability of
-  // a rate below 2 % is less than one in a million.
+  // Each condition is met in more than 3 % of the scenarios. With the default of 10,000, the
+  // probability of a rate below 2 % is less than one in a million.
   EXPECT_TRUE(tally.scenarios < 2000 || 50 * tally.premise_met >= tally.scenarios)
       << "only " << tally.premise_met << " of " << tally.scenarios
       << " scenarios meet the condition; change the weights in proptests/strict/search.cpp";
