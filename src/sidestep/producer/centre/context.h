@@ -33,15 +33,22 @@ struct Context {
 
   Time now() const { return network.now(); }
 
-  /// Starts a coroutine soon. Its exception leaves the executor's run(). Thread-safe.
-  void spawn(awaitable<void> task) const {
+  /// Starts a coroutine soon, and passes its result, if it has one, to `done`. An exception leaves
+  /// the executor's run(). Thread-safe.
+  void spawn(auto task, auto done) const {
+    auto on_end = [kept = owner.lock(), done = std::move(done)](const std::exception_ptr& thrown,
+                                                                auto&&... result) {
+      if (thrown) std::rethrow_exception(thrown);
+      done(std::move(result)...);
+    };
     // co_spawn() alone would start the task inside this call.
-    asio::post(network.executor(), [this, kept = owner.lock(), posted = std::move(task)]() mutable {
-      asio::co_spawn(network.executor(), std::move(posted),
-                     [kept](const std::exception_ptr& thrown) {
-                       if (thrown) std::rethrow_exception(thrown);
-                     });
-    });
+    auto start = [this, on_end = std::move(on_end), task = std::move(task)]() mutable {
+      asio::co_spawn(network.executor(), std::move(task), std::move(on_end));
+    };
+    asio::post(network.executor(), std::move(start));
+  }
+  void spawn(awaitable<void> task) const {
+    spawn(std::move(task), [] {});
   }
 };
 

@@ -41,7 +41,7 @@ class Stream {
   virtual bool is_retransmitting() = 0;
 };
 
-/// Any thread may call the `const` functions. The others need executor().
+/// Any thread may call make_timer() and the `const` functions. The others need executor().
 class Network {
  public:
   virtual ~Network() = default;

@@ -6,6 +6,8 @@
 
 namespace sidestep::producer {
 
+using SharedMailbox = std::shared_ptr<Mailbox>;
+
 struct Job : ListHook {
   Job(Call&& given, Callback<SendResult>&& end)
       : call(std::move(given)), callback(std::move(end)) {}
@@ -14,7 +16,7 @@ struct Job : ListHook {
   Callback<SendResult> callback;
   std::size_t bytes = 0;       ///< that the send holds [PR-61]
   std::uint64_t number = 0;    ///< counts the sends in call order
-  Mailbox* mailbox = nullptr;  ///< while the send is in progress
+  SharedMailbox mailbox;  ///< once the send is admitted
 
   std::string topic;       ///< with its namespace
   std::string compressed;  ///< the body, if compressing has made it smaller

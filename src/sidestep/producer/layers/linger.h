@@ -10,6 +10,8 @@
 namespace sidestep::producer {
 
 constexpr std::size_t kSendsPerBatch = 32;  ///< a batch counts as so many sends of the window
+/// After a pause, one broker would otherwise get the whole backlog, and a hedge would duplicate it.
+constexpr std::size_t kMaxMessages = 128;
 
 inline bool can_join_a_batch(const Job& job) {
   return job.call.mode == core::Mode::async && !job.call.as_batch && job.compressed.empty() &&
@@ -57,7 +59,7 @@ class Linger {
     const auto place = lane.waiting.insert(lane.waiting.end(), &member);
     lane.bytes += size_in_batch(*job);
     if (job->call.blocks) lane.flushed_at = context_.now();
-    if (job->call.blocks || lane.waiting.size() == 1 || lane.bytes >= context_.settings.batch_size)
+    if (job->call.blocks || lane.waiting.size() == 1 || has_full_batch(lane))
       lane.changed.notify();
 
     const Time limit = job->wait_limit(context_.now());
@@ -116,6 +118,10 @@ class Linger {
   };
   using Lanes = std::map<std::pair<std::string, std::optional<MessageQueue>>, Lane>;
 
+  bool has_full_batch(const Lane& lane) const {
+    return lane.bytes >= context_.settings.batch_size || lane.waiting.size() >= kMaxMessages;
+  }
+
   /// Starts the batches of one lane, until it is empty.
   awaitable<void> run(Lanes::iterator entry) {
     const Settings& settings = context_.settings;
@@ -126,7 +132,7 @@ class Linger {
       Time due = Time::max();
       if (!lane.waiting.empty() && lane.in_flight < limit) {
         const Job& first = *lane.waiting.front()->job;
-        const bool lingers = can_join_a_batch(first) && lane.bytes < settings.batch_size &&
+        const bool lingers = can_join_a_batch(first) && !has_full_batch(lane) &&
                              first.submission.called_at > lane.flushed_at;
         due = first.submission.called_at;
         if (lingers) due += std::min(settings.linger, first.submission.timeout / 3);
@@ -143,7 +149,8 @@ class Linger {
 
   std::unique_ptr<Batch> take_batch(Lane& lane) {
     auto batch = std::make_unique<Batch>(context_.network);
-    for (std::size_t bytes = 0; !lane.waiting.empty(); lane.waiting.pop_front()) {
+    for (std::size_t bytes = 0; !lane.waiting.empty() && batch->jobs.size() < kMaxMessages;
+         lane.waiting.pop_front()) {
       Member& member = *lane.waiting.front();
       const std::size_t size = size_in_batch(*member.job);
       bytes += size;

@@ -74,32 +74,27 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
       lock.unlock();
       return refuse(std::move(job), std::move(*refusal));
     }
-    run([this, job](Mailbox& mailbox) { return send(job, mailbox); },
-        [this, job](SendResult&& result) {
-          leave(*job);
-          complete(*job, std::move(result));
-        },
-        job->callback.cancellation);
+    job->mailbox = make_mailbox(job->callback);
+    context_.spawn(send(job), [this, job](SendResult&& result) {
+      leave(*job);
+      complete(*job, std::move(result));
+    });
   }
 
   void find_queues(const std::string& topic, Callback<QueuesResult> callback) {
-    run([this, topic](Mailbox& mailbox) { return query_queues(topic, mailbox); },
-        std::move(callback.done), callback.cancellation);
+    context_.spawn(query_queues(topic, make_mailbox(callback)), std::move(callback.done));
   }
 
   /// [PR-41] Completes when all earlier sends have ended.
   void flush(Callback<> callback) {
-    run([this](Mailbox& mailbox) { return wait_for_earlier_sends(mailbox, Time::max()); },
-        std::move(callback.done), callback.cancellation);
+    context_.spawn(wait_for_earlier_sends(make_mailbox(callback)), std::move(callback.done));
   }
 
   /// [PR-23] Refuses new sends, cancels those that are still pending after `limit`, and closes all
   /// connections.
   void shut_down(Duration limit, Callback<> callback) {
     capacity_.close();
-    const Time deadline = context_.now() + limit;
-    run([this, deadline](Mailbox& mailbox) { return stop(mailbox, deadline); },
-        std::move(callback.done), callback.cancellation);
+    context_.spawn(stop(make_mailbox(callback), context_.now() + limit), std::move(callback.done));
   }
 
   void set_credentials(Credentials credentials) {
@@ -136,9 +131,10 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
 
   /// The layers in their order, and then the centre. A plain send only takes a slot in the window,
   /// which it gets at once unless many sends are in flight.
-  awaitable<SendResult> send(std::shared_ptr<Job> job, Mailbox& mailbox) {
+  awaitable<SendResult> send(std::shared_ptr<Job> job) {
     Submission& submission = job->submission;
-    enter(*job, mailbox);
+    Mailbox& mailbox = *job->mailbox;
+    enter(*job);
 
     if (job->call.options.selector) {
       const std::optional<SendError> error = co_await choose_queue(*job);
@@ -234,8 +230,7 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
   }
 
   /// Registers a send that begins, and gives its messages their ids [PR-68].
-  void enter(Job& job, Mailbox& mailbox) {
-    job.mailbox = &mailbox;
+  void enter(Job& job) {
     job.number = ++last_job_;
     jobs_.push_back(job);
     for (Message& message : job.call.messages()) {
@@ -261,50 +256,40 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
     std::exchange(job.callback.done, nullptr)(std::move(result));
   }
 
-  /// Runs `operation(mailbox)`, and passes its result, if it has one, to `done`.
-  void run(auto operation, auto done, std::shared_ptr<Cancellation> cancellation) {
-    auto start = [this, self = shared_from_this(), operation = std::move(operation),
-                  done = std::move(done), cancellation = std::move(cancellation)]() mutable {
-      auto mailbox = std::make_shared<Mailbox>(*network_);
-      if (cancellation) cancellation->mailbox = mailbox;
-      auto task = operation(*mailbox);
-      asio::co_spawn(network_->executor(), std::move(task),
-                     [kept = std::pair(std::move(self), std::move(mailbox)),
-                      done = std::move(done)](const std::exception_ptr& thrown, auto&&... result) {
-                       if (thrown) std::rethrow_exception(thrown);
-                       done(std::move(result)...);
-                     });
-    };
-    asio::post(network_->executor(), std::move(start));
+  /// Returns the mailbox of a new operation, through which its caller can cancel it.
+  SharedMailbox make_mailbox(const auto& callback) {
+    auto mailbox = std::make_shared<Mailbox>(*network_);
+    if (callback.cancellation) callback.cancellation->mailbox = mailbox;
+    return mailbox;
   }
 
-  awaitable<QueuesResult> query_queues(std::string name, Mailbox& mailbox) {
+  awaitable<QueuesResult> query_queues(std::string name, SharedMailbox mailbox) {
     name = protocol::in_namespace(settings_.name_space, name);
     QueuesResult result{check_topic(name)};
     if (!result.error) result.error = capacity_.check_open();
     if (result.error) co_return result;
     const std::shared_ptr<Topic> topic = client_.use_topic(name);
     const Time deadline = context_.now() + settings_.timeout;
-    result.error = co_await client_.find_queues(*topic, mailbox, deadline, false);
+    result.error = co_await client_.find_queues(*topic, *mailbox, deadline, false);
     result.queues = topic->route.list.queues;
     if (result.error) result.error = capacity_.check_open().value_or(*result.error);
     co_return result;
   }
 
-  awaitable<void> wait_for_earlier_sends(Mailbox& mailbox, Time deadline) {
+  awaitable<void> wait_for_earlier_sends(SharedMailbox mailbox, Time deadline = Time::max()) {
     linger_.flush();
     for (const std::uint64_t last = last_job_; !jobs_.empty() && jobs_.front().number <= last;) {
-      flushes_.add(mailbox);
-      const Event event = co_await mailbox.receive(deadline);
+      flushes_.add(*mailbox);
+      const Event event = co_await mailbox->receive(deadline);
       if (event.kind != Event::ready) break;
     }
   }
 
-  awaitable<void> stop(Mailbox& mailbox, Time deadline) {
+  awaitable<void> stop(SharedMailbox mailbox, Time deadline) {
     co_await wait_for_earlier_sends(mailbox, deadline);
     for (Job& job : jobs_) job.mailbox->cancel();
-    Mailbox uncancelled(*network_);
-    co_await wait_for_earlier_sends(uncancelled, Time::max());
+    mailbox = std::make_shared<Mailbox>(*network_);  // this wait cannot be cancelled
+    co_await wait_for_earlier_sends(mailbox);
     monitor_.stop();
     co_await asio::post(network_->executor(), asio::use_awaitable);  // behind the log's records
     co_await client_.close();
