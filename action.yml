@@ -20,7 +20,7 @@ runs:
       shell: bash
       run: |
         cd "$GITHUB_ACTION_PATH"
-        hash=$(find CMakeLists.txt model src tools util -type f | sort | xargs cat | git hash-object --stdin)
+        hash=$(find CMakeLists.txt model src tools -type f | sort | xargs cat | git hash-object --stdin)
         echo "hash=$hash" >>"$GITHUB_OUTPUT"
     - uses: actions/cache@v4
       with:

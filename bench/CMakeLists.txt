@@ -18,5 +18,5 @@ target_link_libraries(sidestep_bench_bare PRIVATE sidestep::producer CLI11::CLI1
 if(NOT SIDESTEP_SANITIZE)
   add_executable(sidestep_bench_faults EXCLUDE_FROM_ALL faults.cpp)
   target_link_libraries(sidestep_bench_faults
-    PRIVATE sidestep_fleet sidestep_util sidestep_warnings)
+    PRIVATE sidestep_fleet sidestep_common sidestep_warnings)
 endif()

@@ -3,8 +3,8 @@
 #include <cstdio>
 #include <sstream>
 
+#include "common/files.h"
 #include "tests/fleet/fleet.h"
-#include "util/files.h"
 
 namespace {
 
@@ -56,6 +56,6 @@ int main() {
   std::printf("\n|---|--:|--:|--:|--:|--:|\n");
   for (const fleet::Scenario& scenario : fleet::kScenarios) {
     print_row(scenario);
-    if (scenario.name == "one_slow") util::write_file("faults.dat", traffic(scenario));
+    if (scenario.name == "one_slow") common::write_file("faults.dat", traffic(scenario));
   }
 }

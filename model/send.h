@@ -12,7 +12,7 @@ namespace sidestep::model {
 using core::AttemptOutcome;
 using core::SendOutcome;
 
-struct SendOptions {
+struct SendParameters {
   Millis timeout = 3000;
   std::int32_t retries = 2;   ///< retryTimesWhenSendFailed
   bool retry_not_ok = false;  ///< retryAnotherBrokerWhenNotStoreOK
@@ -40,7 +40,7 @@ class Send {
   Attempt attempt;
   std::optional<End> end;
 
-  Send(Strategy& strategy, Topic& topic, const SendOptions& options)
+  Send(Strategy& strategy, Topic& topic, const SendParameters& options)
       : is_modern_(strategy.behaviour == modern), options_(options), start_(strategy.now) {
     if (options.queue)
       attempt = {1, *options.queue, start_, options.timeout};  // [SL-12]
@@ -145,7 +145,7 @@ class Send {
   }
 
   bool is_modern_;
-  SendOptions options_;
+  SendParameters options_;
   Millis start_;
   Counter counter_;  ///< after the latest selection
   bool shares_counter_ = false;

@@ -64,7 +64,7 @@ inline Route bad_route(support::Random& random) {
   return route;
 }
 
-/// `new_send` makes a send from SendOptions. `send` is an open one that has made `attempts`
+/// `new_send` makes a send from SendParameters. `send` is an open one that has made `attempts`
 /// attempts; it may be null if that is 0.
 std::vector<BadCall> bad_calls_of_sends(auto new_send, auto* send, std::int32_t attempts, Time now,
                                         Duration bad) {

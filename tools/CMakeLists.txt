@@ -1,5 +1,5 @@
 # What a user runs: the command `sidestep` and its parts.
-add_subdirectory(common)
+add_subdirectory(common/harness)
 add_subdirectory(conform)
 if(SIDESTEP_PRODUCER)
   add_subdirectory(test_cluster)

@@ -73,13 +73,13 @@ Definition keep s selected :=
 
 (* Selects a queue. The result is its position, and the new strategy. *)
 Definition call_select s last now :=
-  do selected <- Source.select_one_message_queue_5 (S.config s) (items_of s) (T.info (S.tp_info s))
+  do selected <- Source.select_one_message_queue (S.config s) (items_of s) (T.info (S.tp_info s))
     (counters_of s) (SelectRequest.make last now);
   do s' <- keep s selected; ret (Selection.position selected, s').
 
 (* Updates the fault table after an attempt. *)
 Definition call_update s broker latency failed now :=
-  do items <- Source.update_fault_item_4 (S.config s) (items_of s)
+  do items <- Source.update_fault_item (S.config s) (items_of s)
     (FaultUpdate.make broker latency failed) now;
   ret (S.set_latency_fault_tolerance s (L.set_fault_item_table (S.latency_fault_tolerance s) items)).
 
@@ -95,6 +95,6 @@ Definition call_next_attempt x now :=
 Definition call_report x what code now :=
   let s := Sender.strategy x in
   do (send, items) <- Source.report (S.config s) (Send.make (Sender.progress x) (counters_of s))
-    (items_of s) (AttemptResult.make what code) now;
+    (items_of s) (AttemptReport.make what code) now;
   ret (Sender.make (with_values s items (T.info (S.tp_info s)) (Send.counters send))
     (Send.progress send)).

@@ -1,6 +1,6 @@
 (* The send loop has no undefined behaviour: both calls keep the invariant of SendRunProofs.v. *)
 From Sidestep Require Import Java SendStatements SendRunProofs Proofs.
-Local Opaque select_one_message_queue_5 update_fault_item_4 topic_after.
+Local Opaque select_one_message_queue update_fault_item topic_after.
 
 Lemma selecting : selecting_keeps_order cpp is_strategy.
 Proof.

@@ -68,7 +68,7 @@ class Random {
             .oneway = one_in(8)};
   }
 
-  java::AttemptResult attempt_result() {
+  java::AttemptReport attempt_report() {
     return {static_cast<AttemptOutcome>(below(static_cast<int>(AttemptOutcome::written) + 1)),
             one_of({0, 1, 2, 10, 13, 14, 16, 17, 204, 205, 1500})};
   }

@@ -44,14 +44,14 @@ Notation keep_counter s x := (S.set_tp_info s (T.set_send_which_queue (S.tp_info
 
 (* Selects a queue. The result is its position, and the strategy with the new counter. *)
 Definition call_select s last reset random now :=
-  do selected <- Source.select_one_message_queue_5 (S.config s) (S.latency_fault_tolerance s)
+  do selected <- Source.select_one_message_queue (S.config s) (S.latency_fault_tolerance s)
     (T.info (S.tp_info s)) (T.send_which_queue (S.tp_info s))
     (SelectRequest.make last reset random now);
   ret (Selection.position selected, keep_counter s (Selection.send_which_queue selected)).
 
 (* Updates the fault table after an attempt. *)
 Definition call_update s broker latency failed reachable now :=
-  do table <- Source.update_fault_item_4 (S.config s) (S.latency_fault_tolerance s)
+  do table <- Source.update_fault_item (S.config s) (S.latency_fault_tolerance s)
     (FaultUpdate.make broker latency failed reachable) now;
   ret (S.set_latency_fault_tolerance s table).
 
@@ -73,5 +73,5 @@ Definition call_next_attempt x random now :=
 Definition call_report x what code now :=
   let s := Sender.strategy x in
   do (send, table) <- Source.report (S.config s) (send_of x) (S.latency_fault_tolerance s)
-    (AttemptResult.make what code) now;
+    (AttemptReport.make what code) now;
   ret (keep_send (S.set_latency_fault_tolerance s table) send).

@@ -78,6 +78,6 @@ Definition isolated_broker_is_never_chosen :=
   some_queue topic is_eligible ->
   let s := after start history in
   ensures
-    (Source.select_one_message_queue_5 (S.config s) (table s) (T.info topic)
+    (Source.select_one_message_queue (S.config s) (table s) (T.info topic)
       (T.send_which_queue topic) (SelectRequest.make last reset random now))
     (fun selected => is_eligible (Queue.broker (Selection.mq selected))).

@@ -163,7 +163,7 @@ Qed.
 
 (* The returned queue is the one at the returned position. *)
 Lemma queue_is_at_position config f info c request :
-  let x := value (select_one_message_queue_5 config f info c request) in
+  let x := value (select_one_message_queue config f info c request) in
   Selection.mq x = get (TopicPublishInfo.message_queue_list info) (Selection.position x).
 Proof.
   set (P x := Selection.mq x = get (TopicPublishInfo.message_queue_list info) (Selection.position x)).
@@ -171,8 +171,8 @@ Proof.
     negb (Selection.position x =? -1) = true -> P x).
   { intros. subst x. revert H. apply (search_result (fun x => negb (Selection.position x =? -1) = true -> P x)); [|easy].
     intros ? ? ? Next. evaluate. destruct (_ && _); [reflexivity|apply Next]. }
-  change (P (value (select_one_message_queue_5 config f info c request))).
-  unfold select_one_message_queue_5. destruct (negb _); evaluate.
+  change (P (value (select_one_message_queue config f info c request))).
+  unfold select_one_message_queue. destruct (negb _); evaluate.
   - apply (search_result P); [|reflexivity]. intros ? ? ? Next. evaluate. destruct (negb _); [reflexivity|apply Next].
   - do 2 (destruct (negb _) eqn:E; [exact (Pass _ _ E)|clear E; evaluate]). reflexivity.
 Qed.

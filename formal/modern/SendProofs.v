@@ -1,8 +1,8 @@
 (* The send loop has no undefined behaviour, and fails at no broker twice. *)
 From Sidestep Require Selection.
 From Sidestep Require Import Java SendStatements SendRunProofs Proofs.
-Local Arguments select_one_message_queue_5 : simpl never.
-Local Arguments update_fault_item_4 : simpl never.
+Local Arguments select_one_message_queue : simpl never.
+Local Arguments update_fault_item : simpl never.
 
 (* ---- Both calls of the send loop keep the invariant of SendRunProofs.v ---- *)
 

@@ -71,7 +71,7 @@ Lemma select_value s last reset random now : topic_in_range (S.tp_info s) -> is_
   value (call_select s last reset random now) =
   Spec.select s last reset random now.
 Proof.
-  intros Start R. unfold call_select, select_one_message_queue_5, Spec.select. open_request.
+  intros Start R. unfold call_select, select_one_message_queue, Spec.select. open_request.
   unfold select_one_message_queue_3, select_one_message_queue_4, T.set_send_which_queue. destruct (is_on s); evaluate.
   - set (t := if reset then was_reset _ _ else _).
     assert (Ok : topic_in_range t) by (destruct reset; [split; [apply Start|cbn; by_division]|easy]).
@@ -90,6 +90,6 @@ Qed.
 Lemma strategy_agrees : strategy_meets_specification.
 Proof.
   split; [reflexivity..|exact item_value| |exact pick_value|exact select_value]. intros.
-  unfold call_update, update_fault_item_4, Spec.update. rewrite duration_value, <- item_value.
+  unfold call_update, update_fault_item, Spec.update. rewrite duration_value, <- item_value.
   now destruct (is_on s), s.
 Qed.

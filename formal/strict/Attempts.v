@@ -51,10 +51,10 @@ Definition send_ok (st : S.t) made (s : send) :=
     same_attempts (S.request st) (S.attempt_timeout st) (S.open st) (count (log s)) made (attempts s).
 
 (* The send and the fault table agree with the ghost state, at this time. *)
-Definition tracks time (this : SendLoop.t) (n : ghost_state) :=
-  SendLoop.now this = time /\ is_time time /\ size_of (SendLoop.attempts this) = count (log (the_send n)) /\
-  table_ok (SendLoop.table this) (brokers n) (selections n) (last_ack_latency n) (overloaded_at n) /\
-    send_ok (SendLoop.state this) (get (SendLoop.attempts this)) (the_send n).
+Definition tracks time (this : EventHandler.t) (n : ghost_state) :=
+  EventHandler.now this = time /\ is_time time /\ size_of (EventHandler.attempts this) = count (log (the_send n)) /\
+  table_ok (EventHandler.table this) (brokers n) (selections n) (last_ack_latency n) (overloaded_at n) /\
+    send_ok (EventHandler.state this) (get (EventHandler.attempts this)) (the_send n).
 End WithSizes.
 
 (* The attempts still agree with the ghost state after one attempt has changed in both. *)
@@ -100,14 +100,14 @@ Ltac open_attempt i :=
 Ltac others := let j := fresh "j" in let Other := fresh in intros j Other; cbn; unfold update; now rewrite (proj2 (Z.eqb_neq _ _) Other).
 
 (* A loop that applies one change to each of the first n attempts changes all of them, and nothing else of the send. *)
-Lemma set_each change st attempts table time n body (Q : SendLoop.t -> Prop) : 0 <= n ->
+Lemma set_each change st attempts table time n body (Q : EventHandler.t -> Prop) : 0 <= n ->
   (forall i others, 0 <= i < n -> size_of others = size_of attempts ->
-     ensures (body i (SendLoop.make st others table time)) (eq (SendLoop.make st (put others i (change (get others i))) table time))) ->
+     ensures (body i (EventHandler.make st others table time)) (eq (EventHandler.make st (put others i (change (get others i))) table time))) ->
   (forall others, size_of others = size_of attempts -> (forall i, 0 <= i < n -> get others i = change (get attempts i)) ->
-    Q (SendLoop.make st others table time)) ->
-  ensures (for_loop 0 n body (SendLoop.make st attempts table time)) Q.
+    Q (EventHandler.make st others table time)) ->
+  ensures (for_loop 0 n body (EventHandler.make st attempts table time)) Q.
 Proof.
-  intros N Body Done. apply ensures_for with (I := fun n this => exists others, this = SendLoop.make st others table time /\
+  intros N Body Done. apply ensures_for with (I := fun n this => exists others, this = EventHandler.make st others table time /\
     size_of others = size_of attempts /\
     forall i, get others i = if within 0 i n then change (get attempts i) else get attempts i); [lia| | |].
   - exists attempts. splits; auto. cbn. by_cases; auto; lia.
@@ -167,8 +167,8 @@ Notation follows := (tracks brokers_ tolerance_ time).
 (* close() ends an open attempt, and records its result as the observer does. *)
 Lemma close_spec this n i what code result :
   follows this n -> 0 <= i < count (log (the_send n)) -> is_open (attempts (the_send n) i) = true -> classifies what code result ->
-  ensures (SendLoop_close this i result) (fun next =>
-    SendLoop.state next = S.set_open (SendLoop.state this) (S.open (SendLoop.state this) - 1) /\
+  ensures (EventHandler_close this i result) (fun next =>
+    EventHandler.state next = S.set_open (EventHandler.state this) (S.open (EventHandler.state this) - 1) /\
       follows next (end_attempt i what code time n)).
 Proof.
   intros Tracks I Opened [Confirms Classifies]. open_send Tracks. open_attempt i. clear Tracks SomeOpen. set (a := attempts (the_send n) i) in *.
@@ -194,14 +194,14 @@ Proof.
   all: destruct (feedback_of a what code time) as [[]| | |]; try assumption; try apply Items; exfalso; cbn in Classifies; revert Classifies;
     by_cases; lia.
 Qed.
-#[global] Arguments SendLoop_close : simpl never.
+#[global] Arguments EventHandler_close : simpl never.
 
 (* finish() ends the send with the given ending and code, and gives up the open attempts as the observer does. *)
 Lemma finish_spec this n outcome code : follows this n ->
-  ensures (SendLoop_finish this outcome code) (fun '(action, next) =>
+  ensures (EventHandler_finish this outcome code) (fun '(action, next) =>
     SendAction.kind action = SendActionKind.finish /\ SendSummary.outcome (SendAction.end_ action) = outcome /\
       SendSummary.code (SendAction.end_ action) = code /\
-    S.phase (SendLoop.state next) = SendPhase.done /\ follows next (observe_finish tolerance_ outcome time n)).
+    S.phase (EventHandler.state next) = SendPhase.done /\ follows next (observe_finish tolerance_ outcome time n)).
 Proof.
   intros Tracks. pose proof Tracks as (_ & _ & Made & _ & Before & _ & Count & Opened & _).
   pose proof (proj2 (how_many_range _ (fun i => is_open (attempts (the_send n) i)) (proj1 Count))) as Some.
@@ -225,27 +225,27 @@ Proof.
     all: do 3 (split; [assumption|]); split; [|exact Send]; do 3 (split; [assumption|]).
     all: split; [simplify; lia|assumption].
 Qed.
-#[global] Arguments SendLoop_finish : simpl never.
+#[global] Arguments EventHandler_finish : simpl never.
 
 (* mark_stalled() marks each attempt as stalled, and leaves the state and the fault table alone. *)
 Lemma mark_stalled_spec this n ghost : follows this n ->
   (forall i, ghost i = let a := attempts (the_send n) i in changed a (since a) (is_open a) true) ->
-  ensures (SendLoop_mark_stalled this) (fun next =>
-    SendLoop.state next = SendLoop.state this /\ SendLoop.table next = SendLoop.table this /\
+  ensures (EventHandler_mark_stalled this) (fun next =>
+    EventHandler.state next = EventHandler.state this /\ EventHandler.table next = EventHandler.table this /\
       follows next (on_send (with_attempts ghost) n)).
 Proof.
-  intros Tracks Noted. open_send Tracks. enter. execute. cbn [SendLoop.attempts]. rewrite Length. apply set_each with (change := fun x => A.set_stalled x true);
+  intros Tracks Noted. open_send Tracks. enter. execute. cbn [EventHandler.attempts]. rewrite Length. apply set_each with (change := fun x => A.set_stalled x true);
     [apply Count|cbn; intros; now execute|].
   intros others Size Each. execute. unfold tracks, send_ok. cbn in *. splits; try assumption; try reflexivity; try lia.
   eapply each_attempt_changes; [lia|exact Attempts|]. intros i I. rewrite Each, Noted by lia. unfold same_attempt. cbn. tauto.
 Qed.
-#[global] Arguments SendLoop_mark_stalled : simpl never.
+#[global] Arguments EventHandler_mark_stalled : simpl never.
 
 (* open_attempt() finds the same attempt as the observer, but counts from 1. *)
 Lemma open_attempt_spec this n number : follows this n ->
-  ensures (open_attempt (SendLoop.attempts this) number) (fun found => found = find_open (the_send n) number + 1).
+  ensures (open_attempt (EventHandler.attempts this) number) (fun found => found = find_open (the_send n) number + 1).
 Proof.
-  intros Tracks. open_send Tracks. enter. cbn [SendLoop.attempts]. rewrite Length. execute. unfold find_open. set (body := fun i found : Z => if is_open _ && _ then _ else _).
+  intros Tracks. open_send Tracks. enter. cbn [EventHandler.attempts]. rewrite Length. execute. unfold find_open. set (body := fun i found : Z => if is_open _ && _ then _ else _).
   apply ensures_for with (I := fun i found => found = loop 0 i body (-1) + 1); [apply Count|reflexivity| |intros; now execute].
   cbn. intros i ? I ->. rewrite loop_last by lia. generalize (loop 0 i body (-1)). intros found. unfold body. open_attempt i.
   execute; arithmetic.
@@ -259,13 +259,13 @@ Definition is_newest s now n i :=
     elapsed_since (since (attempts s i)) now <= elapsed_since (since (attempts s j)) now.
 
 (* If an attempt is open, newest_open() gives an open attempt with the shortest wait. *)
-Lemma newest_open_spec this n : follows this n -> 0 < S.open (SendLoop.state this) ->
-  ensures (newest_open (SendLoop.attempts this) (SendLoop.now this)) (fun x => exists i,
-    is_newest (the_send n) time (count (log (the_send n))) i /\ x = get (SendLoop.attempts this) i).
+Lemma newest_open_spec this n : follows this n -> 0 < S.open (EventHandler.state this) ->
+  ensures (newest_open (EventHandler.attempts this) (EventHandler.now this)) (fun x => exists i,
+    is_newest (the_send n) time (count (log (the_send n))) i /\ x = get (EventHandler.attempts this) i).
 Proof.
   intros Tracks Some. destruct (open_attempt_spec this n 0 Tracks) as [Safe Value]. open_send Tracks.
   pose proof (find_open_spec (the_send n) 0 (proj1 Count)) as Found.
-  unfold some_attempt in Found. cbn in Some, Found, Safe, Value. enter. cbn [SendLoop.attempts SendLoop.now].
+  unfold some_attempt in Found. cbn in Some, Found, Safe, Value. enter. cbn [EventHandler.attempts EventHandler.now].
   rewrite Length. execute.
   apply ensures_for with (I := is_newest (the_send n) time); [apply Count| | |].
   - replace (_ - 1) with (find_open (the_send n) 0) by lia. split; [lia|]. split; [lia|]. intros. lia.
@@ -280,22 +280,22 @@ Qed.
 (* start() opens an attempt as the observer records it, and waits at most for its hedging delay.
    `counting` is the fault table with this selection counted. *)
 Lemma start_spec this n counting x resent :
-  let st := SendLoop.state this in let s := the_send n in let broker := Queue.broker (A.queue x) in let after :=
+  let st := EventHandler.state this in let s := the_send n in let broker := Queue.broker (A.queue x) in let after :=
     start_attempt (A.queue x) resent time n in
   let a := attempts (the_send after) (count (log s)) in
-  follows this n -> counting = FaultTable.set_selections (SendLoop.table this) (selections after) ->
+  follows this n -> counting = FaultTable.set_selections (EventHandler.table this) (selections after) ->
   selections after < i64_end /\ count (log s) + 1 < i32_end /\ 0 <= broker < brokers_ ->
   A.open x = true /\ A.stalled x = false /\ A.refused x = false /\ A.returns x = returns a /\ negb (A.repeats x =? 0) = is_resend a ->
   S.started st = began s /\ is_time (began s) /\ 10 <= time_left s time /\ SendRequest.timeout (request s) < time_end /\ 10 <= S.attempt_timeout st /\
     0 <= S.attempts_left st < 4611686018427387904 ->
-  ensures (SendLoop_start (SendLoop.set_table this counting) x) (fun '(action, next) =>
+  ensures (EventHandler_start (EventHandler.set_table this counting) x) (fun '(action, next) =>
     SendAction.kind action = SendActionKind.attempt /\
     (0 < SendAction.limit action <= time_left s time /\
      SendAction.limit action <= Z.min (S.attempt_timeout st) (if (count (log s) =? 0) || allows_whole_timeout (request s) then time_left s time
                                                  else Z.quot (3 * time_left s time) 4)) /\
       last_queue next = A.queue x /\
       follows next after /\
-    SendLoop.state next =
+    EventHandler.state next =
       S.set_refresh_now (S.set_timer_at (S.set_attempts_left (S.set_open (S.set_attempts st (S.attempts st + 1)) (S.open st + 1))
         (S.attempts_left st - 1))
                                         (time + SendAction.limit action)) false).
@@ -330,5 +330,5 @@ Proof.
   all: rewrite A; unfold same_attempt, hedging_delay_of; subst i; cbn; rewrite <- (proj1 Numbers).
   all: splits; try tauto; arithmetic.
 Qed.
-#[global] Arguments SendLoop_start : simpl never.
+#[global] Arguments EventHandler_start : simpl never.
 End Functions.

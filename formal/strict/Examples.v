@@ -213,7 +213,7 @@ Proof. now vm_compute. Qed.
 Example new_view_is_valid :
   Spec.is_valid
     (view_of
-       (SendLoop.make SendState.default (array_of AttemptState.default [])
+       (EventHandler.make SendState.default (array_of AttemptState.default [])
           (table_of (new_world (Build_history 2 25 []))) 0)
        two_brokers (fun _ => BrokerAttempts.default)).
 Proof. now vm_compute. Qed.

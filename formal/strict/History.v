@@ -110,9 +110,9 @@ Definition after_reply w id name time e r :=
   let m := transition_of w c t time e r in
   let n := observe_action m in
   let t := Build_topic (rotation_of t) (next_cursor r) (passed_over_now m) in
-  let c := Build_caller (SendLoop.state (stepped r)) (SendLoop.attempts (stepped r))
+  let c := Build_caller (EventHandler.state (stepped r)) (EventHandler.attempts (stepped r))
                         (if fits m then Some (the_send n) else watched c) in
-  (Build_world (SendLoop.table (stepped r)) (brokers n) (selections n) (last_ack_latency n)
+  (Build_world (EventHandler.table (stepped r)) (brokers n) (selections n) (last_ack_latency n)
                (overloaded_at n) (update (topics w) name t) (update (callers w) id c), [m]).
 
 (* The world after an input, and its transition, if it has one. *)
@@ -137,7 +137,7 @@ Definition apply_input w x : checked (world * list transition) :=
       let c := callers w id in
       let t := topics w name in
       do r <-
-        drive (SendLoop.make (state_of c) (made c) (table_of w) time) (rotation_of t)
+        drive (EventHandler.make (state_of c) (made c) (table_of w) time) (rotation_of t)
           (cursor_of t) e;
       ret (after_reply w id name time e r)
     end.

@@ -46,7 +46,7 @@ struct Begin {
   Millis timeout = 3000;
   std::int32_t retries = 2;
   bool retry_not_ok = false;
-  Millis attempt_timeout = 0;  ///< SendOptions::attempt_timeout
+  Millis attempt_timeout = 0;  ///< SendParameters::attempt_timeout
   std::optional<MessageQueue> queue{};
   bool blocking = true;
   bool queries_routes = false;  ///< if not, a topic without a route first gets an empty one

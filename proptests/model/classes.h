@@ -74,7 +74,7 @@ struct Classes {
       strategy.select_one_message_queue(other, now);
     };
     std::vector<BadCall> calls = bad_calls_of_sends(
-        [&](const SendOptions& options) { return Send(strategy, topic(), options, key()); },
+        [&](const SendParameters& options) { return Send(strategy, topic(), options, key()); },
         thread().send ? &*thread().send : nullptr, thread().attempts, now, bad);
     calls.insert(
         calls.end(),

@@ -191,7 +191,7 @@ struct SelectInTurn {
 };
 
 struct StartSend {
-  model::SendOptions options;
+  model::SendParameters options;
   bool blocking;
 
   StartSend(Random& random, const ModelProducer& model)
@@ -207,12 +207,12 @@ struct StartSend {
   bool is_allowed(const ModelProducer& model, Caller by) const { return !model.is_sending(by); }
   std::string apply(ModelProducer& model) const { return describe(model.start(options)); }
   std::string run(auto& classes) const {
-    SendOptions same{.timeout = Ms(options.timeout),
-                     .retries = options.retries,
-                     .blocking = blocking,
-                     .attempt_timeout = Ms(options.attempt_timeout.value_or(0)),
-                     .oneway = options.oneway,
-                     .retry_not_ok = options.retry_not_ok};
+    SendParameters same{.timeout = Ms(options.timeout),
+                        .retries = options.retries,
+                        .blocking = blocking,
+                        .attempt_timeout = Ms(options.attempt_timeout.value_or(0)),
+                        .oneway = options.oneway,
+                        .retry_not_ok = options.retry_not_ok};
     if (options.queue) same.queue = public_queue(*options.queue);
     auto& thread = classes.thread();
     thread.attempts = 0;

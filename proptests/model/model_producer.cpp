@@ -16,7 +16,7 @@ void ModelProducer::set_caller(Caller next) {
   strategy.random = [number = caller.number] { return number; };
 }
 
-Step ModelProducer::start(model::SendOptions options) {
+Step ModelProducer::start(model::SendParameters options) {
   options.retries_without_time = false;
   const model::Send send(strategy, topic(), options);
   sends.emplace(caller.thread, OpenSend{send, current[caller.topic], options.oneway});

@@ -47,7 +47,7 @@ struct ModelProducer {
   // The caller's topic and send.
   model::Topic& topic() { return versions[current[caller.topic]]; }
   const model::Topic& topic() const { return versions[current[caller.topic]]; }
-  Step start(model::SendOptions options);
+  Step start(model::SendParameters options);
   Step report(AttemptOutcome what, std::int32_t code);
   Step timer();
 

@@ -1,6 +1,6 @@
 # The mutants: a changed copy of the library, in which a switch turns on one bug at a time.
 add_executable(sidestep_inject inject.cpp)
-target_link_libraries(sidestep_inject PRIVATE sidestep_util sidestep_warnings)
+target_link_libraries(sidestep_inject PRIVATE sidestep_common sidestep_warnings)
 
 # The copies are outputs, too. Otherwise a change of one needs a second build.
 set(changed ${PROJECT_BINARY_DIR}/mutants)

@@ -11,8 +11,8 @@
 #include <map>
 #include <stdexcept>
 
-#include "util/files.h"
-#include "util/json_document.h"
+#include "common/files.h"
+#include "common/json_document.h"
 
 namespace {
 
@@ -66,10 +66,11 @@ void inject(const std::string& list, const std::string& source, const std::strin
   std::map<fs::path, ChangedFile> files;
   for (const fs::directory_entry& entry : fs::recursive_directory_iterator(source)) {
     if (entry.is_regular_file())
-      files[entry.path().lexically_relative(source)].text = util::read_file(entry.path().string());
+      files[entry.path().lexically_relative(source)].text =
+          common::read_file(entry.path().string());
   }
 
-  const boost::json::value mutants = util::parse_document(util::read_file(list));
+  const boost::json::value mutants = common::parse_document(common::read_file(list));
   std::string stale;
   for (const boost::json::value& mutant : mutants.as_array()) {
     if (add_switch(files[member(mutant, "file")], mutant)) continue;
@@ -81,9 +82,9 @@ void inject(const std::string& list, const std::string& source, const std::strin
     const std::string copy = (target / path).string(), text = with_switches(file);
     fs::create_directories(target / path.parent_path());
     // An unchanged copy keeps its date, and needs no new build.
-    if (!fs::exists(copy) || util::read_file(copy) != text) util::write_file(copy, text);
+    if (!fs::exists(copy) || common::read_file(copy) != text) common::write_file(copy, text);
   }
-  util::write_file(target + "/stale.txt", stale);
+  common::write_file(target + "/stale.txt", stale);
 }
 
 }  // namespace

@@ -6,11 +6,11 @@
 //   sidestep_mutants --verdicts       prints scenarios for formal/strict/compare/verdicts.ml
 #include <iostream>
 
+#include "common/files.h"
+#include "common/json_document.h"
 #include "proptests/mutants/switches.h"
 #include "proptests/mutants/verdicts.h"
 #include "proptests/strict/search.h"
-#include "util/files.h"
-#include "util/json_document.h"
 
 namespace {
 
@@ -31,7 +31,7 @@ struct Mutant {
 
 std::vector<Mutant> read_mutants() {
   std::vector<Mutant> mutants;
-  const boost::json::value list = util::parse_document(util::read_file(MUTANTS));
+  const boost::json::value list = common::parse_document(common::read_file(MUTANTS));
   for (const boost::json::value& mutant : list.as_array()) {
     if (const boost::json::value* property = mutant.as_object().if_contains("property"))
       mutants.push_back(

@@ -77,11 +77,11 @@ void Predictor::abandon(const Open& open) {
 // ---- classic and modern ----
 
 void Predictor::run_java() {
-  model::SendOptions options{.timeout = timeout(),
-                             .retries = retries(),
-                             .retry_not_ok = settings_.retry_not_ok,
-                             .oneway = is_oneway(),
-                             .retries_without_time = false};
+  model::SendParameters options{.timeout = timeout(),
+                                .retries = retries(),
+                                .retry_not_ok = settings_.retry_not_ok,
+                                .oneway = is_oneway(),
+                                .retries_without_time = false};
   if (const Millis limit = producer::in_ms(settings_.attempt_timeout); limit > 0)
     options.attempt_timeout = limit;
   const std::vector<model::Queue> queues = model::Topic(topic_.route).queues;

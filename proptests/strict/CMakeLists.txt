@@ -5,7 +5,7 @@ add_library(sidestep_properties
 # A program with its own variant of driver.cpp must be able to link the rest, and the fuzzers
 # leave out scenario.cpp by its name.
 set_source_files_properties(driver.cpp scenario.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-target_link_libraries(sidestep_properties PUBLIC sidestep_util PRIVATE sidestep_warnings)
+target_link_libraries(sidestep_properties PUBLIC sidestep_common PRIVATE sidestep_warnings)
 
 add_library(sidestep_strict_comparison STATIC comparison.cpp random_events.cpp)
 target_link_libraries(sidestep_strict_comparison

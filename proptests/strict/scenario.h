@@ -40,7 +40,7 @@ inline constexpr std::uint8_t kChoices = 32;
 
 struct Scenario {
   std::uint8_t brokers = 0, queues = 0, delay = 0, tolerance = 0;  ///< choices for the start
-  bool blocking = false, queries_routes = false;                   ///< the caller's SendOptions
+  bool blocking = false, queries_routes = false;                   ///< the caller's SendParameters
   bool starts_at_unix_time = false;  ///< so that times need more than 32 bits
   bool starts_async = false;         ///< the mode of the sends, until a step changes it
   std::vector<ScenarioStep> steps{};

@@ -2,7 +2,7 @@
 
 #include <rapidcheck.h>
 
-#include "util/shrink.h"
+#include "common/shrink.h"
 
 namespace sidestep::proptests {
 namespace {
@@ -94,7 +94,7 @@ History counterexample(std::string_view property, const rc::Shrinkable<Scenario>
     }
     return broken;
   };
-  util::shrink_list(history.events, first_that_breaks, Time::max());
+  common::shrink_list(history.events, first_that_breaks, Time::max());
   return history;
 }
 

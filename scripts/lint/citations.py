@@ -14,7 +14,7 @@ ID = re.compile(rf"\b(?:{PREFIXES})-\d+\b")
 REQUIREMENT = re.compile(rf"^- \*\*((?:{PREFIXES})-\d+)\*\*", re.MULTILINE)
 CITATION = re.compile(rf"\[((?:{PREFIXES})-\d+(?:, (?:{PREFIXES})-\d+)*)\]")
 CODE = tuple(
-    "src/ spec/vectors/ model/ proptests/ fuzz/ tests/ bench/ formal/ tools/ util/ scripts/".split()
+    "src/ spec/vectors/ model/ proptests/ fuzz/ tests/ bench/ formal/ tools/ scripts/".split()
 )
 TEXT = (".cpp", ".h", ".py", ".md", ".v", ".ml", ".txt", ".json", ".java")
 

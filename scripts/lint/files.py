@@ -9,7 +9,7 @@ import re
 
 from . import tree
 
-BUILT = tuple("src/ spec/ model/ tests/ proptests/ fuzz/ bench/ tools/ util/ scripts/".split())
+BUILT = tuple("src/ spec/ model/ tests/ proptests/ fuzz/ bench/ tools/ scripts/".split())
 
 FOREIGN = {
     "a path of a particular machine": re.compile(

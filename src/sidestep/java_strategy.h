@@ -44,7 +44,7 @@ class JavaStrategy {
    private:
     friend JavaStrategy;
     using Base = sidestep::Send<Rule>;
-    Send(JavaStrategy& owner, Topic topic, const SendOptions& options)
+    Send(JavaStrategy& owner, Topic topic, const SendParameters& options)
         : Base(owner.strategy_, *topic, options, owner.counters_), topic_(std::move(topic)) {}
 
     Step remember(Step step) {
@@ -80,7 +80,7 @@ class JavaStrategy {
   }
 
   /// A new send to the topic, which must be known unless `options.queries_routes` is set.
-  Send make_send(std::string_view topic, const SendOptions& options = {}) {
+  Send make_send(std::string_view topic, const SendParameters& options = {}) {
     const detail::Lock lock(mutex_);
     const bool is_known = topics_.contains(topic) && !without_route_.contains(topic);
     detail::require(is_known || options.queries_routes, "topic",

@@ -5,7 +5,7 @@
 
 #include <pugixml.hpp>
 
-#include "common/junit.h"
+#include "common/harness/junit.h"
 
 namespace sidestep::common {
 namespace {

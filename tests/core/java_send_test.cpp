@@ -34,7 +34,7 @@ struct Client {
   std::vector<Duration> limits;  ///< of all attempts so far
 
   std::optional<Result> send(const std::vector<Outcome>& outcomes,
-                             const SendOptions& options = {}) {
+                             const SendParameters& options = {}) {
     Send send(strategy, topic, options);
     Time now = kStart;
     Step step = send.start(now);
@@ -240,7 +240,7 @@ TYPED_TEST(JavaSend, EndsWithTheCodeOfTheLastError) {
 // [SL-36]
 TYPED_TEST(JavaSend, KeepsTheLatestStoreStatus) {
   EXPECT_EQ(this->send({{response, 10}}), Result(SendOutcome::stored, 10, 1));
-  const SendOptions retry{.retry_not_ok = true};
+  const SendParameters retry{.retry_not_ok = true};
   EXPECT_EQ(this->send({{response, 10}, {response}}, retry), Result(SendOutcome::stored, 0, 2));
   EXPECT_EQ(this->send({{response, 10}, {response, 12}, {timed_out}}, retry),
             Result(SendOutcome::stored, 12, 3));
@@ -275,7 +275,7 @@ TEST_F(ModernSend, IsolatesAfterEachFailureButTheClients) {
 
 // [SL-12] [SL-53]
 TYPED_TEST(JavaSend, MakesOneAttemptAtANamedQueue) {
-  const SendOptions named{.queue = MessageQueue{"z", 7}, .retry_not_ok = true};
+  const SendParameters named{.queue = MessageQueue{"z", 7}, .retry_not_ok = true};
   EXPECT_EQ(this->send({{response, 10}}, named), Result(SendOutcome::stored, 10, 1));
   EXPECT_EQ(this->send({{broker_error, 1}}, named), Result(SendOutcome::broker_error, 1, 1));
   EXPECT_EQ(this->send({{timed_out}}, named), Result(SendOutcome::remoting_error, 10002, 1));

@@ -24,7 +24,7 @@ struct ClientOf {
       : strategy({.random = random}) {}
   void set_queues(const QueueList& list) { strategy.set_queues("T", list); }
   void set_route(const Route& route) { strategy.set_route("T", route); }
-  auto make_send(const SendOptions& options = {}) { return strategy.make_send("T", options); }
+  auto make_send(const SendParameters& options = {}) { return strategy.make_send("T", options); }
 
   Strategy strategy;
 };
@@ -47,7 +47,7 @@ class SendContract : public testing::Test, public Client {
 
   /// Runs so many sends on one thread, `at_once` of them interleaved in random order.
   Load run_sends(std::size_t count, std::size_t at_once, std::string_view down,
-                 const SendOptions& options = {}) {
+                 const SendParameters& options = {}) {
     std::vector<std::pair<decltype(this->make_send()), Step>> open;
     std::map<MessageQueue, int> stored;
     Load load;

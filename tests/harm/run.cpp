@@ -89,7 +89,7 @@ class Run {
 
   void begin(Message& message) {
     in_flight_.push_back(&message);
-    const SendOptions options{.timeout = config_.timeout, .blocking = is_blocking()};
+    const SendParameters options{.timeout = config_.timeout, .blocking = is_blocking()};
     if (client_ == Client::strict_blocking || client_ == Client::strict_event_loop) {
       message.strict_send = std::make_unique<strict::Send>(strict_, "T", options);
       follow(message, message.strict_send->start(now_));

@@ -7,7 +7,7 @@ add_compile_definitions(VECTORS="${PROJECT_SOURCE_DIR}/spec/vectors/")
 set(sources input_vectors_test.cpp send_vectors_test.cpp strategy_vectors_test.cpp)
 add_executable(sidestep_vectors_test ${sources})
 target_link_libraries(sidestep_vectors_test
-  PRIVATE sidestep_util GTest::gtest_main sidestep_warnings)
+  PRIVATE sidestep_common GTest::gtest_main sidestep_warnings)
 add_test(NAME vectors.public_classes COMMAND sidestep_vectors_test)
 
 # The vectors of each step catch every mutant of that step's source, unless the mutant has a member
@@ -15,7 +15,7 @@ add_test(NAME vectors.public_classes COMMAND sidestep_vectors_test)
 add_executable(sidestep_mutant_vectors ${sources})
 add_dependencies(sidestep_mutant_vectors sidestep_mutated_source)
 target_include_directories(sidestep_mutant_vectors BEFORE PRIVATE ${PROJECT_BINARY_DIR}/mutants)
-target_link_libraries(sidestep_mutant_vectors PRIVATE sidestep_util GTest::gtest_main)
+target_link_libraries(sidestep_mutant_vectors PRIVATE sidestep_common GTest::gtest_main)
 add_test(NAME mutants.vectors.pass_without_one COMMAND sidestep_mutant_vectors)
 
 set(list ${PROJECT_SOURCE_DIR}/proptests/mutants/mutants.json)

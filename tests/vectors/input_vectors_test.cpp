@@ -1,10 +1,10 @@
 // Runs the shipped vectors for steps 1 and 2 of a send.
 #include <gtest/gtest.h>
 
+#include "common/files.h"
 #include "fault_strategy.h"
 #include "publish_info.h"
 #include "tools/vectors/members.h"
-#include "util/files.h"
 #include "validation.h"
 
 namespace sidestep::testing::vectors {
@@ -12,7 +12,7 @@ namespace {
 
 /// Compares the members that each case expects with those of `run(case)`.
 void check_inputs(const std::string& name, json::object (*run)(const json::value&)) {
-  const json::array cases = json::parse(util::read_file(VECTORS + name)).at("cases").as_array();
+  const json::array cases = json::parse(common::read_file(VECTORS + name)).at("cases").as_array();
   ASSERT_FALSE(cases.empty());
   for (const json::value& test : cases) {
     json::object got = run(test);

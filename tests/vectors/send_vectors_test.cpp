@@ -3,19 +3,19 @@
 
 #include <boost/json.hpp>
 
+#include "common/files.h"
 #include "fault_strategy.h"
 #include "testing/calls.h"
 #include "tools/vectors/members.h"
 #include "tools/vectors/send_names.h"
-#include "util/files.h"
 
 namespace sidestep::testing::vectors {
 namespace {
 
 using std::chrono::milliseconds;
 
-SendOptions options_of(const json::value& given) {
-  SendOptions options;
+SendParameters options_of(const json::value& given) {
+  SendParameters options;
   options.timeout = milliseconds(given.at("sendMsgTimeout").as_int64());
   options.retries = given.at("retryTimesWhenSendFailed").to_number<std::int32_t>();
   options.retry_not_ok = given.at("retryAnotherBrokerWhenNotStoreOK").as_bool();
@@ -118,7 +118,7 @@ class VectorRun {
 
 template <class Rule>
 void check_file(const std::string& name, const Names& skipped_flags) {
-  const json::array cases = json::parse(util::read_file(VECTORS + name)).at("cases").as_array();
+  const json::array cases = json::parse(common::read_file(VECTORS + name)).at("cases").as_array();
   ASSERT_FALSE(cases.empty());
   for (const json::value& test : cases) {
     const auto is_skipped = [&](const std::string& flag) { return skipped_flags.contains(flag); };
@@ -130,7 +130,7 @@ void check_file(const std::string& name, const Names& skipped_flags) {
 
 TEST(SendVectors, Classic) { check_file<Classic>("classic_send.json", {"SharedTimeout"}); }
 
-// In SendOptions, an attempt_timeout of 0 means no limit. And Send fixes one defect [SL-62].
+// In SendParameters, an attempt_timeout of 0 means no limit. And Send fixes one defect [SL-62].
 TEST(SendVectors, Modern) {
   check_file<Modern>("modern_send.json", {"ZeroLimit", "AttemptWithoutTime"});
 }

@@ -1,10 +1,10 @@
 // Runs the shipped selection and exact vectors on the public classes.
 #include <gtest/gtest.h>
 
+#include "common/files.h"
 #include "fault_strategy.h"
 #include "testing/calls.h"
 #include "tools/vectors/steps.h"
-#include "util/files.h"
 
 namespace sidestep::testing::vectors {
 namespace {
@@ -85,7 +85,7 @@ class PublicSubject {
 template <class Rule>
 void check_steps(const std::string& name, std::uint32_t runs,
                  const std::string& skipped_flag = "") {
-  const json::array cases = json::parse(util::read_file(VECTORS + name)).at("cases").as_array();
+  const json::array cases = json::parse(common::read_file(VECTORS + name)).at("cases").as_array();
   ASSERT_FALSE(cases.empty());
   for (const json::value& test : cases) {
     if (test.as_object().contains("javaRelease")) continue;  // neither classic nor modern

@@ -22,5 +22,5 @@ add_library(sidestep_check STATIC
 target_compile_options(sidestep_check PRIVATE $<$<CONFIG:Release>:-O1>)  # the check mostly waits
 target_include_directories(sidestep_check SYSTEM PRIVATE ${NGHTTP2_INCLUDE} ${PROTOZERO_INCLUDE})
 target_link_libraries(sidestep_check
-  PUBLIC sidestep_common sidestep_protocol
+  PUBLIC sidestep_harness sidestep_protocol
   PRIVATE sidestep_test_cluster pugixml OpenSSL::SSL ${NGHTTP2_LIBRARY} sidestep_warnings)

@@ -4,9 +4,9 @@
 #include <boost/json/serialize.hpp>
 #include <set>
 
+#include "common/json_codecs.h"
+#include "common/json_document.h"
 #include "support/text.h"
-#include "util/json_codecs.h"
-#include "util/json_document.h"
 
 namespace sidestep {
 
@@ -285,11 +285,11 @@ struct sidestep::JsonCodec<sidestep::check::Step> {
 
 namespace sidestep::check {
 
-std::vector<Case> read_cases(const std::vector<util::TextFile>& files) {
+std::vector<Case> read_cases(const std::vector<common::TextFile>& files) {
   std::vector<Case> cases;
-  for (const util::TextFile& file : files) {
+  for (const common::TextFile& file : files) {
     try {
-      const json::value document = util::parse_document(file.text);
+      const json::value document = common::parse_document(file.text);
       if (!document.is_array()) reject("", "must be an array of cases");
       for (Case& c : JsonCodec<std::vector<Case>>::read(document, "")) {
         require_names({c.id}, "id");

@@ -9,8 +9,8 @@
 #include <variant>
 #include <vector>
 
+#include "common/files.h"
 #include "strategy_types.h"
-#include "util/files.h"
 
 namespace sidestep::check {
 
@@ -137,7 +137,7 @@ inline const std::string kHostNameRequirement = "DL-27";
 inline constexpr Millis kExpectedWait = 40000, kMaxWait = 65000;
 
 /// Throws InvalidInput that names the file and the invalid part.
-std::vector<Case> read_cases(const std::vector<util::TextFile>& files);
+std::vector<Case> read_cases(const std::vector<common::TextFile>& files);
 /// The text of a file with this case.
 std::string write_case(const Case& c);
 

@@ -1,6 +1,6 @@
 #include "check/program.h"
 
-#include "common/usage.h"
+#include "common/harness/usage.h"
 #include "support/json/printable.h"
 
 namespace sidestep::check {

@@ -5,7 +5,7 @@
 #include <array>
 
 #include "check/runner.h"
-#include "common/child.h"
+#include "common/harness/child.h"
 
 namespace sidestep::check {
 

@@ -7,8 +7,8 @@
 #include "check/check.h"
 #include "check/servers/sockets.h"
 #include "check/workload.h"
+#include "common/shrink.h"
 #include "support/text.h"
-#include "util/shrink.h"
 
 namespace sidestep::check {
 namespace {
@@ -86,7 +86,7 @@ Verdict shrink(const Check& check, Episodes episodes, Verdict failure) {
                              support::counted(failure.definition.steps.size(), "step"));
     return fails;
   };
-  util::shrink_list(episodes, still_fail, std::chrono::steady_clock::now() + kShrinkTime);
+  common::shrink_list(episodes, still_fail, std::chrono::steady_clock::now() + kShrinkTime);
   return failure;
 }
 

@@ -6,10 +6,10 @@
 #include <span>
 #include <sstream>
 
-#include "common/junit.h"
+#include "common/harness/junit.h"
+#include "common/text_layout.h"
 #include "support/json/printable.h"
 #include "support/text.h"
-#include "util/text_layout.h"
 
 namespace sidestep::check {
 namespace {
@@ -169,7 +169,7 @@ std::string Report::summary() const {
 
 std::string Report::requirement(const std::string& id) const {
   constexpr std::string_view kMust = "MUST: ";
-  const std::string paragraph = util::requirement_in(specification, id);
+  const std::string paragraph = common::requirement_in(specification, id);
   return paragraph.starts_with(kMust) ? paragraph.substr(kMust.size()) : "";
 }
 
@@ -247,7 +247,7 @@ void write_json(const Report& report, const std::string& file) {
                      {"definition", json::parse(write_case(verdict.definition)).at(0)}});
   }
   const json::object all{{"protocol", report.is_grpc ? "gRPC" : "remoting"}, {"cases", cases}};
-  util::write_file(file, json::serialize(all) + "\n");
+  common::write_file(file, json::serialize(all) + "\n");
 }
 
 void write_markdown(const Report& report, const std::string& file) {
@@ -259,7 +259,7 @@ void write_markdown(const Report& report, const std::string& file) {
                      explanation_of(report, problem));
   }
   for (const std::string& line : other_results(report)) text += "\n" + in_markdown(line) + "\n";
-  util::write_file(file, text);
+  common::write_file(file, text);
 }
 
 std::vector<std::string> save_failures(const Report& report, const std::string& folder) {
@@ -268,8 +268,8 @@ std::vector<std::string> save_failures(const Report& report, const std::string& 
     if (report.is_known(*failure)) continue;
     std::filesystem::create_directories(folder);
     const std::string stem = (std::filesystem::path(folder) / failure->definition.id).string();
-    util::save_file(files.emplace_back(stem + ".json"), write_case(failure->definition));
-    util::save_file(files.emplace_back(stem + ".log"), whole_log(failure->record));
+    common::save_file(files.emplace_back(stem + ".json"), write_case(failure->definition));
+    common::save_file(files.emplace_back(stem + ".log"), whole_log(failure->record));
   }
   return files;
 }

@@ -231,7 +231,7 @@ void write_html(const Report& report, const std::string& file) {
     add_text(body, "pre", id + ": " + report.requirement(id)).append_attribute("id") = id.c_str();
   std::ostringstream text;
   document.save(text, "", pugi::format_raw | pugi::format_no_declaration);
-  util::write_file(file, text.str());
+  common::write_file(file, text.str());
 }
 
 }  // namespace sidestep::check

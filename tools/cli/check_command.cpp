@@ -9,8 +9,8 @@
 #include "cli/built_in.h"
 #include "cli/commands.h"
 #include "cli/options.h"
+#include "common/text_layout.h"
 #include "support/text.h"
-#include "util/text_layout.h"
 
 namespace sidestep::cli {
 namespace {
@@ -49,9 +49,9 @@ std::vector<ReportFile> report_files(const CheckArguments& arguments) {
                                  {"--markdown", arguments.markdown, check::write_markdown}};
   std::erase_if(all, [](const ReportFile& target) { return target.file.empty(); });
   for (const ReportFile& target : all) {
-    util::check_writable_file(target.file);
+    common::check_writable_file(target.file);
     for (const ReportFile& other : all)
-      if (&other < &target && util::same_file(other.file, target.file))
+      if (&other < &target && common::same_file(other.file, target.file))
         throw InvalidInput(target.file + ": " + other.option + " and " + target.option +
                            " name the same file");
   }
@@ -78,7 +78,7 @@ std::vector<check::Case> cases_to_run(const CheckArguments& arguments,
   const bool built_in = arguments.saved.empty();
   std::vector<check::Case> cases = check::read_cases(
       built_in ? built_in_check_cases()
-               : util::without_empty_files(util::read_json_files(arguments.saved)));
+               : common::without_empty_files(common::read_json_files(arguments.saved)));
   if (built_in) std::ranges::transform(cases, cases.begin(), check::with_varied_workload);
   std::vector<std::string> ids;
   for (const check::Case& c : cases) ids.push_back(c.id);
@@ -123,7 +123,7 @@ void report_on_interrupt() {
 int list_cases(const CheckArguments& arguments) {
   std::vector<std::vector<std::string>> rows{{"case", "what happens"}};
   for (const check::Case& c : cases_to_run(arguments, {})) rows.push_back({c.id, c.title});
-  std::cout << util::table(rows, 2);
+  std::cout << common::table(rows, 2);
   return kExitSuccess;
 }
 

@@ -81,7 +81,7 @@ conform::VerdictOptions verdict_options(const ConformArguments& arguments) {
   options.has_clock = arguments.has_clock;
   options.runs_fixed_scenarios = arguments.has_part("vectors");
   if (arguments.has_part("saved"))
-    options.saved = util::without_empty_files(conform::load_findings(arguments.out));
+    options.saved = common::without_empty_files(conform::load_findings(arguments.out));
   options.runs_corpus = arguments.has_part("corpus");
   if (arguments.has_part("random")) options.random_scenarios = arguments.random;
   options.seed = arguments.seed;

@@ -8,9 +8,9 @@
 #include "cli/classic_trace.h"
 #include "cli/commands.h"
 #include "cli/options.h"
+#include "common/text_layout.h"
 #include "fault_strategy.h"
 #include "strict.h"
-#include "util/text_layout.h"
 
 namespace sidestep::cli {
 namespace {
@@ -51,7 +51,7 @@ std::string traffic_table(const auto& make_send) {
     for (const int count : {messages["a"], messages["b"], messages["c"], slow})
       rows.back().push_back(std::to_string(count));
   }
-  return util::table(rows, 2);
+  return common::table(rows, 2);
 }
 
 std::string strict_demo() {

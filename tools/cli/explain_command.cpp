@@ -13,9 +13,9 @@
 #include "cli/plain_text.h"
 #include "cli/properties.h"
 #include "cli/rules.h"
+#include "common/text_layout.h"
 #include "support/text.h"
 #include "testing/judge.h"
-#include "util/text_layout.h"
 
 namespace sidestep::cli {
 namespace {
@@ -29,12 +29,12 @@ Exit code: 0 on success; 2 if the subject is unknown or cannot be read.)";
 
 std::string requirement_text(std::string id) {
   boost::algorithm::to_upper(id);
-  const std::string paragraph = util::requirement_in(specification(), id);
+  const std::string paragraph = common::requirement_in(specification(), id);
   return paragraph.empty() ? "" : plain_text(id + " " + paragraph);
 }
 
 std::string check_case_text(const check::Case& c) {
-  std::string text = util::wrapped(c.id + ", a case of sidestep check: " + c.title);
+  std::string text = common::wrapped(c.id + ", a case of sidestep check: " + c.title);
   std::istringstream lines(check::steps_of(c));
   for (std::string line; std::getline(lines, line);) text += plain_text("  " + line);
   return text + requirement_text(c.requirement);
@@ -100,7 +100,7 @@ int explain_file(const std::string& name) {
   if (name.ends_with(".txt"))
     throw InvalidInput(name + ": a saved scenario needs its port; replay it with " +
                        "`sidestep conform --part saved`");
-  const std::vector<check::Case> cases = check::read_cases({{name, util::read_file(name)}});
+  const std::vector<check::Case> cases = check::read_cases({{name, common::read_file(name)}});
   if (cases.empty()) throw InvalidInput(name + ": contains no case");
   for (const check::Case& c : cases) std::cout << check_case_text(c);
   return kExitSuccess;

@@ -13,9 +13,9 @@
 #include "cli/plain_text.h"
 #include "cli/properties.h"
 #include "cli/rules.h"
+#include "common/text_layout.h"
 #include "support/json/printable.h"
 #include "testing/judge.h"
-#include "util/text_layout.h"
 
 namespace sidestep::cli {
 namespace {
@@ -91,7 +91,7 @@ void run_list(const ListArguments& arguments) {
     std::cout << boost::json::serialize(objects(rows)) << "\n";
     return;
   }
-  std::cout << util::table(rows, rows.front().size());
+  std::cout << common::table(rows, rows.front().size());
   if (arguments.what == "rules")
     std::cout << "\n`conform` also accepts round-robin, or a Java release such as 4.9.8.\n";
 }

@@ -11,7 +11,7 @@
 
 #include "cli/commands.h"
 #include "cli/terminal.h"
-#include "common/process_groups.h"
+#include "common/harness/process_groups.h"
 
 namespace sidestep::cli {
 namespace {

@@ -4,9 +4,9 @@
 #include <iostream>
 #include <sstream>
 
-#include "common/process_groups.h"
+#include "common/files.h"
+#include "common/harness/process_groups.h"
 #include "support/json/parse.h"
-#include "util/files.h"
 
 namespace sidestep::cli {
 
@@ -68,9 +68,9 @@ void JudgeArguments::add_to(CLI::App& app) {
 }
 
 void JudgeArguments::prepare() const {
-  if (!junit.empty()) util::check_writable_file(junit);
+  if (!junit.empty()) common::check_writable_file(junit);
   try {
-    if (!out.empty()) util::check_writable_folder(out);
+    if (!out.empty()) common::check_writable_folder(out);
   } catch (const InvalidInput& error) {
     // The folder may be a default that the user has never typed.
     throw InvalidInput(std::string(error.what()) + ". Choose another folder with --out");
@@ -86,7 +86,7 @@ std::set<std::string> JudgeArguments::known_failures() const {
     std::cerr << known_failures_file << " does not exist yet, so no failure is known\n";
     return ids;
   }
-  std::istringstream lines(util::read_file(known_failures_file));
+  std::istringstream lines(common::read_file(known_failures_file));
   for (std::string line; std::getline(lines, line);) {
     line = CLI::detail::trim_copy(line.substr(0, line.find('#')));
     if (!line.empty()) ids.insert(line);

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "util/text_layout.h"
+#include "common/text_layout.h"
 
 namespace sidestep::cli {
 namespace {
@@ -25,18 +25,18 @@ Cells cells_of(const std::string& table_line) {
 std::string plain_table(const std::vector<Cells>& rows) {
   if (rows.empty()) return "";
   const Cells& head = rows.front();
-  const std::string aligned = util::table(rows, head.size());
+  const std::string aligned = common::table(rows, head.size());
   std::istringstream lines(aligned);
   bool fits = true;
   for (std::string line; fits && std::getline(lines, line);)
-    fits = line.size() <= util::kTerminalColumns;
+    fits = line.size() <= common::kTerminalColumns;
   if (fits) return aligned;
 
   std::string items;
   for (std::size_t r = 1; r < rows.size(); ++r) {
     for (std::size_t c = 0; c < std::min(head.size(), rows[r].size()); ++c) {
       const std::string label = head[c].empty() ? "" : head[c] + ": ";
-      items += util::wrapped(label + rows[r][c], c == 0 ? "- " : "  ");
+      items += common::wrapped(label + rows[r][c], c == 0 ? "- " : "  ");
     }
   }
   return items;
@@ -47,7 +47,7 @@ std::string plain_paragraph(const std::string& line) {
   static const std::regex marker(R"(^ *(- |\d+\. )?)");
   std::smatch match;
   std::regex_search(line, match, marker);
-  return util::wrapped(without_markup(match.suffix()), match.str());
+  return common::wrapped(without_markup(match.suffix()), match.str());
 }
 
 }  // namespace

@@ -12,9 +12,9 @@
 #include "cli/commands.h"
 #include "cli/options.h"
 #include "cli/terminal.h"
+#include "common/text_layout.h"
 #include "protocol/text.h"
 #include "test_cluster/cluster.h"
-#include "util/text_layout.h"
 #include "validation.h"
 
 namespace sidestep::cli {
@@ -118,7 +118,7 @@ int run_serve(const ServeArguments& arguments) {
     for (std::size_t i = 0; i < s.size(); ++i)
       rows.push_back({s.broker(i).name(), std::to_string(s.broker(i).count())});
   });
-  std::cerr << util::table(rows, 1);
+  std::cerr << common::table(rows, 1);
   return kExitSuccess;
 }
 

@@ -1,13 +1,8 @@
-# What several tools need: child processes and JUnit.
+# Portable helpers that the tools share with the property tests: files, JSON documents, text layout
+# and shrinking. Not installed.
 add_library(sidestep_common STATIC
-  child.cpp
-  junit.cpp
-  process.cpp
-  process_groups.cpp
-  usage.cpp)
-target_include_directories(sidestep_common PUBLIC ${PROJECT_SOURCE_DIR}/tools)
-target_compile_options(sidestep_common PRIVATE $<$<CONFIG:Release>:-O1>)  # it mostly waits
-target_compile_definitions(sidestep_common PRIVATE BOOST_PROCESS_USE_STD_FS)
-target_link_libraries(sidestep_common
-  PUBLIC sidestep_util
-  PRIVATE pugixml Threads::Threads sidestep_warnings)
+  files.cpp
+  json_document.cpp
+  text_layout.cpp)
+target_include_directories(sidestep_common PUBLIC ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/tools)
+target_link_libraries(sidestep_common PUBLIC sidestep_support PRIVATE sidestep_warnings)

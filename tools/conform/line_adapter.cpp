@@ -5,8 +5,8 @@
 #include <sstream>
 #include <thread>
 
+#include "common/text_layout.h"
 #include "support/text.h"
-#include "util/text_layout.h"
 
 namespace sidestep::conform {
 
@@ -61,7 +61,7 @@ std::string with_short_stack_traces(const std::string& text) {
 
 std::string quoted_output(const std::string& stream, const std::string& text) {
   if (text.empty()) return "";
-  std::string lines = util::last_lines(with_short_stack_traces(text), kShownLines);
+  std::string lines = common::last_lines(with_short_stack_traces(text), kShownLines);
   if (lines.ends_with('\n')) lines.pop_back();
   return "\nlast lines of " + stream + ":\n" + lines;
 }
@@ -158,7 +158,7 @@ std::string LineAdapter::next_answer(milliseconds timeout) {
                               : "the adapter answered \"" + answer + "\", which is not a queue";
     }
     other_output_ =
-        util::last_lines(other_output_ + reply.text.substr(0, kShownBytes) + "\n", kShownLines);
+        common::last_lines(other_output_ + reply.text.substr(0, kShownBytes) + "\n", kShownLines);
   }
   has_hung_ = true;
   return "the adapter did not respond within " + std::to_string(timeout.count()) + " ms";

@@ -4,7 +4,7 @@
 #include <chrono>
 #include <memory>
 
-#include "common/process.h"
+#include "common/harness/process.h"
 #include "testing/judge.h"
 
 namespace sidestep::conform {

@@ -3,10 +3,10 @@
 
 #include <functional>
 
+#include "common/files.h"
 #include "conform/line_adapter.h"
 #include "testing/evidence.h"
 #include "testing/java_release.h"
-#include "util/files.h"
 
 namespace sidestep::conform {
 
@@ -17,8 +17,8 @@ struct VerdictOptions {
   bool has_clock = false;          ///< the adapter executes the line `wait`
 
   bool runs_fixed_scenarios = true, runs_corpus = true;
-  std::vector<util::TextFile> saved;  ///< the lines of earlier findings
-  std::uint64_t seed = 1, from = 0;   ///< the first random scenario is number `from`
+  std::vector<common::TextFile> saved;  ///< the lines of earlier findings
+  std::uint64_t seed = 1, from = 0;     ///< the first random scenario is number `from`
   std::uint64_t random_scenarios = 0;
   std::optional<std::chrono::seconds> time;  ///< for the random scenarios
   std::function<void(std::uint64_t done)> progress;

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "common/junit.h"
+#include "common/harness/junit.h"
+#include "common/text_layout.h"
 #include "conform/tables.h"
 #include "support/text.h"
 #include "testing/java_defects.h"
 #include "testing/java_release.h"
-#include "util/text_layout.h"
 
 namespace sidestep::conform {
 
@@ -161,7 +161,7 @@ std::string VerdictReport::text() const {
   std::vector<std::vector<std::string>> rows{{"guarantee", "verdict"}};
   for (const GuaranteeText& one : kGuarantees)
     rows.push_back({std::string(one.name), result_of(one.guarantee)});
-  text += util::table(rows, 2) + "\n";
+  text += common::table(rows, 2) + "\n";
   if (std::ranges::count(verdict_.findings, false, &PortFinding::is_inherited) > 0)
     text += "own: a bug in the port, which the reference rule does not have\n";
   if (std::ranges::count(verdict_.findings, true, &PortFinding::is_inherited) > 0)
@@ -170,11 +170,11 @@ std::string VerdictReport::text() const {
 }
 
 std::vector<std::string> VerdictReport::save(const std::string& folder) const {
-  const std::vector<util::TextFile> saved = load_findings(folder);
+  const std::vector<common::TextFile> saved = load_findings(folder);
   std::vector<std::string> files;
   for (const PortFinding& finding : verdict_.findings) {
     const std::string lines = lines_of(finding.evidence.script);
-    const bool is_saved = std::ranges::any_of(saved, [&](const util::TextFile& file) {
+    const bool is_saved = std::ranges::any_of(saved, [&](const common::TextFile& file) {
       return file.name == finding.source || file.text == lines;
     });
     if (!counts(finding) || is_saved) continue;
@@ -184,7 +184,7 @@ std::vector<std::string> VerdictReport::save(const std::string& folder) const {
     std::string file = stem + ".txt";
     for (int number = 2; std::filesystem::exists(file, error); ++number)
       file = stem + "-" + std::to_string(number) + ".txt";
-    util::save_file(file, lines);
+    common::save_file(file, lines);
     files.push_back(file);
   }
   return files;
@@ -218,10 +218,10 @@ void VerdictReport::write_junit(const std::string& suite, const std::string& fil
   common::write_junit("sidestep conform", tests, file);
 }
 
-std::vector<util::TextFile> load_findings(const std::string& folder) {
-  std::vector<util::TextFile> files;
-  for (const std::string& file : util::files_in(folder, ".txt"))
-    files.push_back({file, util::read_file(file)});
+std::vector<common::TextFile> load_findings(const std::string& folder) {
+  std::vector<common::TextFile> files;
+  for (const std::string& file : common::files_in(folder, ".txt"))
+    files.push_back({file, common::read_file(file)});
   return files;
 }
 

@@ -53,6 +53,6 @@ class VerdictReport {
 
 /// The files that VerdictReport::save() has written. The folder need not exist. Throws
 /// InvalidInput.
-std::vector<util::TextFile> load_findings(const std::string& folder);
+std::vector<common::TextFile> load_findings(const std::string& folder);
 
 }  // namespace sidestep::conform

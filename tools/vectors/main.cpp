@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <iostream>
 
+#include "common/files.h"
+#include "common/json_document.h"
 #include "members.h"
 #include "support/text.h"
-#include "util/files.h"
-#include "util/json_document.h"
 #include "vectors.h"
 
 namespace sidestep::testing::vectors {
@@ -64,12 +64,12 @@ json::object with_untested_requirements(json::object file) {
 void write_vectors(const std::string& folder, bool only_checks) {
   const auto update = [&](const std::string& name, const json::object& file) {
     const std::string text = pretty(with_untested_requirements(file)) + "\n";
-    if (!only_checks) util::write_file(folder + name, text);
-    if (util::read_file(folder + name) != text)
+    if (!only_checks) common::write_file(folder + name, text);
+    if (common::read_file(folder + name) != text)
       throw std::runtime_error(folder + name + " is out of date; run: ./dev update");
   };
   const auto handwritten = [&](const std::string& name) {
-    json::object file = util::parse_document(util::read_file(folder + name)).as_object();
+    json::object file = common::parse_document(common::read_file(folder + name)).as_object();
     file["version"] = kVersion;
     return file;
   };

@@ -45,7 +45,7 @@ const std::map<std::int32_t, std::string> kErrorCodes{{1, "SYSTEM_ERROR"},
                                                       {9999, "an unknown code"}};
 
 Cases each_outcome() {
-  const model::SendOptions retry_not_ok{.retry_not_ok = true};
+  const model::SendParameters retry_not_ok{.retry_not_ok = true};
   Cases cases;
   for (const auto& [name, status] : kStoreStatuses) {
     cases.push_back({name + " with the default options", {"SL-36", "SL-50"}, {status}});
@@ -251,7 +251,7 @@ Cases single_attempts() {
        {.timeout = 5000, .retries = 4, .retry_not_ok = true, .oneway = true}},
       {"named queue: a longer timeout", {"SL-12"}, {kOk}, {.timeout = 5000, .queue = {{"a"}}}},
   };
-  const model::SendOptions named{.retry_not_ok = true, .queue = {{"a"}}};
+  const model::SendParameters named{.retry_not_ok = true, .queue = {{"a"}}};
   for (const NamedOutcomes& outcomes : {kStoreStatuses, kFailures})
     for (const auto& [name, outcome] : outcomes)
       cases.push_back({"named queue: " + name, {"SL-12", "SL-53"}, {outcome}, named});

@@ -15,7 +15,7 @@ struct SendCase {
   std::string name;
   std::vector<std::string> requirements;
   std::vector<ScriptedOutcome> outcomes;  ///< the last one repeats
-  model::SendOptions options{};
+  model::SendParameters options{};
   /// Some defects affect many cases: `reachable` in modern, and in classic the time limit and
   /// `isolation` after a client error. Only these cases expect them, so that a port which fixes
   /// them has few cases to skip.

@@ -91,7 +91,7 @@ class RecordedSend {
   }
 
   json::object options() const {
-    const model::SendOptions& given = test_.options;
+    const model::SendParameters& given = test_.options;
     json::object all{{"mode", given.oneway  ? "oneway"
                               : given.queue ? "named"
                                             : "sync"},
@@ -103,7 +103,7 @@ class RecordedSend {
   }
 
   void flag_options() {
-    const model::SendOptions& given = test_.options;
+    const model::SendParameters& given = test_.options;
     if (given.oneway) flags_.insert("Oneway");
     if (given.queue) flags_.insert("NamedQueue");
     if (given.retry_not_ok && !given.queue) flags_.insert("RetryNotStoreOK");

@@ -44,7 +44,7 @@ void print_sequence(Random& random) {
     Send send{random.new_send(now), counters};
     while (!is_over(send.progress)) {
       std::tie(send, table, topic) = PRINTED(next_attempt, config, send, table, topic, now);
-      const java::AttemptResult result = random.attempt_result();
+      const java::AttemptReport result = random.attempt_report();
       now += 1000 * random.below(4);
       PRINTED(end_only_attempt, send.progress, result.what, result.code);
       std::tie(send, table) = PRINTED(report, config, send, table, result, now);

@@ -36,7 +36,7 @@ void print_sequence(Random& random) {
     while (true) {
       send = PRINTED(next_attempt, config, send, table, topic, AttemptStart{random.any_int(), now});
       if (!PRINTED(has_attempt, send)) break;
-      const java::AttemptResult result = random.attempt_result();
+      const java::AttemptReport result = random.attempt_report();
       now += 1000 * random.below(4);
       PRINTED(end_only_attempt, send.progress, result.what, result.code);
       std::tie(send, table) = PRINTED(report, config, send, table, result, now);

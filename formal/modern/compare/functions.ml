@@ -2,8 +2,8 @@
 open Rule
 
 let functions =
-  Obj.[ ("select_one_message_queue", repr select_one_message_queue_5);
-        ("update_fault_item", repr update_fault_item_4);
+  Obj.[ ("select_one_message_queue", repr select_one_message_queue);
+        ("update_fault_item", repr update_fault_item);
         ("remove", repr remove);
         ("pick_one_at_least", repr pick_one_at_least);
         ("next_attempt", repr next_attempt);

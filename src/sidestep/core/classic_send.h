@@ -40,7 +40,7 @@ struct Send {
 /// [SL-50] Ends the latest attempt, and updates its broker's fault item. Call it once per attempt.
 [[nodiscard]] inline std::tuple<Send, FaultTable> report(const Config& config, Send send,
                                                          FaultTable table,
-                                                         java::AttemptResult result, Millis now) {
+                                                         java::AttemptReport result, Millis now) {
   const FaultUpdate update{
       .broker = send.progress.mq.broker,
       .current_latency = now - send.progress.begin_timestamp_prev,

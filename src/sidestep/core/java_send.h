@@ -51,7 +51,7 @@ inline constexpr std::int32_t kNoCode = -1;
 }
 
 /// What the transport reports about an attempt.
-struct AttemptResult {
+struct AttemptReport {
   AttemptOutcome what = AttemptOutcome::response;
   std::int32_t code = 0;  ///< the store status of a response, or the code of a broker error
 };

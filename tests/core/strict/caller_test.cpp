@@ -6,15 +6,15 @@ namespace sidestep::strict::caller_test {
 namespace {
 
 constexpr Time kStart{};
-const SendOptions kAsync{.timeout = 30s,
-                         .blocking = false,
-                         .attempt_timeout = 1s,
-                         .queries_routes = true,
-                         .retry_until_timeout = true,
-                         .follows_route = true};
+const SendParameters kAsync{.timeout = 30s,
+                            .blocking = false,
+                            .attempt_timeout = 1s,
+                            .queries_routes = true,
+                            .retry_until_timeout = true,
+                            .follows_route = true};
 
 struct StrictCaller : testing::Test {
-  Send make_send(SendOptions options, std::optional<std::string> key = {}) {
+  Send make_send(SendParameters options, std::optional<std::string> key = {}) {
     options.key = std::move(key);
     return strategy.make_send("T", options);
   }
@@ -26,7 +26,7 @@ struct StrictCaller : testing::Test {
 // [ST-54]
 TEST_F(StrictCaller, JitterLengthensABackOffByAtMostHalf) {
   strategy.set_route("T", {{"a", 1}});
-  SendOptions options = kAsync;
+  SendParameters options = kAsync;
   options.jitter = true;
   for (const auto& [number, back_off] : {std::pair(0, 100ms), {50, 150ms}, {51, 100ms}}) {
     random = number;
@@ -87,7 +87,7 @@ TEST_F(StrictCaller, AKeyMovesOnlyUntilItsMessageMayBeStored) {
                                           {broker_error, 1, false},
                                           {closed_fresh, 0, false}}) {
     strategy.set_route("T", {{"a", 1}, {"b", 1}});
-    SendOptions options = kAsync;
+    SendParameters options = kAsync;
     options.queries_routes = false;
     Send send = make_send(options, "a");
     EXPECT_EQ(send.start(kStart).queue, (MessageQueue{"b", 0}));

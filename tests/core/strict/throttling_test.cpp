@@ -5,7 +5,7 @@ namespace sidestep::strict {
 namespace {
 
 /// The settings of the producer's async sends.
-const SendOptions kAsync{
+const SendParameters kAsync{
     .timeout = 30s, .blocking = false, .attempt_timeout = 1s, .retry_until_timeout = true};
 
 class StrictThrottling : public Fixture {
@@ -17,7 +17,7 @@ class StrictThrottling : public Fixture {
   };
 
   /// Runs a send to brokers that are all busy, except that a returns `code_of_a`.
-  Trace run(const SendOptions& options, int code_of_a = 2) {
+  Trace run(const SendParameters& options, int code_of_a = 2) {
     Trace trace;
     Send send(*strategy, "T", options);
     Step step = send.start(time());
@@ -37,7 +37,7 @@ class StrictThrottling : public Fixture {
     return trace;
   }
 
-  void expect_first_steps(const SendOptions& options, const std::string& steps) {
+  void expect_first_steps(const SendParameters& options, const std::string& steps) {
     EXPECT_EQ(run(options).steps.substr(0, steps.size()), steps);
   }
 };
@@ -57,7 +57,7 @@ TEST_F(StrictThrottling, TriesEachBrokerAndThenThreeAfterEachBackOff) {
 }
 
 TEST_F(StrictThrottling, ASingleTargetHasAShorterBackOff) {
-  SendOptions ordered = kAsync;
+  SendParameters ordered = kAsync;
   ordered.queue = {"b", 0};
   expect_first_steps(ordered, "b 100 b 200 b 333 b 333 ");
 }
@@ -96,7 +96,7 @@ TEST_F(StrictThrottling, MoreRetriesNeverGiveUpSooner) {
 // A send keeps each attempt until it ends, so this also bounds its memory.
 TEST_F(StrictThrottling, ALongTimeoutCostsThreeAttemptsASecond) {
   reset(brokers(16));
-  SendOptions patient = kAsync;
+  SendParameters patient = kAsync;
   patient.timeout = 300s;
   EXPECT_NEAR(run(patient).end.attempts, 16 + 3 * 300, 12);
 }

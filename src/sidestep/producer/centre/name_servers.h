@@ -18,10 +18,9 @@ constexpr Duration kAddressLifetime = 10s, kFailedLookupLifetime = 1s;
 /// What the name servers have said in one query.
 struct RouteResponses {
   std::vector<TopicRoute> offers{};
-  bool is_unknown = false;  ///< a server does not know the topic
-  bool is_invalid = false;  ///< a server has sent a route that is invalid
-  std::string part{};       ///< of that route
-  std::string failures{};   ///< why the other servers gave no route
+  bool is_unknown = false;                    ///< a server does not know the topic
+  std::optional<std::string> invalid_part{};  ///< of a route that a server has sent
+  std::string failures{};                     ///< why the other servers gave no route
 };
 
 class NameServers {
@@ -154,8 +153,7 @@ class NameServers {
         *data = from_template(std::move(*data), context.settings.default_queue_nums);
       auto route = to_route(*data, context.map_address);
       if (const SendError* error = std::get_if<SendError>(&route)) {
-        responses_.is_invalid = true;
-        responses_.part = error->part;
+        responses_.invalid_part = error->part;
         return error->text;
       }
       if (!responses_.offers.emplace_back(std::get<0>(std::move(route))).list.queues.empty())

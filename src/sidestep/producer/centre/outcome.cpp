@@ -7,7 +7,7 @@ namespace sidestep::producer {
 namespace {
 
 using core::kFlowControl, core::kInvalidParameter, core::kMessageIllegal,
-    core::kServiceNotAvailable, core::kSystemBusy, core::kSystemError, core::kTopicNotExist;
+    core::kServiceNotAvailable, core::kSystemError;
 
 /// [PR-74] A response that says that nothing is stored, and names the cause only in its remark.
 struct Refusal {
@@ -25,7 +25,7 @@ struct Refusal {
 };
 
 constexpr Refusal kRefusals[] = {
-    {kSystemError, "broker busy", kSystemBusy, Refusal::if_prompt},
+    {kSystemError, "broker busy", core::kSystemBusy, Refusal::if_prompt},
     {kSystemError, "in-sync replicas not enough", kServiceNotAvailable, Refusal::if_prompt},
     {kSystemError, "create mapped file failed", kServiceNotAvailable},
     {kSystemError, "broker unable to service", kServiceNotAvailable},
@@ -35,7 +35,7 @@ constexpr Refusal kRefusals[] = {
     {kSystemError, "request queueId[", kInvalidParameter},
     {kSystemError, "accurate timer message is not enabled", kInvalidParameter},
     {kSystemError, "[LMQ_CONSUME_QUEUE_NUM_EXCEEDED]", kInvalidParameter},
-    {kTopicNotExist, "", kServiceNotAvailable, Refusal::if_worked_through_proxy},
+    {core::kTopicNotExist, "", kServiceNotAvailable, Refusal::if_worked_through_proxy},
     {kMessageIllegal, "expected type is UNSPECIFIED", kServiceNotAvailable,
      Refusal::if_worked_through_proxy}};
 

@@ -15,8 +15,6 @@ namespace {
 
 namespace property = protocol::property;
 
-constexpr std::size_t kMaxPropertyBytes = 32767;  ///< brokers store the length in two bytes
-
 /// The properties that the members of Message stand for.
 constexpr std::string_view kMembers[] = {property::kKeys,     property::kTags, property::kDelay,
                                          property::kDelayMs,  property::kWait, "TIMER_DELAY_SEC",
@@ -96,7 +94,8 @@ std::string properties_of(const Submission::Part& part) {
   text->reserve(text->size() + 80);
   protocol::append_property(*text, property::kUniqueKey, message.id);
   append_wait(*text, message);
-  require(text->size() <= kMaxPropertyBytes, "properties",
+  // Brokers store the length in two bytes.
+  require(text->size() <= 32767, "properties",
           "must take at most 32767 bytes, with names, keys and tags");
   return std::move(*text);
 }

@@ -171,8 +171,8 @@ class Routes {
   void record_failure(Topic& topic, const RouteResponses& responses) {
     const std::string details = " topic " + topic.name + " (" + responses.failures + ")";
     topic.failure = RouteQueryFailure::bad_response;
-    if (responses.is_invalid) {
-      topic.error_ = {SendErrorKind::bad_route, 0, responses.part, "no valid route for" + details};
+    if (const auto& part = responses.invalid_part) {
+      topic.error_ = {SendErrorKind::bad_route, 0, *part, "no valid route for" + details};
     } else if (responses.is_unknown) {
       topic.error_ = {SendErrorKind::no_route, 0, "topic",
                       "no name server knows" + details + "; create it, or start its brokers"};

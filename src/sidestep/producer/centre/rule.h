@@ -78,7 +78,7 @@ class Rule {
   /// A send that gets what is left of the submission's timeout.
   RuleSend make_send(const Submission& submission, Time now) {
     const bool is_async = submission.mode == core::Mode::async;
-    const sidestep::SendOptions options{
+    const SendParameters options{
         .timeout = milliseconds(in_ms(submission.deadline() - now)),
         .retries = is_async ? settings_.async_retries : settings_.retries,
         .blocking = false,  // the producer can hedge even while its caller waits

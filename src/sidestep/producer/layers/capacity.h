@@ -16,11 +16,10 @@ class Capacity {
  public:
   explicit Capacity(const Settings& settings) : settings_(settings) {}
 
-  /// Sends are admitted between open() and close(). Returns false after close().
+  /// Sends are admitted between open() and close(). Returns whether this call has opened it.
   bool open() {
-    const std::lock_guard lock(mutex_);
-    if (state_ == State::created) state_ = State::open;
-    return state_ == State::open;
+    State before = State::created;
+    return state_.compare_exchange_strong(before, State::open);
   }
 
   void close() {

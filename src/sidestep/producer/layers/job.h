@@ -14,9 +14,9 @@ struct Job : ListHook {
 
   Call call;
   Callback<SendResult> callback;
-  std::size_t bytes = 0;       ///< that the send holds [PR-61]
-  std::uint64_t number = 0;    ///< counts the sends in call order
-  SharedMailbox mailbox;  ///< once the send is admitted
+  std::size_t bytes = 0;     ///< that the send holds [PR-61]
+  std::uint64_t number = 0;  ///< counts the sends in call order
+  SharedMailbox mailbox;     ///< once the send is admitted
 
   std::string topic;       ///< with its namespace
   std::string compressed;  ///< the body, if compressing has made it smaller

@@ -59,8 +59,7 @@ class Linger {
     const auto place = lane.waiting.insert(lane.waiting.end(), &member);
     lane.bytes += size_in_batch(*job);
     if (job->call.blocks) lane.flushed_at = context_.now();
-    if (job->call.blocks || lane.waiting.size() == 1 || has_full_batch(lane))
-      lane.changed.notify();
+    if (job->call.blocks || lane.waiting.size() == 1 || has_full_batch(lane)) lane.changed.notify();
 
     const Time limit = job->wait_limit(context_.now());
     while (!member.result) {

@@ -58,9 +58,8 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
 
   /// Returns false after a shutdown.
   bool start() {
-    if (!capacity_.open()) return false;
-    if (!has_started_.exchange(true)) context_.spawn(update_monitor());
-    return true;
+    if (capacity_.open()) context_.spawn(update_monitor());
+    return !capacity_.check_open();
   }
 
   /// Starts send() for the job, unless the producer has no room for it or is not running.
@@ -325,7 +324,7 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
   std::uint16_t last_id_ = 0;
   WaitList flushes_;
   Signal monitor_timer_{*network_};
-  std::atomic<bool> has_started_ = false, has_ended_ = false;
+  std::atomic<bool> has_ended_ = false;
 };
 
 }  // namespace sidestep::producer

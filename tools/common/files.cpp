@@ -1,4 +1,4 @@
-#include "util/files.h"
+#include "common/files.h"
 
 #include <algorithm>
 #include <array>
@@ -10,7 +10,7 @@
 #include <iostream>
 #include <random>
 
-namespace sidestep::util {
+namespace sidestep::common {
 
 namespace fs = std::filesystem;
 
@@ -127,4 +127,4 @@ bool same_file(const std::string& one, const std::string& other) {
          fs::weakly_canonical(fs::absolute(other, error), error);
 }
 
-}  // namespace sidestep::util
+}  // namespace sidestep::common

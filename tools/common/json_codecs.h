@@ -1,10 +1,10 @@
 // JSON codecs for message queues and enumerators.
 #pragma once
 
+#include "common/enum_table.h"
 #include "strategy_types.h"
 #include "support/json/codec.h"
 #include "support/text.h"
-#include "util/enum_table.h"
 
 namespace sidestep {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-namespace sidestep::util {
+namespace sidestep::common {
 
 inline constexpr std::size_t kTerminalColumns = 80;
 
@@ -24,4 +24,4 @@ std::string requirement_in(const std::string& pages, const std::string& id);
 /// left-aligned, the others right-aligned.
 std::string table(const std::vector<std::vector<std::string>>& rows, std::size_t left);
 
-}  // namespace sidestep::util
+}  // namespace sidestep::common

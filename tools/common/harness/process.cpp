@@ -1,5 +1,5 @@
 // Three pipes and a timer on one io_context, which runs only inside calls.
-#include "common/process.h"
+#include "common/harness/process.h"
 
 #include <algorithm>
 #include <array>
@@ -7,8 +7,8 @@
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/write.hpp>
 
-#include "common/child.h"
-#include "common/usage.h"
+#include "common/harness/child.h"
+#include "common/harness/usage.h"
 
 namespace sidestep::common {
 

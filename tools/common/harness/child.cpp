@@ -1,4 +1,4 @@
-#include "common/child.h"
+#include "common/harness/child.h"
 
 #include <fcntl.h>
 
@@ -32,8 +32,8 @@
 #include <boost/process/search_path.hpp>
 #endif
 
-#include "common/process.h"
-#include "common/process_groups.h"
+#include "common/harness/process.h"
+#include "common/harness/process_groups.h"
 
 namespace sidestep::common {
 

@@ -6,7 +6,7 @@
 #include <cstddef>
 #include <vector>
 
-namespace sidestep::util {
+namespace sidestep::common {
 
 /// Every list that results from removing one chunk of `size` elements. Later chunks come first,
 /// because the events after a failure are irrelevant.
@@ -43,4 +43,4 @@ bool shrink_list(std::vector<T>& all, StillFails still_fails,
   return any;
 }
 
-}  // namespace sidestep::util
+}  // namespace sidestep::common

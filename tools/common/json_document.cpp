@@ -1,11 +1,11 @@
-#include "util/json_document.h"
+#include "common/json_document.h"
 
 #include <algorithm>
 
 #include "support/json/codec.h"
 #include "support/json/parse.h"
 
-namespace sidestep::util {
+namespace sidestep::common {
 
 json::value parse_document(std::string_view text) {
   try {
@@ -19,4 +19,4 @@ json::value parse_document(std::string_view text) {
   }
 }
 
-}  // namespace sidestep::util
+}  // namespace sidestep::common

@@ -5,9 +5,9 @@
 #include <string>
 #include <string_view>
 
-namespace sidestep::util {
+namespace sidestep::common {
 
 /// Throws InvalidInput for a text that is not JSON, and for a duplicate key.
 boost::json::value parse_document(std::string_view text);
 
-}  // namespace sidestep::util
+}  // namespace sidestep::common

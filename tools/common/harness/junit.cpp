@@ -1,11 +1,11 @@
-#include "common/junit.h"
+#include "common/harness/junit.h"
 
 #include <map>
 #include <pugixml.hpp>
 #include <sstream>
 
+#include "common/files.h"
 #include "support/json/printable.h"
-#include "util/files.h"
 
 namespace sidestep::common {
 namespace {
@@ -52,7 +52,7 @@ void write_junit(const std::string& title, const std::vector<JUnitTest>& tests,
   add_counts(root);
   std::ostringstream text;
   document.save(text, "  ");
-  util::write_file(file, text.str());
+  common::write_file(file, text.str());
 }
 
 }  // namespace sidestep::common

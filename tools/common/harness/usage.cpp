@@ -1,4 +1,4 @@
-#include "common/usage.h"
+#include "common/harness/usage.h"
 
 #include <unistd.h>
 

@@ -6,7 +6,7 @@
 
 #include "support/json/parse.h"
 
-namespace sidestep::util {
+namespace sidestep::common {
 
 struct TextFile {
   std::string name, text;
@@ -35,4 +35,4 @@ void check_writable_folder(const std::string& folder);
 /// Whether two paths name the same file, existing or not.
 bool same_file(const std::string& one, const std::string& other);
 
-}  // namespace sidestep::util
+}  // namespace sidestep::common

@@ -1,10 +1,10 @@
-#include "util/text_layout.h"
+#include "common/text_layout.h"
 
 #include <algorithm>
 #include <sstream>
 #include <utility>
 
-namespace sidestep::util {
+namespace sidestep::common {
 
 std::string wrapped(const std::string& text, const std::string& prefix) {
   std::string lines, line;
@@ -55,4 +55,4 @@ std::string table(const std::vector<std::vector<std::string>>& rows, std::size_t
   return all;
 }
 
-}  // namespace sidestep::util
+}  // namespace sidestep::common
