@@ -71,7 +71,7 @@ struct Pipe {
     environment.at(pipe->last_arrival, [pipe, piece = std::string(bytes)] {
       pipe->bytes += piece;
       pipe->is_closed |= piece.empty();
-      if (const auto changed = pipe->changed) changed();
+      if (const auto notify = pipe->changed) notify();
     });
   }
 };
