@@ -85,7 +85,9 @@ std::function<Signature> once(Handler handler) {
   } else {
     const Executor executor = asio::get_associated_executor(handler);
     auto held = std::make_shared<std::optional<Handler>>(std::move(handler));
-    return [executor, held = std::move(held), work = keep_running(executor)](auto&&... result) {
+    // A pair destroys its first member last, so the context outlives the copy of its executor.
+    return [both = std::pair(keep_running(executor), executor),
+            held = std::move(held)](auto&&... result) {
       auto call = [held, ... values = std::move(result)]() mutable {
         Handler own = std::move(**held);
         held->reset();  // the move has copied any const members
@@ -98,9 +100,9 @@ std::function<Signature> once(Handler handler) {
         call();
       else if constexpr (kIsSameTemplate<Executor, FutureExecutor> ||
                          std::is_same_v<Executor, asio::any_completion_executor>)
-        asio::dispatch(executor, std::move(call));
+        asio::dispatch(both.second, std::move(call));
       else
-        asio::post(executor, std::move(call));
+        asio::post(both.second, std::move(call));
     };
   }
 }
