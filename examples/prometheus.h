@@ -25,8 +25,8 @@ inline std::string prometheus(const sidestep::producer::Counters& counters) {
     metric = "rocketmq_producer_" + name;
     out << "# HELP " << metric << ' ' << help << "\n# TYPE " << metric << ' ' << type << '\n';
   };
-  const auto sample = [&](const std::string& labels, auto value, const char* suffix = "") {
-    out << metric << suffix << (labels.empty() ? "" : '{' + labels + '}') << ' ' << value << '\n';
+  const auto sample = [&](const std::string& labels, auto value) {
+    out << metric << (labels.empty() ? "" : '{' + labels + '}') << ' ' << value << '\n';
   };
 
   declare("pending_sends", "gauge", "Sends that have not ended.");
@@ -41,9 +41,8 @@ inline std::string prometheus(const sidestep::producer::Counters& counters) {
            counters.failed.contains(kind) ? counters.failed.at(kind) : 0);
   }
 
-  declare("send_duration_seconds", "summary", "Duration of the successful sends.");
-  sample("", std::chrono::duration<double>(counters.total_time).count(), "_sum");
-  sample("", counters.sent, "_count");
+  declare("sends_total", "counter", "Sends that have succeeded.");
+  sample("", counters.sent);
 
   declare("attempts_total", "counter", "Attempts that have ended.");
   for (const auto& [name, broker] : counters.brokers)

@@ -23,6 +23,7 @@ add_dependencies(sidestep_mutant_producer sidestep_mutated_source)
 target_include_directories(sidestep_mutant_producer
   BEFORE PRIVATE ${PROJECT_BINARY_DIR}/mutants ${PROJECT_SOURCE_DIR})
 target_link_libraries(sidestep_mutant_producer PRIVATE sidestep_producer)
+target_compile_options(sidestep_mutant_producer PRIVATE -w)
 
 add_executable(sidestep_mutant_producer_proptests)
 target_link_libraries(sidestep_mutant_producer_proptests

@@ -93,9 +93,8 @@ TEST_F(Monitoring, TextFromServersCannotForgeOrFloodALine) {
 // [PR-111]
 TEST_F(Monitoring, TheCountersAddUp) {
   sim.broker(0).react(on_sends(test_cluster::busy(), 1));
-  sim.broker(1).slow_down(7);
   const producer::SendOptions at_a{.queue = {{"a", 0}}}, at_b{.queue = {{"b", 0}}};
-  const SendResult retried = sim.send(kMessage, at_a);
+  sim.send(kMessage, at_a);
   sim.send(kMessage, at_b);
   sim.broker(1).react(on_sends(refusal(kMessageIllegal)));
   sim.send(kMessage, at_b);
@@ -105,7 +104,6 @@ TEST_F(Monitoring, TheCountersAddUp) {
   EXPECT_EQ(counters.sent, 2U);
   EXPECT_EQ(counters.failed, (decltype(counters.failed){{SendErrorKind::broker_error, 1}}));
   EXPECT_EQ(counters.pending, 1U);
-  EXPECT_EQ(counters.total_time, retried.duration + 7ms);
   EXPECT_EQ(counters.brokers["a"].attempts.at(AttemptStatus::busy), 1U);
   EXPECT_EQ(counters.brokers["a"].attempts.at(AttemptStatus::stored), 1U);
   EXPECT_EQ(counters.brokers["b"].attempts.at(AttemptStatus::rejected), 1U);

@@ -19,12 +19,15 @@ else()
 endif()
 if(SIDESTEP_TLS)
   target_sources(sidestep_producer PRIVATE sockets/hmac.cpp sockets/tls.cpp)
+  # A test replaces these two files when it links.
+  set_source_files_properties(sockets/hmac.cpp sockets/tls.cpp
+    PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   target_link_libraries(sidestep_producer PRIVATE OpenSSL::SSL OpenSSL::Crypto)
 else()
   target_sources(sidestep_producer PRIVATE sockets/without_openssl.cpp)
 endif()
 target_link_libraries(sidestep_producer
-  PUBLIC sidestep_core sidestep_protocol Threads::Threads)
+  PUBLIC sidestep_protocol Threads::Threads)
 sidestep_use_boost(sidestep_producer algorithm asio container intrusive)
 sidestep_public_headers(producer
   call.h completion.h counters.h credentials.h durations.h log.h message.h message_ref.h producer.h

@@ -16,9 +16,6 @@ struct Call {
   SendOptions options{};
   bool blocks = false;  ///< the caller waits, so the send has the defaults of a blocking one
 
-  std::span<const Message> messages() const {
-    return as_batch ? std::span(batch_messages) : std::span(&message, 1);
-  }
   std::span<Message> messages() {
     return as_batch ? std::span(batch_messages) : std::span(&message, 1);
   }

@@ -47,8 +47,6 @@ struct Counters {
   std::map<SendErrorKind, std::uint64_t> failed{};
   /// Pending sends.
   std::size_t pending = 0;
-  /// The total duration of all successful sends.
-  milliseconds total_time{};
   /// By name, each broker that has had an attempt. With `linger`, sends share attempts.
   std::map<std::string, BrokerCounters> brokers{};
 };

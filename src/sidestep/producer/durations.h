@@ -13,6 +13,9 @@ using std::chrono::milliseconds;
 /// milliseconds::max() overflows a Duration.
 inline constexpr Duration kMaxDuration = milliseconds(std::int64_t{1} << 40);
 
+/// Limits a timeout to the range from 0 to kMaxDuration.
+constexpr Duration clamped(Duration limit) { return std::clamp(limit, {}, kMaxDuration); }
+
 /// Rounds up, because 0 often turns a feature off.
 constexpr Millis in_ms(Duration duration) {
   return std::chrono::ceil<milliseconds>(duration).count();

@@ -17,8 +17,6 @@ constexpr const char* kForked = "a producer does not survive fork(); create one 
 
 SendError forked_error() { return {SendErrorKind::forked, 0, "", kForked}; }
 
-Duration checked_limit(Duration limit) { return std::clamp(limit, Duration::zero(), kMaxDuration); }
-
 /// The context of a producer with its own thread.
 struct OwnThread {
   asio::io_context context{1};
@@ -221,7 +219,7 @@ bool Producer::flush(SaturatedDuration limit) {
   const auto cancellation = make_cancellation();
   const auto ended =
       future_of<void>([&](auto done) { begin_flush({std::move(done), cancellation}); });
-  if (ended.wait_for(checked_limit(limit)) == std::future_status::ready) return true;
+  if (ended.wait_for(clamped(limit)) == std::future_status::ready) return true;
   cancel(cancellation);
   return pending() == 0;
 }
@@ -237,12 +235,12 @@ void Producer::shutdown(SaturatedDuration limit) {
   const auto ended = future_of<void>([&](auto done) { begin_shutdown({std::move(done)}, limit); });
   if (impl_->own) return ended.wait();
   // [PR-116] If the user's context runs, the shutdown ends soon after its limit. But it may not.
-  ended.wait_for(checked_limit(limit) + 2s);
+  ended.wait_for(clamped(limit) + 2s);
 }
 
 void Producer::begin_shutdown(Callback<> callback, Duration limit) {
   if (impl_->is_in_child()) return callback.done();
-  impl_->pipeline->shut_down(checked_limit(limit), std::move(callback));
+  impl_->pipeline->shut_down(clamped(limit), std::move(callback));
 }
 
 void Producer::set_credentials(Credentials credentials) {

@@ -90,7 +90,7 @@ class Capacity {
 };
 
 /// The memory that a job holds, in bytes, apart from a constant overhead.
-inline std::size_t bytes_of(const Job& job) {
+inline std::size_t bytes_of(Job& job) {
   std::size_t bodies = 0, others = 0;
   for (const Message& message : job.call.messages()) {
     bodies += message.body.size();

@@ -73,7 +73,6 @@ class Monitor final : public Observer {
     const std::lock_guard lock(mutex_);
     if (result.ok()) {
       ++counters_.sent;
-      counters_.total_time += result.duration;
       return;
     }
     const SendError& error = *result.error;

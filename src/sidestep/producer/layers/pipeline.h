@@ -179,7 +179,7 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
   /// Fills in the rest of the job. This work is left to the caller's thread, because all sends
   /// share the producer's.
   void prepare(Job& job) const {
-    const Call& call = job.call;
+    Call& call = job.call;
     const SendOptions& options = call.options;
     if (!call.messages().empty())
       job.topic = protocol::in_namespace(settings_.name_space, call.messages().front().topic);
@@ -207,9 +207,7 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
     submission.topic = job.topic;
     submission.mode = call.mode;
     submission.queue = options.queue;
-    submission.timeout =
-        std::clamp<Duration>(options.timeout.value_or(rule_.default_timeout(job.call.blocks)),
-                             Duration::zero(), kMaxDuration);
+    submission.timeout = clamped(options.timeout.value_or(rule_.default_timeout(call.blocks)));
   }
 
   /// [PR-20] A refusal inside the call costs the producer's thread nothing, and slows a caller down

@@ -15,7 +15,7 @@ struct Windows {
     std::size_t woken = 0;             ///< no new send may overtake them
     IntrusiveList<Slot> waiting;
   };
-  using ByName = std::map<std::string, Window, std::less<>>;
+  using ByName = std::map<std::string, Window>;
 
   const std::size_t max_sends, max_bytes;  ///< a window is full once it reaches either
   ByName in_use{};
