@@ -141,11 +141,13 @@ TEST(Sockets, AResponseCountsAlthoughABlockedThreadReadsItLate) {
   servers.with([&](test_cluster::Cluster& cluster) {
     cluster.broker(0).react([&](const protocol::Command& request) {
       if (!test_cluster::is_send(request)) return Reaction{};
-      asio::post(producer.get_executor(), [] { std::this_thread::sleep_for(1500ms); });
+      // Wait until the producer has seen the end of its write. A late write would end the send.
+      for (int i = 0; i < 3; ++i) asio::post(producer.get_executor(), asio::use_future).wait();
+      asio::post(producer.get_executor(), [] { std::this_thread::sleep_for(2s); });
       return Reaction{.delay = 50};
     });
   });
-  EXPECT_TRUE(producer.send(kMessage, {.timeout = 1s}).ok());
+  EXPECT_TRUE(producer.send(kMessage, {.timeout = 1500ms}).ok());
 }
 
 // [PR-3]
