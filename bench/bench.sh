@@ -26,7 +26,7 @@ compare_rules() {
   say "blocking sends of our producer in virtual time: failed % · duplicates % · mean latency in ms"
   (
     cd "$REPORT"
-    "$root/$BIN/sidestep_bench_faults" | tee faults.md
+    "$root/$BIN/sidestep_bench_faults"
     gnuplot "$root/bench/faults.gp" >faults.svg
   )
   say "the picture is $REPORT/faults.svg; docs/rule.md explains both"

@@ -1,6 +1,8 @@
-// Compares the rules on blocking sends in the scenarios of tests/fleet. Prints a Markdown table,
-// and writes the input of faults.gp to faults.dat in the current folder.
+// Compares the rules on blocking sends in the scenarios of tests/fleet, and prints a Markdown
+// table. In the current folder, it writes the shorter table of docs/rule.md to failures.md, and the
+// input of faults.gp to faults.dat.
 #include <cstdio>
+#include <iomanip>
 #include <sstream>
 
 #include "common/files.h"
@@ -21,8 +23,11 @@ const std::vector<std::pair<const char*, producer::Settings>> kRules = {
     {"`strict`", {}},
 };
 
-void print_row(const fleet::Scenario& scenario) {
-  std::printf("| `%s`: %s |", scenario.name.c_str(), scenario.description.c_str());
+/// Prints all metrics of a scenario. Returns the same row with only the failed sends.
+std::string print_row(const fleet::Scenario& scenario) {
+  std::ostringstream row;
+  row << "| `" << scenario.name << "`: " << scenario.description << " |";
+  std::printf("%s", row.str().c_str());
   for (const auto& [title, settings] : kRules) {
     std::vector<fleet::SendRecord> sends;
     for (std::uint32_t seed = 1; seed <= kSeeds; ++seed)
@@ -30,8 +35,10 @@ void print_row(const fleet::Scenario& scenario) {
     const auto [failed, duplicates, latency] = measure(sends);
     // No-break spaces keep a cell on one line.
     std::printf(" %.1f\u00a0·\u00a0%.1f\u00a0·\u00a0%.0f |", failed, duplicates, latency);
+    row << " " << std::fixed << std::setprecision(1) << failed << " |";
   }
   std::printf("\n");
+  return row.str() + "\n";
 }
 
 /// A block for each rule, with a line for each second: its time, and the messages for a, b and c.
@@ -51,11 +58,15 @@ std::string traffic(const fleet::Scenario& scenario) {
 }  // namespace
 
 int main() {
-  std::printf("| scenario |");
-  for (const auto& [title, settings] : kRules) std::printf(" %s |", title);
-  std::printf("\n|---|--:|--:|--:|--:|--:|\n");
+  std::string header = "| scenario |";
+  for (const auto& [title, settings] : kRules) header += std::string(" ") + title + " |";
+  header += "\n|---|--:|--:|--:|--:|--:|\n";
+  std::printf("%s", header.c_str());
+
+  std::string rows;
   for (const fleet::Scenario& scenario : fleet::kScenarios) {
-    print_row(scenario);
+    rows += print_row(scenario);
     if (scenario.name == "one_slow") common::write_file("faults.dat", traffic(scenario));
   }
+  common::write_file("failures.md", header + rows);
 }
