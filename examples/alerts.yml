@@ -10,7 +10,7 @@ groups:
         # Async sends wait for up to 30 s before they fail.
         expr: >
           min_over_time(rocketmq_producer_pending_sends[1m]) > 0
-          and rate(rocketmq_producer_send_duration_seconds_count[1m]) == 0
+          and rate(rocketmq_producer_sends_total[1m]) == 0
         labels: {severity: critical}
         annotations: {summary: "Sends are pending, but none has succeeded for a minute"}
       - alert: RocketMQBrokerUnhealthy

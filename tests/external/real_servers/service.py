@@ -11,7 +11,7 @@ import zlib
 
 KEYS = ("ann", "bob", "eve")
 LINES = [f"{key} {number} pears" for number in range(5) for key in KEYS]
-SENT = f"\nrocketmq_producer_send_duration_seconds_count {len(LINES) - 1}\n"
+SENT = f"\nrocketmq_producer_sends_total {len(LINES) - 1}\n"
 PENDING = "\nrocketmq_producer_pending_sends 1\n"
 
 
