@@ -37,7 +37,7 @@ void requests_are_the_models_attempts(RuleName rule) {
 
     wire.script = expected.replies;
     wire.requests.clear();
-    const SendResult result = wire.run(call, /*blocks=*/call.mode == core::Mode::sync);
+    const SendResult result = wire.run(call, /*blocks=*/call.mode != core::Mode::async);
     wire.environment.run_for(0);  // a oneway request is still on its way
 
     RC_ASSERT(wire.requests == expected.requests);

@@ -33,10 +33,13 @@ class JavaStrategy {
       if (std::exchange(resent_, attempt) != attempt) return latest_;
       return remember(Base::report(attempt, AttemptOutcome::send_failed, 0, now));
     }
-    /// These four calls are those of sidestep::Send.
+    /// See sidestep::Send::start().
     Step start(Time now) { return remember(Base::start(now)); }
+    /// See sidestep::Send::timer().
     Step timer(Time now) { return remember(Base::timer(now)); }
+    /// See sidestep::Send::cancel().
     Step cancel(Time now) { return remember(Base::cancel(now)); }
+    /// See sidestep::Send::on_route().
     Step on_route(Time now, std::optional<RouteQueryFailure> failure = {}) {
       return remember(Base::on_route(now, failure));
     }

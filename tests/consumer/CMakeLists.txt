@@ -4,6 +4,7 @@ set(work ${CMAKE_CURRENT_BINARY_DIR}/work)
 set(compiler -DCMAKE_CXX_COMPILER=${CMAKE_CXX_COMPILER}
   -DCMAKE_CXX_COMPILER_LAUNCHER=${CMAKE_CXX_COMPILER_LAUNCHER} -DCMAKE_CXX_FLAGS=${CMAKE_CXX_FLAGS})
 
+file(REMOVE_RECURSE ${work}/prefix)  # it may have headers that no longer exist
 add_test(NAME consumer.install
   COMMAND ${CMAKE_COMMAND} --install ${PROJECT_BINARY_DIR} --prefix ${work}/prefix)
 add_test(NAME consumer.find_package COMMAND ${CMAKE_CTEST_COMMAND}

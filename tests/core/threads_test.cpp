@@ -81,6 +81,15 @@ TEST(Threads, ALaterUpdateByAnotherThreadIsolatesNoFastBroker) {
   EXPECT_EQ(Send(strategy, topic).start(Time(100ms)).broker, "a");
 }
 
+// [SL-63] In Java, "a\uD83D\uDC19".hashCode() is 1865629, which leaves the remainder 5.
+TEST(Threads, AllFindTheSameQueueForAKey) {
+  MQFaultStrategy<Modern> strategy;
+  TopicPublishInfo topic(strategy, {{"a", 8}});
+  on_16_threads([&] {
+    EXPECT_EQ(Send(strategy, topic, {.key = "a\U0001F419"}).start(now()).queue->queue_id, 5);
+  });
+}
+
 TEST(Threads, TheCountersOfEndedThreadsAreFreed) {
   detail::ThreadCounters counters;
   for (int i = 0; i < 10; ++i)

@@ -46,6 +46,20 @@ TEST_F(Linger, AFullBatchAFlushAndAShutdownEndTheWait) {
   EXPECT_EQ(count_stored(results), 21);
 }
 
+TEST_F(Linger, AShutdownAlsoEndsTheWaitOfASendThatNeedsItsRoute) {
+  sim.publish("New", 1);
+  send({.topic = "New", .body = "x"}, {.selector = producer::by_key("k")});
+  sim.producer->async_shutdown(2ms, [] {});
+  sim.environment.run_for(3);
+  EXPECT_EQ(count_stored(results), 1);
+}
+
+TEST_F(Linger, ABatchIsFullAt128Messages) {
+  for (int i = 0; i < 130; ++i) send(kMessage);
+  sim.environment.run_for(1);
+  EXPECT_EQ(broker.count(), 128U);
+}
+
 TEST_F(Linger, WhatABatchCannotHoldGoesAloneAndAtOnce) {
   send({.topic = "T", .body = std::string(5000, 'x')});  // is compressed
   send({.topic = "T", .body = "x", .delay_level = 1});

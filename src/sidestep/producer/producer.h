@@ -110,9 +110,9 @@ class Producer {
   /// If several threads run the context, a coroutine or a future needs a strand as its executor, or
   /// the adapter may lose the completion. SendOptions::timeout has none of these conditions.
   ///
-  /// If the queue is full, the send ends with `queue_full`, and its function runs on your
-  /// thread, inside async_send() [PR-20]. With Settings::block_when_full, async_send() first waits
-  /// [PR-62]. After any error, SendResult::messages has the message.
+  /// If the send is refused with `queue_full`, `not_started` or `shut_down`, its function runs on
+  /// your thread, inside async_send() [PR-20]. With Settings::block_when_full, async_send() first
+  /// waits [PR-62]. After any error, SendResult::messages has the message.
   ///
   /// Asio's cancellation ends the send with `operation_aborted`, except that the type
   /// `total` is ignored [PR-48]. Use `as_tuple` with the operator

@@ -206,8 +206,9 @@ class Connection : public std::enable_shared_from_this<Connection> {
     for (auto sent = exchanges_.upper_bound(after); sent != end; ++sent) {
       Exchange& exchange = *sent->second;
       const Event event{Event::request, exchange.number, AttemptOutcome::written, used_at_};
-      // [ST-22] Unless the write ends the send, it only postpones the send's deadline.
-      exchange.is_oneway ? exchange.mailbox.post(event) : exchange.mailbox.post_quietly(event);
+      // [ST-22] The write of a first attempt only postpones the send's deadline.
+      const bool can_wait = exchange.number == 1 && !exchange.is_oneway;
+      can_wait ? exchange.mailbox.post_quietly(event) : exchange.mailbox.post(event);
     }
   }
 

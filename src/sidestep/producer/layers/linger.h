@@ -58,7 +58,6 @@ class Linger {
     Member member{job};
     const auto place = lane.waiting.insert(lane.waiting.end(), &member);
     lane.bytes += size_in_batch(*job);
-    if (job->call.blocks) lane.flushed_at = context_.now();
     if (job->call.blocks || lane.waiting.size() == 1 || has_full_batch(lane)) lane.changed.notify();
 
     const Time limit = job->wait_limit(context_.now());
@@ -83,12 +82,10 @@ class Linger {
     co_return std::move(*member.result);
   }
 
-  /// Ends the wait for fuller batches.
+  /// Ends the wait for fuller batches, also for earlier sends that still wait for their route.
   void flush() {
-    for (auto& [key, lane] : lanes_) {
-      lane.flushed_at = context_.now();
-      lane.changed.notify();
-    }
+    flushed_at_ = context_.now();
+    for (auto& [key, lane] : lanes_) lane.changed.notify();
   }
 
  private:
@@ -112,7 +109,6 @@ class Linger {
     std::list<Member*> waiting;
     std::size_t bytes = 0;      ///< of the waiting sends
     std::size_t in_flight = 0;  ///< requests
-    Time flushed_at = Time::min();
     Signal changed;
   };
   using Lanes = std::map<std::pair<std::string, std::optional<MessageQueue>>, Lane>;
@@ -132,7 +128,8 @@ class Linger {
       if (!lane.waiting.empty() && lane.in_flight < limit) {
         const Job& first = *lane.waiting.front()->job;
         const bool lingers = can_join_a_batch(first) && !has_full_batch(lane) &&
-                             first.submission.called_at > lane.flushed_at;
+                             first.submission.called_at > flushed_at_ &&
+                             !lane.waiting.back()->job->call.blocks;
         due = first.submission.called_at;
         if (lingers) due += std::min(settings.linger, first.submission.timeout / 3);
       }
@@ -199,6 +196,7 @@ class Linger {
   Context& context_;
   Client& client_;
   Lanes lanes_;
+  Time flushed_at_ = Time::min();
 };
 
 }  // namespace sidestep::producer

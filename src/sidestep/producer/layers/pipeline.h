@@ -155,7 +155,7 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
       if (!slot->has_entered() && !mailbox.is_cancelled())
         co_return SendResult{expired_error("window", "too many sends were awaiting a response")};
     }
-    co_return co_await client_.send(submission, mailbox);
+    co_return co_await client_.send(submission, mailbox);  // centre/client.h
   }
 
   /// [PR-25] Runs the job's selector on the topic's queues.
