@@ -63,7 +63,7 @@ CASES = [
     Case("an expired certificate", "certificate has expired", expired=True),
     Case(
         "an expired certificate and --insecure",
-        "no name server knows the topic",
+        "no name server knows topic",
         expired=True,
         options=lambda protection: [*without_ca(protection), "--insecure"],
     ),
