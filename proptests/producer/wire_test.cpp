@@ -1,4 +1,4 @@
-// What the brokers see of the real producer, and what its caller is told. Spec: spec/producer.md.
+// Properties of the requests that the producer sends, and of its results. Spec: spec/producer.md.
 #include <boost/asio/bind_cancellation_slot.hpp>
 #include <boost/asio/cancellation_signal.hpp>
 
