@@ -74,7 +74,8 @@ RC_GTEST_PROP(Route, a_static_queue_belongs_to_its_newest_entry, ()) {
   std::map<std::int32_t, std::set<std::pair<std::int64_t, std::string>>> claims;  // epoch, broker
   for (const std::string broker : {"a", "b", "c"}) {
     QueueMapping entry{
-        broker, "__global__", *between(-2, 1).as("epoch"), *between(0, 4).as("total"), {{}}};
+        broker, "__global__", *between(-2, 1).as("epoch"), *between(0, 4).as("total"), {}};
+    entry.curr_id_map.emplace();
     if (entry.epoch >= -1) total = std::max(total, entry.total_queues);
     for (const std::int32_t id : *list_of(between(0, 4), 4).as("ids")) {
       entry.curr_id_map->emplace(id, 0);

@@ -40,6 +40,24 @@ TEST(Capacity, BodiesAndPropertiesCountTowardsTheBytes) {
   }
 }
 
+// [PR-72]
+TEST(Capacity, ATopicWithoutQueuesLeavesHalfOfTheRoomToTheOthers) {
+  for (const bool has_other_topic : {true, false}) {
+    SimCluster sim(1);
+    sim.publish("Closed", 0);
+    sim.start({.max_pending = 10});
+    if (has_other_topic) sim.warm_up();
+    const auto results = sim.stream(20, 10, {"Closed", "x"});
+    EXPECT_EQ(sim.producer->pending(), has_other_topic ? 5U : 10U);
+    EXPECT_EQ(error_of(results->at(0)).kind,
+              has_other_topic ? SendErrorKind::no_route : SendErrorKind::queue_full);
+    EXPECT_EQ(sim.burst(5), has_other_topic ? 5 : 0);
+    sim.publish("Closed", 1);
+    finish(sim);
+    EXPECT_EQ(count_stored(*results), has_other_topic ? 5 : 10);
+  }
+}
+
 // [PR-20]
 TEST(Capacity, ACallbackThatSendsAgainAfterARefusalDoesNotRecurse) {
   SimCluster sim(1);

@@ -88,6 +88,22 @@ TEST_F(Linger, AShortTimeoutEndsOnlyItsOwnSend) {
   EXPECT_TRUE(results.at(1).ok());
 }
 
+// [PR-55]
+TEST_F(Linger, EachMessageOfAWaitingBatchExpiresAtItsOwnTime) {
+  const producer::SendOptions options{.timeout = 900ms, .queue = {{"a", 0}}};
+  broker.slow_down(800);
+  send({"T", "in flight"}, {.queue = options.queue});
+  sim.environment.run_for(100);
+  broker.slow_down(0);
+  send({"T", "early"}, options);
+  sim.environment.run_for(400);
+  send({"T", "late"}, options);
+  finish(sim);
+  EXPECT_EQ(error_of(results.at(0)).kind, SendErrorKind::expired_unsent);
+  EXPECT_EQ(results.at(0).duration, 600ms);
+  EXPECT_EQ(bodies_at(broker), (std::vector<std::string>{"in flight", "late"}));
+}
+
 TEST_F(Linger, EachKeyKeepsItsOrderWhileTheBrokerRefusesAtRandom) {
   sim.publish("T", 2);
   sim.environment.set_latency(2);
@@ -162,6 +178,28 @@ TEST_F(Linger, ACancelledMessageLeavesTheOthersAlone) {
   EXPECT_TRUE(results.at(1).may_be_stored);
   EXPECT_TRUE(results.at(2).ok());
   EXPECT_EQ(bodies_at(broker), (std::vector<std::string>{"1", "2"}));
+}
+
+// [PR-48]
+TEST_F(Linger, ANewMessageDoesNotJoinABatchWhoseMessagesWereAllCancelled) {
+  boost::asio::cancellation_signal signal;
+  sim.producer->async_send(kMessage, bind_cancellation_slot(signal.slot(), append_to(results)));
+  sim.environment.run_for(10);
+  signal.emit(boost::asio::cancellation_type::terminal);
+  send({"T", "next"});
+  finish(sim);
+  EXPECT_EQ(bodies_at(broker), std::vector<std::string>{"next"});
+}
+
+// [PR-23]
+TEST_F(Linger, AShutdownCancelsTheBatchInFlightAndThoseBehindIt) {
+  sim.send_sync();  // finds the route
+  broker.freeze(true);
+  for (int i = 0; i < 300; ++i) send(kMessage, {.selector = by_key("k")});
+  sim.producer->async_shutdown(50ms, [] {});
+  sim.environment.run_for(51);
+  EXPECT_EQ(results.size(), 300U);
+  EXPECT_EQ(std::ranges::count(results, true, &SendResult::may_be_stored), 128);
 }
 
 // [PR-54]

@@ -195,6 +195,7 @@ std::shared_ptr<Cancellation> Producer::make_cancellation() const {
 void cancel(const std::shared_ptr<Cancellation>& cancellation) {
   if (const auto pipeline = cancellation->pipeline.lock())
     asio::post(pipeline->network().executor(), [cancellation] {
+      if (const auto job = cancellation->job.lock(); job && job->is_in_progress()) job->cancel();
       if (const auto mailbox = cancellation->mailbox.lock()) mailbox->cancel();
     });
 }

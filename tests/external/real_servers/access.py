@@ -53,7 +53,7 @@ CASES = [
         "the server's certificate is rejected",
         options=without_ca,
     ),
-    Case("a certificate for another host", "mismatch", host="localhost"),
+    Case("a certificate for another host", "name mismatch", host="localhost"),
     Case(
         "a certificate for another host and --server-name",
         STORED,

@@ -74,8 +74,7 @@ class Client {
     }
   }
 
-  /// Returns what is known about a topic, whose name must be valid.
-  std::shared_ptr<Topic> use_topic(std::string_view name) { return routes_.use(name); }
+  Routes& routes() { return routes_; }
 
   /// For callers that choose a queue themselves: waits until the topic has queues, or returns why
   /// it has none. Only with `is_patient` does it wait for more than one query.
@@ -135,6 +134,8 @@ class Client {
       Exchange& exchange = attempt.exchange.emplace(mailbox_, step.attempt);
       exchange.body = request_.body(submission_);
       exchange.is_oneway = submission_.mode == core::Mode::oneway;
+      // [ST-22] The write of a first attempt only postpones the send's deadline.
+      exchange.write_can_wait = step.attempt == 1 && !exchange.is_oneway;
       if (!exchange.is_oneway) client_.routes_.suspect(master->second, context_.now() + 1s);
       Connection& connection = client_.brokers_.to(attempt.endpoint);
       if (topic_.is_behind_proxy) connection.limit_in_flight(kMaxInFlightAtProxy);

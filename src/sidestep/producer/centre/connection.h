@@ -39,6 +39,7 @@ struct Exchange {
   const std::int32_t number;
   std::string_view body{};  ///< must outlive this object
   bool is_oneway = false;
+  bool write_can_wait = false;  ///< the event of the write need not wake the receiver
 
   // Connection::send() sets these.
   std::shared_ptr<Connection> connection;
@@ -206,9 +207,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
     for (auto sent = exchanges_.upper_bound(after); sent != end; ++sent) {
       Exchange& exchange = *sent->second;
       const Event event{Event::request, exchange.number, AttemptOutcome::written, used_at_};
-      // [ST-22] The write of a first attempt only postpones the send's deadline.
-      const bool can_wait = exchange.number == 1 && !exchange.is_oneway;
-      can_wait ? exchange.mailbox.post_quietly(event) : exchange.mailbox.post(event);
+      exchange.write_can_wait ? exchange.mailbox.post_quietly(event) : exchange.mailbox.post(event);
     }
   }
 

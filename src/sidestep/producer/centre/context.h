@@ -33,22 +33,27 @@ struct Context {
 
   Time now() const { return network.now(); }
 
-  /// Starts a coroutine soon, and passes its result, if it has one, to `done`. An exception leaves
-  /// the executor's run(). Thread-safe.
-  void spawn(auto task, auto done) const {
+  /// Calls a function soon. Thread-safe.
+  void post(auto function) const {
+    asio::post(network.executor(),
+               [kept = owner.lock(), function = std::move(function)]() mutable { function(); });
+  }
+
+  /// Starts a coroutine, perhaps inside this call, and passes its result, if it has one, to `done`.
+  /// An exception leaves the executor's run().
+  template <class Done = void (*)()>
+  void start(auto task, Done done = [] {}) const {
     auto on_end = [kept = owner.lock(), done = std::move(done)](const std::exception_ptr& thrown,
                                                                 auto&&... result) {
       if (thrown) std::rethrow_exception(thrown);
       done(std::move(result)...);
     };
-    // co_spawn() alone would start the task inside this call.
-    auto start = [this, on_end = std::move(on_end), task = std::move(task)]() mutable {
-      asio::co_spawn(network.executor(), std::move(task), std::move(on_end));
-    };
-    asio::post(network.executor(), std::move(start));
+    asio::co_spawn(network.executor(), std::move(task), std::move(on_end));
   }
-  void spawn(awaitable<void> task) const {
-    spawn(std::move(task), [] {});
+
+  /// Calls start() soon. Thread-safe.
+  void spawn(auto... arguments) const {
+    post([this, ... held = std::move(arguments)]() mutable { start(std::move(held)...); });
   }
 };
 

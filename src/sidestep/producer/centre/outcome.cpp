@@ -53,6 +53,8 @@ constexpr std::pair<std::string_view, const char*> kRemedies[] = {
 
 bool contains(std::string_view text, std::string_view part) { return text.find(part) != text.npos; }
 
+}  // namespace
+
 std::int32_t effective_code(std::int32_t code, std::string_view remark, const Circumstances& seen) {
   for (const Refusal& refusal : kRefusals) {
     const bool applies =
@@ -64,8 +66,6 @@ std::int32_t effective_code(std::int32_t code, std::string_view remark, const Ci
   }
   return code;
 }
-
-}  // namespace
 
 Outcome outcome_of(const protocol::Result<protocol::SendResponse>& response,
                    const Circumstances& circumstances) {

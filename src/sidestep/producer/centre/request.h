@@ -18,8 +18,8 @@ struct Submission {
   };
   boost::container::small_vector<Part, 1> parts{};  ///< one, unless `is_batch`
   bool is_batch = false;
-  std::string_view compressed{};  ///< if not empty, it replaces the body of the only message
-  std::string_view topic{};       ///< with its namespace
+  std::string compressed{};  ///< if not empty, it replaces the body of the only message
+  std::string_view topic{};  ///< with its namespace
   core::Mode mode = core::Mode::sync;
   std::optional<MessageQueue> queue{};  ///< if set, the only queue to try
   std::optional<std::string> key{};     ///< otherwise, if set, the key that chooses the queue

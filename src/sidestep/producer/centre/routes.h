@@ -31,8 +31,6 @@ class Topic {
   /// Why the topic has no queues.
   SendError error() const {
     if (error_) return *error_;
-    if (has_route_)
-      return {SendErrorKind::no_route, 0, "topic", "topic " + name + " has no writable queue"};
     return {SendErrorKind::expired_unsent, 0, "name_servers",
             "the send timed out before a name server gave the route of topic " + name};
   }
@@ -48,7 +46,7 @@ class Topic {
 
  private:
   friend class Routes;
-  std::optional<SendError> error_;  ///< of the latest query
+  std::optional<SendError> error_;  ///< of the latest query, also if its route has no queues
   WaitList waiting_;
   Signal poller_;
   Time used_at_{}, queried_at_{};
@@ -62,7 +60,7 @@ class Routes {
   Routes(Context& context, const std::vector<Address>& name_servers, Rule& rule)
       : context_(context), rule_(rule), name_servers_(context, name_servers) {}
 
-  /// Returns a topic for a send, and looks it up unless it is being polled.
+  /// Returns a topic for a send, and looks it up unless it is being polled. The name must be valid.
   std::shared_ptr<Topic> use(std::string_view name) {
     auto found = topics_.find(name);
     if (found == topics_.end())
@@ -71,6 +69,14 @@ class Routes {
     topic.used_at_ = context_.now();
     if (!std::exchange(topic.is_polled_, true)) context_.spawn(poll(found->second));
     return found->second;
+  }
+
+  /// Returns why a query has found no queues for the topic, but only if another topic has some.
+  std::optional<SendError> outage_of(std::string_view name) const {
+    const auto works = [](auto& entry) { return entry.second->has_queues(); };
+    const auto found = topics_.find(name);
+    if (found == topics_.end() || works(*found) || std::ranges::none_of(topics_, works)) return {};
+    return found->second->error_;
   }
 
   /// Looks the topic up soon. Then `mailbox` gets an Event::route.
@@ -157,6 +163,9 @@ class Routes {
     const TopicRoute& chosen = choose_route(offers, topic.route, failing);
     topic.failure.reset();
     topic.error_.reset();
+    if (chosen.list.queues.empty())
+      topic.error_ = {SendErrorKind::no_route, 0, "topic",
+                      "topic " + topic.name + " has no writable queue"};
     if (std::exchange(topic.has_route_, true) && chosen == topic.route) return;
     topic.route = chosen;
     // [PR-142] A proxy plays the name server, and gives its own address for each broker. Only the

@@ -36,14 +36,12 @@ class Capacity {
     return std::nullopt;
   }
 
-  std::unique_lock<std::mutex> lock() { return std::unique_lock(mutex_); }
-
-  /// Counts the job, or returns why it is refused. [PR-62] If there is no room, the call releases
-  /// the result of lock(), and waits for at most `patience`.
-  std::optional<SendError> admit(std::unique_lock<std::mutex>& lock, const Job& job,
-                                 Duration patience) {
+  /// Counts the job and calls `start`, or returns why it is refused. [PR-62] If there is no room,
+  /// a call that may block waits for some.
+  std::optional<SendError> admit(const Job& job, bool may_block, const auto& start) {
+    std::unique_lock lock(mutex_);
     const auto is_decided = [&] { return state_ != State::open || sends_ == 0 || has_room(job); };
-    if (patience > Duration::zero() && !is_decided()) changed_.wait_for(lock, patience, is_decided);
+    if (may_block) changed_.wait_for(lock, max_wait(job.submission.timeout), is_decided);
     if (auto error = check_open()) return error;
     if (!has_room(job)) {
       const char* const limit =
@@ -53,6 +51,7 @@ class Capacity {
     }
     ++sends_;
     bytes_ += job.bytes;
+    start();  // under the lock, because no send may start after a shutdown has begun
     return std::nullopt;
   }
 
@@ -69,6 +68,11 @@ class Capacity {
   std::size_t pending() const {
     const std::lock_guard lock(mutex_);
     return sends_;
+  }
+
+  bool is_half_full() const {
+    const std::lock_guard lock(mutex_);
+    return sends_ > settings_.max_pending / 2 || bytes_ > settings_.max_pending_bytes / 2;
   }
 
  private:
@@ -99,7 +103,7 @@ inline std::size_t bytes_of(Job& job) {
     for (const auto& [name, value] : message.properties) others += name.size() + value.size();
   }
   // The request has a copy of everything but a single body.
-  return (job.call.as_batch ? 2 : 1) * bodies + 2 * others + job.compressed.size();
+  return (job.call.as_batch ? 2 : 1) * bodies + 2 * others + job.submission.compressed.size();
 }
 
 }  // namespace sidestep::producer

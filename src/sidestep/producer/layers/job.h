@@ -6,7 +6,9 @@
 
 namespace sidestep::producer {
 
-using SharedMailbox = std::shared_ptr<Mailbox>;
+/// [PR-55] [PR-62] How long a layer may hold a send back that has this much time left. The rest is
+/// for the attempts.
+constexpr Duration max_wait(Duration left) { return left / 3 * 2; }
 
 struct Job : ListHook {
   Job(Call&& given, Callback<SendResult>&& end)
@@ -16,16 +18,20 @@ struct Job : ListHook {
   Callback<SendResult> callback;
   std::size_t bytes = 0;     ///< that the send holds [PR-61]
   std::uint64_t number = 0;  ///< counts the sends in call order
-  SharedMailbox mailbox;     ///< once the send is admitted
+  Time expires_at{};         ///< in a batch: its wait_limit()
+  /// Cancels the send, which may end inside the call. The layer that has the job sets it.
+  std::function<void()> cancel;
 
-  std::string topic;       ///< with its namespace
-  std::string compressed;  ///< the body, if compressing has made it smaller
-  Submission submission;   ///< refers to the other members
+  std::string topic;      ///< with its namespace
+  Submission submission;  ///< refers to the other members
 
-  /// [PR-55] The latest time at which a layer may still pass the send on. The rest of its time is
-  /// for the attempts.
-  Time wait_limit(Time now) const { return now + (submission.deadline() - now) / 3 * 2; }
+  /// A job is in the pipeline's list from its start until it has its result.
+  bool is_in_progress() const { return is_linked(); }
+  /// The latest time at which a layer may still pass the send on.
+  Time wait_limit(Time now) const { return now + max_wait(submission.deadline() - now); }
 };
+
+using SharedJob = std::shared_ptr<Job>;
 
 /// The error of a send that has reached its wait_limit(). `part` names the responsible setting.
 inline SendError expired_error(const char* part, const char* cause) {

@@ -6,6 +6,7 @@
 #include "producer/centre/client.h"
 #include "protocol/batch.h"
 #include "publish_info.h"
+#include "window.h"
 
 namespace sidestep::producer {
 
@@ -14,15 +15,8 @@ constexpr std::size_t kSendsPerBatch = 32;  ///< a batch counts as so many sends
 constexpr std::size_t kMaxMessages = 128;
 
 inline bool can_join_a_batch(const Job& job) {
-  return job.call.mode == core::Mode::async && !job.call.as_batch && job.compressed.empty() &&
-         !check_batchable(job.call.message);
-}
-
-/// A request has only one timeout, and one WAIT property.
-inline bool can_share_a_batch(const Job& first, const Job& other) {
-  return can_join_a_batch(first) && can_join_a_batch(other) &&
-         first.submission.timeout == other.submission.timeout &&
-         first.call.message.wait_stored == other.call.message.wait_stored;
+  return job.call.mode == core::Mode::async && !job.call.as_batch &&
+         job.submission.compressed.empty() && !check_batchable(job.call.message);
 }
 
 /// An estimate.
@@ -35,14 +29,19 @@ inline std::size_t size_in_batch(const Job& job) {
 inline bool may_succeed_in_halves(const SendResult& result) {
   if (result.ok() || result.may_be_stored) return false;
   const SendError& error = *result.error;
-  // Java's rules report a batch that is too large with the code 1, like a failing broker.
-  return error.kind == SendErrorKind::invalid_message || error.code == core::kMessageIllegal ||
-         error.text.find("size exceeded") != std::string::npos;
+  // With Java's rules, the error has the broker's own code.
+  return error.kind == SendErrorKind::invalid_message ||
+         effective_code(error.code, error.text, {}) == core::kMessageIllegal;
 }
 
+/// Each batch has one coroutine, and its messages have none, which makes them cheap.
 class Linger {
  public:
-  Linger(Context& context, Client& client) : context_(context), client_(client) {}
+  /// Gives a job its result. It does not throw, and does not call back into this layer.
+  using End = std::function<void(Job&, SendResult&&)>;
+
+  Linger(Context& context, Client& client, End end)
+      : context_(context), client_(client), end_(std::move(end)) {}
 
   /// Whether the job belongs here. Its queue, if it has one, must be chosen.
   bool takes(const Job& job) const {
@@ -50,152 +49,123 @@ class Linger {
            (job.submission.queue || can_join_a_batch(job));
   }
 
-  awaitable<SendResult> send(std::shared_ptr<Job> job) {
-    const auto [entry, is_new] =
-        lanes_.try_emplace({job->topic, job->submission.queue}, context_.network);
-    if (is_new) context_.spawn(run(entry));
-    Lane& lane = entry->second;
-    Member member{job};
-    const auto place = lane.waiting.insert(lane.waiting.end(), &member);
-    lane.bytes += size_in_batch(*job);
-    if (job->call.blocks || lane.waiting.size() == 1 || has_full_batch(lane)) lane.changed.notify();
-
-    const Time limit = job->wait_limit(context_.now());
-    while (!member.result) {
-      const Event event = co_await job->mailbox->receive(member.batch ? Time::max() : limit);
-      if (member.result) break;
-      if (member.batch && event.kind == Event::cancelled) {
-        // The batch goes on for the others.
-        std::vector<Member*>& members = member.batch->members;
-        *std::ranges::find(members, &member) = nullptr;
-        if (std::ranges::none_of(members, std::identity())) member.batch->mailbox.cancel();
-        co_return SendResult{cancelled_error(), /*may_be_stored=*/true};
-      }
-      if (!member.batch && (event.kind == Event::cancelled || event.kind == Event::deadline)) {
-        lane.waiting.erase(place);
-        lane.bytes -= size_in_batch(*job);
-        lane.changed.notify();
-        if (event.kind == Event::cancelled) co_return SendResult{cancelled_error()};
-        co_return SendResult{expired_error("linger", "earlier batches were still in flight")};
-      }
+  /// Puts the job into the open batch of its topic or queue, or into a new one.
+  void add(const SharedJob& job) {
+    std::string lane = job->topic;
+    if (const auto& queue = job->submission.queue)
+      lane += "/" + queue->broker_name + "/" + std::to_string(queue->queue_id);
+    if (open_.contains(lane) && !open_[lane]->has_room_for(*job)) close(*open_[lane]);
+    Batch*& open = open_[lane];
+    if (!open) {
+      open = new Batch{*this, lane};
+      context_.spawn(run(std::unique_ptr<Batch>(open)));
     }
-    co_return std::move(*member.result);
+    Batch& batch = *open;
+
+    job->expires_at = job->wait_limit(context_.now());
+    job->cancel = [&batch, &member = *job] { batch.cancel(member); };
+    batch.bytes += size_in_batch(*job);
+    batch.jobs.push_back(job);
+    if (!can_join_a_batch(*job) || batch.bytes >= context_.settings.batch_size ||
+        batch.jobs.size() == kMaxMessages)
+      close(batch);
   }
 
   /// Ends the wait for fuller batches, also for earlier sends that still wait for their route.
   void flush() {
     flushed_at_ = context_.now();
-    for (auto& [key, lane] : lanes_) lane.changed.notify();
+    for (const auto& [lane, batch] : open_) batch->mailbox.post({Event::ready});
   }
 
  private:
-  struct Batch;
-  /// A send in this layer. It lives in the frame of send().
-  struct Member {
-    std::shared_ptr<Job> job;
-    Batch* batch = nullptr;  ///< null while it waits in its lane
-    std::optional<SendResult> result{};
-  };
-  /// Sends that have left their lane together. A single one is sent as it is.
+  /// The sends that share a request. A single one is sent as it is.
   struct Batch {
-    explicit Batch(Network& network) : mailbox(network) {}
-    std::vector<std::shared_ptr<Job>> jobs;
-    std::vector<Member*> members;  ///< of each job; null once its send has ended
-    Mailbox mailbox;
-  };
-  /// The sends to one topic, or to one named queue.
-  struct Lane {
-    explicit Lane(Network& network) : changed(network) {}
-    std::list<Member*> waiting;
-    std::size_t bytes = 0;      ///< of the waiting sends
-    std::size_t in_flight = 0;  ///< requests
-    Signal changed;
-  };
-  using Lanes = std::map<std::pair<std::string, std::optional<MessageQueue>>, Lane>;
+    Linger& linger;
+    const std::string lane;  ///< the topic, or the named queue
+    Mailbox mailbox{linger.context_.network};
+    std::vector<SharedJob> jobs{};
+    std::size_t bytes = 0;  ///< of all jobs that have joined
+    bool is_open = true, is_sent = false;
 
-  bool has_full_batch(const Lane& lane) const {
-    return lane.bytes >= context_.settings.batch_size || lane.waiting.size() >= kMaxMessages;
-  }
-
-  /// Starts the batches of one lane, until it is empty.
-  awaitable<void> run(Lanes::iterator entry) {
-    const Settings& settings = context_.settings;
-    Lane& lane = entry->second;
-    const bool keeps_order = entry->first.second.has_value();
-    const std::size_t limit = keeps_order ? 1 : 1 + (settings.window - 1) / kSendsPerBatch;
-    while (!lane.waiting.empty() || lane.in_flight > 0) {
-      Time due = Time::max();
-      if (!lane.waiting.empty() && lane.in_flight < limit) {
-        const Job& first = *lane.waiting.front()->job;
-        const bool lingers = can_join_a_batch(first) && !has_full_batch(lane) &&
-                             first.submission.called_at > flushed_at_ &&
-                             !lane.waiting.back()->job->call.blocks;
-        due = first.submission.called_at;
-        if (lingers) due += std::min(settings.linger, first.submission.timeout / 3);
-      }
-      if (context_.now() < due) {
-        co_await lane.changed.wait(due);
-      } else {
-        ++lane.in_flight;
-        context_.spawn(send_batch(lane, take_batch(lane)));
-      }
+    /// A request has only one timeout, and one WAIT property.
+    bool has_room_for(const Job& job) const {
+      return !jobs.empty() && can_join_a_batch(job) &&
+             jobs[0]->submission.timeout == job.submission.timeout &&
+             jobs[0]->call.message.wait_stored == job.call.message.wait_stored &&
+             bytes + size_in_batch(job) <= linger.context_.settings.batch_size;
     }
-    lanes_.erase(entry);
-  }
 
-  std::unique_ptr<Batch> take_batch(Lane& lane) {
-    auto batch = std::make_unique<Batch>(context_.network);
-    for (std::size_t bytes = 0; !lane.waiting.empty() && batch->jobs.size() < kMaxMessages;
-         lane.waiting.pop_front()) {
-      Member& member = *lane.waiting.front();
-      const std::size_t size = size_in_batch(*member.job);
-      bytes += size;
-      if (!batch->jobs.empty() && (bytes > context_.settings.batch_size ||
-                                   !can_share_a_batch(*batch->jobs[0], *member.job)))
-        break;
-      lane.bytes -= size;
-      member.batch = batch.get();
-      batch->jobs.push_back(member.job);
-      batch->members.push_back(&member);
+    /// Ends one job early. The batch goes on for the others.
+    void cancel(Job& job, SendError error = cancelled_error()) {
+      linger.end_(job, {std::move(error), /*may_be_stored=*/is_sent});
+      if (!is_sent) jobs.erase(std::ranges::find(jobs, &job, &SharedJob::get));
+      if (std::ranges::none_of(jobs, &Job::is_in_progress)) mailbox.cancel();
     }
-    return batch;
+  };
+
+  /// No further job joins the batch, so it need not wait for one.
+  void close(Batch& batch) {
+    if (!std::exchange(batch.is_open, false)) return;
+    open_.erase(batch.lane);
+    batch.mailbox.post({Event::ready});
   }
 
-  awaitable<void> send_batch(Lane& lane, std::unique_ptr<Batch> batch) {
-    co_await send_range(*batch, 0, batch->jobs.size());
-    --lane.in_flight;
-    lane.changed.notify();
+  /// Until then, the batch waits for further jobs.
+  Time due(const Batch& batch) const {
+    if (!batch.is_open || batch.jobs.empty()) return Time::min();
+    const Submission& first = batch.jobs[0]->submission;
+    if (first.called_at <= flushed_at_) return Time::min();
+    return first.called_at + std::min(context_.settings.linger, first.timeout / 3);
+  }
+
+  /// Waits for the batch's turn and for its last job, and sends it.
+  awaitable<void> run(std::unique_ptr<Batch> batch) {
+    const std::vector<SharedJob>& jobs = batch->jobs;
+    const bool keeps_order = !jobs.empty() && jobs[0]->submission.queue;
+    Slot slot(keeps_order ? queue_windows_ : topic_windows_, batch->lane, 0, batch->mailbox);
+    while (!slot.has_entered() && !jobs.empty()) {
+      // The jobs have the same timeout, so the first one expires first.
+      if (context_.now() < jobs[0]->expires_at)
+        co_await slot.wait(jobs[0]->expires_at);
+      else
+        batch->cancel(*jobs[0], expired_error("linger", "earlier batches were still in flight"));
+    }
+    while (context_.now() < due(*batch)) co_await batch->mailbox.receive(due(*batch));
+    close(*batch);
+    batch->is_sent = true;
+    if (!jobs.empty()) co_await send(jobs, batch->mailbox);
   }
 
   /// Sends these jobs in one request, and gives each its result. One bad message must not fail the
   /// others, so a refused batch is sent again in halves.
-  awaitable<void> send_range(Batch& batch, std::size_t begin, std::size_t end) {
-    Submission submission = batch.jobs[begin]->submission;
-    for (std::size_t i = begin + 1; i < end; ++i) {
+  awaitable<void> send(std::span<const SharedJob> jobs, Mailbox& mailbox) {
+    Submission submission = jobs[0]->submission;
+    for (const SharedJob& job : jobs.subspan(1)) {
       submission.is_batch = true;
-      submission.parts.push_back(batch.jobs[i]->submission.parts.front());
+      submission.parts.push_back(job->submission.parts.front());
     }
-    SendResult result = co_await client_.send(submission, batch.mailbox);
-    if (end - begin > 1 && may_succeed_in_halves(result)) {
-      co_await send_range(batch, begin, (begin + end) / 2);
-      co_await send_range(batch, (begin + end) / 2, end);
+    SendResult result = co_await client_.send(submission, mailbox);
+    if (jobs.size() > 1 && may_succeed_in_halves(result)) {
+      co_await send(jobs.first(jobs.size() / 2), mailbox);
+      co_await send(jobs.subspan(jobs.size() / 2), mailbox);
       co_return;
     }
     const std::string all_ids = std::exchange(result.offset_message_id, {});
     std::string_view ids = all_ids;
-    for (std::size_t i = begin; i < end; ++i, result.queue_offset += result.ok() ? 1 : 0) {
-      const std::string_view id = end - begin == 1 ? ids : detail::take_piece(ids, ',');
-      if (Member* member = std::exchange(batch.members[i], nullptr)) {
-        member->result = result;
-        member->result->offset_message_id = id;
-        member->job->mailbox->post({Event::ready});
-      }
+    for (const SharedJob& job : jobs) {
+      SendResult own = result;
+      own.offset_message_id = jobs.size() == 1 ? ids : detail::take_piece(ids, ',');
+      if (job->is_in_progress()) end_(*job, std::move(own));
+      if (result.ok()) ++result.queue_offset;
     }
   }
 
   Context& context_;
   Client& client_;
-  Lanes lanes_;
+  const End end_;
+  std::map<std::string, Batch*> open_;  ///< by lane
+  Windows queue_windows_{1};
+  Windows topic_windows_{1 + (context_.settings.window - 1) / kSendsPerBatch};
   Time flushed_at_ = Time::min();
 };
 

@@ -14,11 +14,6 @@
 
 namespace sidestep::producer {
 
-inline Settings with_namespace(Settings settings) {
-  settings.group = protocol::in_namespace(settings.name_space, settings.group);  // [PR-35]
-  return settings;
-}
-
 inline std::optional<SendError> check_topic(const std::string& name) {
   const auto problem = validate_topic(name);
   return problem ? std::optional(invalid("topic", *problem)) : std::nullopt;
@@ -37,20 +32,24 @@ inline std::optional<SendError> run_selector(Job& job,
   return invalid("selector", "threw an exception");
 }
 
+using SharedMailbox = std::shared_ptr<Mailbox>;
+
 class Pipeline;
 
 /// Lets any thread cancel one operation.
 struct Cancellation {
   std::weak_ptr<Pipeline> pipeline;
-  std::weak_ptr<Mailbox> mailbox{};  ///< of the operation, while it is in progress
+  std::weak_ptr<Job> job{};          ///< of a send
+  std::weak_ptr<Mailbox> mailbox{};  ///< of any other operation
 };
 
 /// The public functions are thread-safe. Their work and their callbacks run on the network's
 /// executor, in call order, and keep the pipeline alive.
-class Pipeline : public std::enable_shared_from_this<Pipeline> {
+class Pipeline {
  public:
   /// `settings` must have passed check(). Throws SettingsError if those of the rule are invalid.
   static std::shared_ptr<Pipeline> create(std::shared_ptr<Network> network, Settings settings) {
+    settings.group = protocol::in_namespace(settings.name_space, settings.group);  // [PR-35]
     const std::shared_ptr<Pipeline> pipeline(new Pipeline(std::move(network), std::move(settings)));
     pipeline->context_.owner = pipeline;
     return pipeline;
@@ -62,22 +61,13 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
     return !capacity_.check_open();
   }
 
-  /// Starts send() for the job, unless the producer has no room for it or is not running.
+  /// Passes the job to begin(), unless the producer has no room for it or is not running.
   /// [PR-23] Calls the job's callback exactly once, inside this call if it refuses the job.
-  void submit(std::shared_ptr<Job> job) {
+  void submit(const SharedJob& job) {
     prepare(*job);
     const bool may_block = settings_.block_when_full && !network_->running_in_this_thread();
-    const Duration patience = may_block ? job->submission.timeout / 3 * 2 : Duration::zero();
-    std::unique_lock lock = capacity_.lock();  // no send may start after a shutdown has begun
-    if (auto refusal = capacity_.admit(lock, *job, patience)) {
-      lock.unlock();
-      return refuse(std::move(job), std::move(*refusal));
-    }
-    job->mailbox = make_mailbox(job->callback);
-    context_.spawn(send(job), [this, job](SendResult&& result) {
-      leave(*job);
-      complete(*job, std::move(result));
-    });
+    const auto start = [&] { context_.post([this, job] { begin(job); }); };
+    if (auto refusal = capacity_.admit(*job, may_block, start)) refuse(job, *refusal);
   }
 
   void find_queues(const std::string& topic, Callback<QueuesResult> callback) {
@@ -97,8 +87,7 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
   }
 
   void set_credentials(Credentials credentials) {
-    asio::post(network_->executor(), [self = shared_from_this(), held = std::move(credentials)] {
-      Encoder& encoder = self->context_.encoder;
+    context_.post([&encoder = context_.encoder, held = std::move(credentials)] {
       encoder.set_access(make_access(held, encoder.access()));
     });
   }
@@ -117,7 +106,7 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
  private:
   Pipeline(std::shared_ptr<Network> network, Settings settings)
       : network_(std::move(network)),
-        settings_(with_namespace(std::move(settings))),
+        settings_(std::move(settings)),
         rule_(settings_, [this] { return network_->random_number(); }),
         client_(context_, rule_, parse_name_servers(settings_.name_servers),
                 asio::ip::host_name() + "@" + settings_.instance + "@" +
@@ -128,18 +117,35 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
     context_.map_address = make_address_mapping(settings_.broker_addresses);
   }
 
+  /// Registers a send, gives its messages their ids [PR-68], and starts it.
+  void begin(const SharedJob& job) {
+    job->number = ++last_job_;
+    jobs_.push_back(*job);
+    if (job->callback.cancellation) job->callback.cancellation->job = job;
+    for (Message& message : job->call.messages()) {
+      if (message.id.empty())
+        message.id = *protocol::message_id(origin_, network_->wall_clock(), ++last_id_);
+    }
+    // [PR-72] Sends that wait for their topic's queues leave room for the topics that work.
+    if (const auto error = client_.routes().outage_of(job->topic);
+        error && !job->call.blocks && !settings_.block_when_full && capacity_.is_half_full())
+      return end(*job, {error});
+    // Most messages of a batch need no coroutine.
+    if (!job->call.options.selector && linger_.takes(*job)) return linger_.add(job);
+    const auto mailbox = std::make_shared<Mailbox>(*network_);
+    job->cancel = [&own = *mailbox] { own.cancel(); };
+    context_.start(send(job, mailbox));
+  }
+
   /// The layers in their order, and then the centre. A plain send only takes a slot in the window,
   /// which it gets at once unless many sends are in flight.
-  awaitable<SendResult> send(std::shared_ptr<Job> job) {
+  awaitable<void> send(SharedJob job, SharedMailbox mailbox) {
     Submission& submission = job->submission;
-    Mailbox& mailbox = *job->mailbox;
-    enter(*job);
-
     if (job->call.options.selector) {
-      const std::optional<SendError> error = co_await choose_queue(*job);
-      if (error) co_return SendResult{error};
+      const std::optional<SendError> error = co_await choose_queue(*job, *mailbox);
+      if (error) co_return end(*job, {error});
+      if (linger_.takes(*job)) co_return linger_.add(job);
     }
-    if (linger_.takes(*job)) co_return co_await linger_.send(job);
 
     // [PR-55] A send to one queue cannot avoid its broker, and must not hold up those to the
     // others.
@@ -150,29 +156,29 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
     if (submission.key) submission.queue.reset();
     std::optional<Slot> slot;
     if (submission.mode == core::Mode::async) {
-      slot.emplace(windows_, std::move(window), job->bytes, mailbox);
+      slot.emplace(windows_, std::move(window), job->bytes, *mailbox);
       if (!slot->has_entered()) co_await slot->wait(job->wait_limit(context_.now()));
-      if (!slot->has_entered() && !mailbox.is_cancelled())
-        co_return SendResult{expired_error("window", "too many sends were awaiting a response")};
+      if (!slot->has_entered() && !mailbox->is_cancelled())
+        co_return end(*job, {expired_error("window", "too many sends were awaiting a response")});
     }
-    co_return co_await client_.send(submission, mailbox);  // centre/client.h
+    end(*job, co_await client_.send(submission, *mailbox));  // centre/client.h
   }
 
   /// [PR-25] Runs the job's selector on the topic's queues.
-  awaitable<std::optional<SendError>> choose_queue(Job& job) {
+  awaitable<std::optional<SendError>> choose_queue(Job& job, Mailbox& mailbox) {
     if (job.submission.queue) co_return invalid("selector", "set `queue` or `selector`, not both");
     if (job.call.messages().empty()) co_return std::nullopt;  // the centre refuses the batch
     if (const auto error = check_topic(job.topic)) co_return error;
-    const std::shared_ptr<Topic> topic = client_.use_topic(job.topic);
+    const std::shared_ptr<Topic> topic = client_.routes().use(job.topic);
     if (!topic->has_queues() || topic->is_outdated || route_waits_.in_use.contains(job.topic)) {
       const Time deadline = job.submission.deadline();
-      Slot turn(route_waits_, job.topic, 0, *job.mailbox);
+      Slot turn(route_waits_, job.topic, 0, mailbox);
       if (!turn.has_entered()) co_await turn.wait(deadline);
-      const auto error = co_await client_.find_queues(*topic, *job.mailbox, deadline,
+      const auto error = co_await client_.find_queues(*topic, mailbox, deadline,
                                                       rule_.is_patient(job.submission.mode));
       if (error) co_return error;
     }
-    if (job.mailbox->is_cancelled()) co_return cancelled_error();
+    if (mailbox.is_cancelled()) co_return cancelled_error();
     co_return run_selector(job, topic->route.list.queues);
   }
 
@@ -194,7 +200,8 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
     if (std::ssize(body) > settings_.compress_above &&
         std::ssize(body) <= settings_.max_message_size && !joins_ordered_batch) {
       auto compressed = protocol::compress(body, settings_.compression_level);
-      if (compressed && compressed->size() < body.size()) job.compressed = std::move(*compressed);
+      if (compressed && compressed->size() < body.size())
+        submission.compressed = std::move(*compressed);
     }
     job.bytes = bytes_of(job);
 
@@ -203,7 +210,6 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
     for (const Message& message : call.messages())
       submission.parts.push_back({&message, keyed ? std::string_view(keyed->key) : ""});
     submission.is_batch = call.as_batch;
-    submission.compressed = job.compressed;
     submission.topic = job.topic;
     submission.mode = call.mode;
     submission.queue = options.queue;
@@ -212,34 +218,27 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
 
   /// [PR-20] A refusal inside the call costs the producer's thread nothing, and slows a caller down
   /// that floods it.
-  void refuse(std::shared_ptr<Job> job, SendError error) {
-    const auto refusal = [self = shared_from_this(), job, held = std::move(error)] {
-      self->complete(*job, {held});
-    };
+  void refuse(const SharedJob& job, const SendError& error) {
+    const auto refusal = [this, job, error] { complete(*job, {error}); };
     // A callback that sends again must not recurse, and an adapter such as cancel_after expects its
     // completion on the executor.
     thread_local int depth = 0;
     if (!job->call.blocks && (depth > 0 || job->callback.cancellation))
-      return asio::post(network_->executor(), refusal);
+      return context_.post(refusal);
     ++depth;
     const std::unique_ptr<int, void (*)(int*)> restore(&depth, [](int* value) { --*value; });
     refusal();
   }
 
-  /// Registers a send that begins, and gives its messages their ids [PR-68].
-  void enter(Job& job) {
-    job.number = ++last_job_;
-    jobs_.push_back(job);
-    for (Message& message : job.call.messages()) {
-      if (message.id.empty())
-        message.id = *protocol::message_id(origin_, network_->wall_clock(), ++last_id_);
-    }
-  }
-
-  void leave(Job& job) {
+  /// Ends a send that has begun. [PR-119] If its callback throws, the exception leaves run() from a
+  /// handler of its own, because the caller may have further sends to end.
+  void end(Job& job, SendResult&& result) try {
     if (&jobs_.front() == &job) flushes_.post(Event::ready);
     job.unlink();
     capacity_.release(job);
+    complete(job, std::move(result));
+  } catch (...) {
+    context_.post([thrown = std::current_exception()] { std::rethrow_exception(thrown); });
   }
 
   /// Completes the result, and calls the callback, which may throw.
@@ -265,7 +264,7 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
     QueuesResult result{check_topic(name)};
     if (!result.error) result.error = capacity_.check_open();
     if (result.error) co_return result;
-    const std::shared_ptr<Topic> topic = client_.use_topic(name);
+    const std::shared_ptr<Topic> topic = client_.routes().use(name);
     const Time deadline = context_.now() + settings_.timeout;
     result.error = co_await client_.find_queues(*topic, *mailbox, deadline, false);
     result.queues = topic->route.list.queues;
@@ -284,7 +283,7 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
 
   awaitable<void> stop(SharedMailbox mailbox, Time deadline) {
     co_await wait_for_earlier_sends(mailbox, deadline);
-    for (Job& job : jobs_) job.mailbox->cancel();
+    for (auto job = jobs_.begin(); job != jobs_.end();) job++->cancel();  // which may unlink it
     mailbox = std::make_shared<Mailbox>(*network_);  // this wait cannot be cancelled
     co_await wait_for_earlier_sends(mailbox);
     monitor_.stop();
@@ -314,8 +313,8 @@ class Pipeline : public std::enable_shared_from_this<Pipeline> {
   Capacity capacity_{settings_};
   Windows windows_;
   /// Sends that need their topic's queues wait here one behind the other, and so keep their order.
-  Windows route_waits_{1, SIZE_MAX};
-  Linger linger_{context_, client_};
+  Windows route_waits_{1};
+  Linger linger_{context_, client_, std::bind_front(&Pipeline::end, this)};
 
   IntrusiveList<Job> jobs_;  ///< those in progress, in call order
   std::uint64_t last_job_ = 0;

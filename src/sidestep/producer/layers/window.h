@@ -17,7 +17,7 @@ struct Windows {
   };
   using ByName = std::map<std::string, Window>;
 
-  const std::size_t max_sends, max_bytes;  ///< a window is full once it reaches either
+  const std::size_t max_sends, max_bytes = SIZE_MAX;  ///< a window is full once it reaches either
   ByName in_use{};
 };
 
