@@ -58,6 +58,22 @@ TEST(Capacity, ATopicWithoutQueuesLeavesHalfOfTheRoomToTheOthers) {
   }
 }
 
+// [PR-72]
+TEST(Capacity, ATopicThatHasRecoveredIsNotRefusedForItsOldRoute) {
+  for (const Millis idle : {2000, 400000}) {
+    SimCluster sim(1);
+    sim.publish("Closed", 0);
+    sim.start({.max_pending = 10});
+    sim.warm_up();
+    EXPECT_FALSE(sim.send({"Closed", "x"}, {.timeout = 100ms}).ok());
+    sim.environment.run_for(idle);
+    sim.publish("Closed", 1);
+    sim.broker(0).slow_down(500);
+    sim.stream(8, 0);
+    EXPECT_TRUE(sim.send({"Closed", "x"}).ok()) << idle;
+  }
+}
+
 // [PR-20]
 TEST(Capacity, ACallbackThatSendsAgainAfterARefusalDoesNotRecurse) {
   SimCluster sim(1);

@@ -104,6 +104,28 @@ TEST_F(Linger, EachMessageOfAWaitingBatchExpiresAtItsOwnTime) {
   EXPECT_EQ(bodies_at(broker), (std::vector<std::string>{"in flight", "late"}));
 }
 
+// [PR-1]
+TEST_F(Linger, ASendThatHasWaitedForItsRouteDoesNotGetTheDeadlineOfALaterOne) {
+  sim.publish("New", 0);
+  broker.freeze(true);
+  send({"New", "old"}, {.timeout = 6s, .selector = by_key("k")});
+  sim.environment.run_for(4450);
+  send({"New", "new"}, {.timeout = 6s, .queue = {{"a", 0}}});
+  sim.publish("New", 1);
+  finish(sim);
+  for (const SendResult& result : results) EXPECT_LE(result.duration, 6s);
+}
+
+TEST_F(Linger, AnInvalidTopicThatLooksLikeAQueueDoesNotDisturbItsOrder) {
+  broker.react(on_sends(delayed(500, test_cluster::busy()), 1));
+  send({"T", "1"}, {.selector = by_key("k")});
+  sim.environment.run_for(110);
+  send({"T/a/0", "invalid"});
+  send({"T", "2"}, {.selector = by_key("k")});
+  finish(sim);
+  EXPECT_EQ(bodies_at(broker), (std::vector<std::string>{"1", "2"}));
+}
+
 TEST_F(Linger, EachKeyKeepsItsOrderWhileTheBrokerRefusesAtRandom) {
   sim.publish("T", 2);
   sim.environment.set_latency(2);

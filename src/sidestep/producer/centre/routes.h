@@ -71,11 +71,14 @@ class Routes {
     return found->second;
   }
 
-  /// Returns why a query has found no queues for the topic, but only if another topic has some.
+  /// Returns why sends are waiting for the topic's queues, but only if another topic has some.
+  /// Without such sends, the latest query may be long ago.
   std::optional<SendError> outage_of(std::string_view name) const {
     const auto works = [](auto& entry) { return entry.second->has_queues(); };
     const auto found = topics_.find(name);
-    if (found == topics_.end() || works(*found) || std::ranges::none_of(topics_, works)) return {};
+    if (found == topics_.end() || works(*found) || !has_sends(found->second) ||
+        found->second->is_outdated || std::ranges::none_of(topics_, works))
+      return {};
     return found->second->error_;
   }
 
@@ -111,6 +114,9 @@ class Routes {
   }
 
  private:
+  /// The other two owners are `topics_` and poll().
+  static bool has_sends(const std::shared_ptr<Topic>& topic) { return topic.use_count() > 2; }
+
   /// Keeps a route up to date for as long as the topic is in use.
   awaitable<void> poll(std::shared_ptr<Topic> topic) {
     Duration pause = kShortPause;
@@ -120,11 +126,8 @@ class Routes {
       const bool is_urgent = topic->needs_refresh_ || !topic->has_route_;
       return topic->queried_at_ + (is_urgent ? kLongPause : context_.settings.poll);
     };
-    const auto is_in_use = [&] {
-      const bool has_sends = topic.use_count() > 2;  // besides `topics_` and this coroutine
-      return has_sends || (topic->has_route_ && context_.now() - topic->used_at_ < kMaxUnused);
-    };
-    while (!is_stopped_ && is_in_use()) {
+    while (!is_stopped_ && (has_sends(topic) ||
+                            (topic->has_route_ && context_.now() - topic->used_at_ < kMaxUnused))) {
       topic->needs_refresh_ = false;
       co_await update(*topic);
       topic->is_outdated = false;

@@ -51,9 +51,9 @@ class Linger {
 
   /// Puts the job into the open batch of its topic or queue, or into a new one.
   void add(const SharedJob& job) {
-    std::string lane = job->topic;
+    std::string lane = job->topic + "/";  // not even an invalid topic can now look like a queue
     if (const auto& queue = job->submission.queue)
-      lane += "/" + queue->broker_name + "/" + std::to_string(queue->queue_id);
+      lane += queue->broker_name + "/" + std::to_string(queue->queue_id);
     if (open_.contains(lane) && !open_[lane]->has_room_for(*job)) close(*open_[lane]);
     Batch*& open = open_[lane];
     if (!open) {
@@ -87,10 +87,12 @@ class Linger {
     std::size_t bytes = 0;  ///< of all jobs that have joined
     bool is_open = true, is_sent = false;
 
-    /// A request has only one timeout, and one WAIT property.
+    /// A request has only one WAIT property, and ends at the deadline of its first job. A job may
+    /// be older than that one, if it has waited for its route or for room.
     bool has_room_for(const Job& job) const {
       return !jobs.empty() && can_join_a_batch(job) &&
              jobs[0]->submission.timeout == job.submission.timeout &&
+             jobs[0]->submission.called_at <= job.submission.called_at &&
              jobs[0]->call.message.wait_stored == job.call.message.wait_stored &&
              bytes + size_in_batch(job) <= linger.context_.settings.batch_size;
     }

@@ -128,7 +128,8 @@ class Pipeline {
     }
     // [PR-72] Sends that wait for their topic's queues leave room for the topics that work.
     if (const auto error = client_.routes().outage_of(job->topic);
-        error && !job->call.blocks && !settings_.block_when_full && capacity_.is_half_full())
+        error && rule_.is_patient(job->call.mode) && !settings_.block_when_full &&
+        capacity_.is_half_full())
       return end(*job, {error});
     // Most messages of a batch need no coroutine.
     if (!job->call.options.selector && linger_.takes(*job)) return linger_.add(job);
