@@ -23,7 +23,7 @@ std::shared_ptr<Cancellation> connect_cancellation(Handler& handler, Make make) 
   auto slot = asio::get_associated_cancellation_slot(handler);
   if (!slot.is_connected()) return nullptr;
   using Type = asio::cancellation_type;
-  const std::shared_ptr<Cancellation> cancellation = make();
+  std::shared_ptr<Cancellation> cancellation = make();
   slot.assign([cancellation](Type type) {
     if ((type & (Type::terminal | Type::partial)) != Type::none) cancel(cancellation);
   });

@@ -69,7 +69,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
 
   /// With `is_cautious`, requests wait until the server has responded to a probe.
   static Self open(Context& context, const Probe& probe, Endpoint endpoint, bool is_cautious) {
-    const Self self(new Connection(context, probe, std::move(endpoint), is_cautious));
+    Self self(new Connection(context, probe, std::move(endpoint), is_cautious));
     context.spawn(self->connect_and_write(self));
     context.spawn(self->watch(self));
     return self;

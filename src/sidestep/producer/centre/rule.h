@@ -11,7 +11,7 @@ namespace sidestep::producer {
 /// The rule's decisions about one send. strict::Send documents the calls.
 class RuleSend {
  public:
-  RuleSend(auto&& send) : send_(std::move(send)) {}
+  RuleSend(auto send) : send_(std::move(send)) {}
 
   Step start(Time now) {
     return std::visit([&](auto& send) { return send.start(now); }, send_);

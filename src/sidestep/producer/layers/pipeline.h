@@ -50,7 +50,7 @@ class Pipeline {
   /// `settings` must have passed check(). Throws SettingsError if those of the rule are invalid.
   static std::shared_ptr<Pipeline> create(std::shared_ptr<Network> network, Settings settings) {
     settings.group = protocol::in_namespace(settings.name_space, settings.group);  // [PR-35]
-    const std::shared_ptr<Pipeline> pipeline(new Pipeline(std::move(network), std::move(settings)));
+    std::shared_ptr<Pipeline> pipeline(new Pipeline(std::move(network), std::move(settings)));
     pipeline->context_.owner = pipeline;
     return pipeline;
   }
