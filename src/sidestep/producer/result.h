@@ -95,7 +95,7 @@ struct SendResult {
   /// [PR-113].
   std::string recall_handle{};
 
-  /// With `linger`, those of the message's batch.
+  /// With `linger`, those of the message's batch, or none if the message was cancelled.
   std::vector<AttemptRecord> attempts{};
   milliseconds duration{};  ///< from the call to the result
   /// Whether the send succeeded, with any store status.

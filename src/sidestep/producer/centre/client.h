@@ -140,7 +140,7 @@ class Client {
       Connection& connection = client_.brokers_.to(attempt.endpoint);
       if (topic_.is_behind_proxy) connection.limit_in_flight(kMaxInFlightAtProxy);
       connection.send(exchange, [&](std::int32_t opaque) {
-        return context_.encoder.head(submission_, request_, step, opaque);
+        return context_.encoder.head(topic_.name, submission_, request_, step, opaque);
       });
     }
 

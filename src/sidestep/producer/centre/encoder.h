@@ -37,16 +37,17 @@ class Encoder {
   }
 
   /// The same for an attempt of a send, and much faster.
-  protocol::Result<std::string> head(const Submission& submission, const Request& request,
-                                     const Step& attempt, std::int32_t opaque) {
+  protocol::Result<std::string> head(const std::string& topic, const Submission& submission,
+                                     const Request& request, const Step& attempt,
+                                     std::int32_t opaque) {
     constexpr std::size_t kMaxHeads = 8192;
-    const Key<std::string_view> key(attempt.queue->queue_id, submission.is_batch, submission.mode,
-                                    attempt.broker, submission.topic);
+    const Key<const std::string&> key(attempt.queue->queue_id, submission.is_batch, submission.mode,
+                                      attempt.broker, topic);
     auto known = heads_.find(key);
     if (known == heads_.end()) {
       protocol::Command command =
           to_command(protocol::SendRequest{.group = settings_.group,
-                                           .topic = std::string(submission.topic),
+                                           .topic = topic,
                                            .default_topic = core::kTemplateTopic,
                                            .default_queue_nums = settings_.default_queue_nums,
                                            .queue_id = attempt.queue->queue_id,
