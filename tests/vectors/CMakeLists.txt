@@ -16,6 +16,8 @@ add_executable(sidestep_mutant_vectors ${sources})
 add_dependencies(sidestep_mutant_vectors sidestep_mutated_source)
 target_include_directories(sidestep_mutant_vectors BEFORE PRIVATE ${PROJECT_BINARY_DIR}/mutants)
 target_link_libraries(sidestep_mutant_vectors PRIVATE sidestep_common GTest::gtest_main)
+# A wrong queue id makes the public classes read beyond a vector, which must not depend on luck.
+target_compile_definitions(sidestep_mutant_vectors PRIVATE _GLIBCXX_ASSERTIONS)
 add_test(NAME mutants.vectors.pass_without_one COMMAND sidestep_mutant_vectors)
 
 set(list ${PROJECT_SOURCE_DIR}/proptests/mutants/mutants.json)
@@ -39,7 +41,9 @@ foreach(index RANGE ${last})
   else()
     set(filter ExactVectors.*:SelectionVectors.*)
   endif()
-  add_test(NAME mutants.vectors.${name} COMMAND sidestep_mutant_vectors --gtest_filter=${filter})
+  # With cmake in between, ctest sees an abort as an exit code.
+  add_test(NAME mutants.vectors.${name} COMMAND ${CMAKE_COMMAND} -E env SIDESTEP_MUTANT=${name}
+    $<TARGET_FILE:sidestep_mutant_vectors> --gtest_filter=${filter})
   set_tests_properties(mutants.vectors.${name}
-    PROPERTIES PASS_REGULAR_EXPRESSION "FAILED TEST" ENVIRONMENT SIDESTEP_MUTANT=${name})
+    PROPERTIES PASS_REGULAR_EXPRESSION "FAILED TEST;Assertion .* failed")
 endforeach()
