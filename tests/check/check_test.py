@@ -774,6 +774,19 @@ class Command(Checking):
     def test_children_end_with_their_case(self):
         self.expect_good("--only", "one-killed", *client("leaves-children"))
 
+    def test_another_program_with_the_same_address_is_left_alone(self):
+        record = 'echo "$NAMESRV_ADDR" >>"$SCRATCH/addresses"; exec "$@"'
+        case = self.own_case(START, SEND | {"seconds": 5})
+        process = self.start(*case, "--", "sh", "-c", record, "sh", *client()[1:])
+        # The first address is that of the trial with healthy servers.
+        while process.poll() is None and len(content(self.path("addresses")).split()) < 2:
+            time.sleep(0.2)
+        address = content(self.path("addresses")).split()[1]
+        other = self.enterContext(subprocess.Popen(["sleep", "600"], env={"NAMESRV_ADDR": address}))
+        self.addCleanup(other.kill)
+        process.communicate(timeout=TIMEOUT)
+        self.assertIsNone(other.poll())
+
     def test_no_process_outlives_an_interrupted_check(self):
         for number in signal.SIGINT, signal.SIGTERM, signal.SIGKILL:
             process = self.start(

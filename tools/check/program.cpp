@@ -1,5 +1,7 @@
 #include "check/program.h"
 
+#include <random>
+
 #include "common/harness/usage.h"
 #include "support/json/printable.h"
 
@@ -7,6 +9,9 @@ namespace sidestep::check {
 namespace {
 
 const std::string kAddressVariable = "NAMESRV_ADDR";
+/// Marks the processes of one case, also those that leave their group. The address alone would not
+/// do: a program in another network namespace may have the same one.
+const std::string kRunVariable = "SIDESTEP_RUN";
 constexpr std::size_t kMaxOutput = std::size_t{16} << 20U;
 constexpr Millis kInspection = 1000, kMaxSearchPause = 10000;
 
@@ -22,9 +27,9 @@ std::string_view take_word(std::string_view& line) {
 Program::Program(boost::asio::io_context& io, const ProgramOptions& options,
                  const std::string& name_server, Record& record)
     : options_(options),
-      name_server_(name_server),
+      run_(std::to_string(std::random_device()()) + "@" + name_server),
       record_(record),
-      child_(io, options.command, {{kAddressVariable, name_server}}),
+      child_(io, options.command, {{kAddressVariable, name_server}, {kRunVariable, run_}}),
       inspected_at_(record.now()) {
   child_.in.non_blocking(true);
 }
@@ -116,7 +121,7 @@ void Program::fail(const std::string& failure) {
 void Program::stop() {
   is_stopped_ = true;
   child_.kill();
-  for (const pid_t process : common::processes_with_variable(kAddressVariable + "=" + name_server_))
+  for (const pid_t process : common::processes_with_variable(kRunVariable + "=" + run_))
     ::kill(process, SIGKILL);
 }
 

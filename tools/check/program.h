@@ -40,7 +40,7 @@ class Program : public std::enable_shared_from_this<Program> {
   void fail(const std::string& failure);
 
   const ProgramOptions& options_;
-  const std::string name_server_;
+  const std::string run_;  ///< tells this run from all others on the machine
   Record& record_;
   common::Child child_;
   Output out_{child_.out}, err_{child_.err};
