@@ -51,7 +51,7 @@ class Linger {
 
   /// Puts the job into the open batch of its topic or queue, or into a new one.
   void add(const SharedJob& job) {
-    std::string lane = job->topic + "/";  // not even an invalid topic can now look like a queue
+    std::string lane = job->topic + "/";  // so that no invalid topic looks like a queue
     if (const auto& queue = job->submission.queue)
       lane += queue->broker_name + "/" + std::to_string(queue->queue_id);
     if (open_.contains(lane) && !open_[lane]->has_room_for(*job)) close(*open_[lane]);
@@ -126,7 +126,7 @@ class Linger {
     const bool keeps_order = !jobs.empty() && jobs[0]->submission.queue;
     Slot slot(keeps_order ? queue_windows_ : topic_windows_, batch->lane, 0, batch->mailbox);
     while (!slot.has_entered() && !jobs.empty()) {
-      // The jobs have the same timeout, so the first one expires first.
+      // The jobs have the same timeout, so they expire roughly in their order.
       if (context_.now() < jobs[0]->expires_at)
         co_await slot.wait(jobs[0]->expires_at);
       else

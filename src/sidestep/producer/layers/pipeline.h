@@ -1,4 +1,4 @@
-// Puts the layers around the centre, and owns them all. Pipeline::send() is the way of one send.
+// Puts the layers around the centre, and owns them all. A send passes submit(), begin() and send().
 #pragma once
 
 #include <boost/asio/ip/host_name.hpp>
