@@ -48,27 +48,29 @@ inline std::string describe_byte(char c) {
 
 }  // namespace detail
 
-/// Validates a topic name. Returns the error, or nullopt if the name is valid.
+/// Checks that a topic name is not empty [VA-3], has only legal characters [VA-5] and at most 127
+/// of them [VA-4], and is neither the template topic [VA-7] nor a system topic.
+/// Returns the error, or nullopt if the name is valid.
 inline std::optional<std::string> validate_topic(std::string_view topic) {
   constexpr std::string_view kLegal =
       "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789%|_-";
-  if (topic.empty()) return "must not be blank";  // [VA-3]
+  if (topic.empty()) return "must not be blank";
   const std::size_t illegal = topic.find_first_not_of(kLegal);
-  if (illegal != std::string_view::npos)  // [VA-5]
+  if (illegal != std::string_view::npos)
     return "contains " + detail::describe_byte(topic[illegal]) + ", which topic names may not have";
-  if (topic.size() > 127) return "must have at most 127 characters";  // [VA-4]
-  if (topic == core::kTemplateTopic)                                  // [VA-7]
-    return "is the template topic, which takes no messages";
+  if (topic.size() > 127) return "must have at most 127 characters";
+  if (topic == core::kTemplateTopic) return "is the template topic, which takes no messages";
   if (is_system_topic(topic)) return "is reserved for RocketMQ itself";
   return std::nullopt;
 }
 
-/// [VA-1] The first check that a message fails; nullopt if it is valid. Sizes are in bytes.
+/// [VA-1] The first check that a message fails; nullopt if it is valid. Sizes are in bytes, and
+/// the body must have from 1 to `max_message_size` [VA-11].
 inline std::optional<MessageError> validate_message(
     std::string_view topic, std::int64_t body_size,
     std::int64_t max_message_size = kDefaultMaxMessageSize) {
   if (const auto problem = validate_topic(topic)) return {{"topic", *problem}};
-  if (body_size <= 0) return {{"body", "must not be empty"}};  // [VA-11]
+  if (body_size <= 0) return {{"body", "must not be empty"}};
   if (body_size <= max_message_size) return std::nullopt;
   const std::string limit = std::to_string(max_message_size);
   return {{"body", "is larger than max_message_size, " + limit + " bytes"}};

@@ -40,7 +40,10 @@ TEST(Responses, ReadsEveryRecordedResponseToASend) {
     EXPECT_EQ(result.has_value(), response.code == to_int(ResponseCode::success))
         << testing::PrintToString(frame);
     EXPECT_TRUE(result || result.error().code == response.code) << testing::PrintToString(frame);
-    (result ? read : refused) += 1;
+    if (result)
+      ++read;
+    else
+      ++refused;
   }
   EXPECT_EQ(read, 55);
   EXPECT_EQ(refused, 37);

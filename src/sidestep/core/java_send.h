@@ -56,6 +56,7 @@ struct AttemptReport {
   std::int32_t code = 0;  ///< the store status of a response, or the code of a broker error
 };
 
+/// The variables of sendDefaultImpl that last from one attempt to the next.
 struct SendLoop {
   // The caller sets these.
   Millis begin_timestamp_first = 0;  ///< when the user called send(); 0 <= ms < kTimeEnd
@@ -87,6 +88,7 @@ struct SendLoop {
   return loop.is_final || loop.times >= times_total(loop);
 }
 
+/// Sets what the caller gets if no other attempt follows.
 [[nodiscard]] constexpr SendLoop with_result(SendLoop loop, SendOutcome outcome, std::int32_t code,
                                              bool is_final) {
   loop.outcome = outcome;
@@ -103,6 +105,7 @@ struct SendLoop {
   return loop;
 }
 
+/// Counts an attempt at `mq`, which starts now and may take `limit` ms.
 [[nodiscard]] constexpr SendLoop begin_attempt(SendLoop loop, Queue mq, Millis limit, Millis now) {
   ++loop.times;
   loop.mq = mq;

@@ -7,12 +7,19 @@
 
 namespace sidestep::detail {
 
+/// The number of bytes in the UTF-8 sequence that begins with this one.
+constexpr std::size_t sequence_length(unsigned char lead) {
+  if (lead < 0x80U) return 1;
+  if (lead < 0xE0U) return 2;
+  return lead < 0xF0U ? 3 : 4;
+}
+
 /// Ill-formed UTF-8 gives some units, never an error.
 inline std::u16string to_utf16(std::string_view utf8) {
   std::u16string units;
   for (std::size_t i = 0; i < utf8.size();) {
     const auto lead = static_cast<unsigned char>(utf8[i]);
-    const std::size_t length = lead < 0x80U ? 1 : lead < 0xE0U ? 2 : lead < 0xF0U ? 3 : 4;
+    const std::size_t length = sequence_length(lead);
     char32_t code = length == 1 ? lead : lead & (0x7FU >> length);
     for (const char c : utf8.substr(i + 1, length - 1))
       code = (code << 6U) | (static_cast<unsigned char>(c) & 0x3FU);

@@ -31,7 +31,8 @@ void check_length(std::uint32_t length, std::size_t limit) {
 }
 
 HeaderInfo read_header_info(std::uint32_t field, std::uint32_t length) {
-  const std::uint32_t type = field >> 24, header = field & 0xFFFFFF;
+  const std::uint32_t type = field >> 24;
+  const std::uint32_t header = field & 0xFFFFFF;
   if (header > length - kFieldSize)
     fail(ErrorKind::header_too_long, "header length",
          "header length " + std::to_string(header) + " reaches beyond its frame of length " +
@@ -69,7 +70,8 @@ Result<std::optional<Command>> Decoder::next(ResponseFields* fields) {
   if (taken) return taken;
   failed_ = taken.error();
   if (first_) failed_->text += other_protocol_hint({buffer_.data() + begin_, pending()});
-  begin_ = end_ = 0;
+  begin_ = 0;
+  end_ = 0;
   buffer_ = std::vector<char>();
   return *failed_;
 }
@@ -97,7 +99,8 @@ void Decoder::consume(std::size_t size) {
   first_ = false;
   begin_ += size;
   if (begin_ < end_) return;
-  begin_ = end_ = 0;
+  begin_ = 0;
+  end_ = 0;
   if (buffer_.size() > kMaxIdleBuffer) buffer_ = std::vector<char>();
 }
 

@@ -51,8 +51,9 @@ class Decoder {
 
   std::size_t limit_;
   std::vector<char> buffer_;
-  std::size_t begin_ = 0, end_ = 0;  ///< the bytes of buffer_ that are not decoded yet
-  bool first_ = true;                ///< no frame has been decoded yet
+  std::size_t begin_ = 0;  ///< of the bytes in buffer_ that are not decoded yet
+  std::size_t end_ = 0;
+  bool first_ = true;  ///< no frame has been decoded yet
   std::optional<Error> failed_;
 };
 

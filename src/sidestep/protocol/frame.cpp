@@ -21,7 +21,8 @@ std::string head(const Command& command, std::size_t body_size, std::size_t limi
   check_texts(command);
   std::string head =
       command.form == HeaderForm::json ? write_json_header(command) : write_binary_header(command);
-  write_frame_prefix(head.insert(0, kFramePrefix, '\0'), command.form, body_size, limit);
+  head.insert(0, kFramePrefix, '\0');
+  write_frame_prefix(head, command.form, body_size, limit);
   return head;
 }
 
@@ -29,7 +30,8 @@ std::string head(const Command& command, std::size_t body_size, std::size_t limi
 
 void write_frame_prefix(std::string& head, HeaderForm form, std::size_t body_size,
                         std::size_t limit) {
-  const std::size_t header = head.size() - kFramePrefix, frame = head.size() + body_size;
+  const std::size_t header = head.size() - kFramePrefix;
+  const std::size_t frame = head.size() + body_size;
   if (header > kHeaderLimit || frame > limit)
     fail(ErrorKind::frame_too_long, "length",
          "a frame of " + std::to_string(frame) + " bytes is above the limit " +

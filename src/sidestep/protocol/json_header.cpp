@@ -46,8 +46,11 @@ constexpr auto kIsPlain = [] {
 /// wrong type.
 class HeaderHandler {
  public:
-  static constexpr std::size_t max_object_size = std::size_t(-1), max_array_size = std::size_t(-1),
-                               max_key_size = std::size_t(-1), max_string_size = std::size_t(-1);
+  // The limit on the size of a frame bounds all of these.
+  static constexpr std::size_t max_object_size = std::numeric_limits<std::size_t>::max();
+  static constexpr std::size_t max_array_size = std::numeric_limits<std::size_t>::max();
+  static constexpr std::size_t max_key_size = std::numeric_limits<std::size_t>::max();
+  static constexpr std::size_t max_string_size = std::numeric_limits<std::size_t>::max();
 
   HeaderHandler(std::string_view bytes, Command& command, ResponseFields* fields)
       : bytes_(bytes), command_(command), fields_(fields) {}
@@ -78,6 +81,7 @@ class HeaderHandler {
   bool on_key_part(json::string_view part, std::size_t, error_code&) { return collect(part); }
   bool on_key(json::string_view part, std::size_t, error_code&) {
     name_ = complete_text(part);
+    // A name with an escape is in the parser's buffer, which its value will overwrite.
     const bool lasts = std::less_equal()(bytes_.data(), name_.data()) &&
                        std::less()(name_.data(), bytes_.data() + bytes_.size());
     if (!lasts) name_ = escaped_name_.assign(name_);
@@ -118,7 +122,9 @@ class HeaderHandler {
   }
   /// Returns the whole string, given its last chunk. Most strings are one chunk and need no copy.
   std::string_view complete_text(json::string_view last) {
-    return text_.empty() ? view(last) : std::string_view(text_ += view(last));
+    if (text_.empty()) return view(last);
+    text_ += view(last);
+    return text_;
   }
   /// Rejects an object or an array as the value of a known field.
   void reject_container() const {
@@ -134,17 +140,30 @@ class HeaderHandler {
   bool value(ValueType type, json::string_view last) {
     if (depth_ == 0) fail_wrong_type("an object");
     const std::string_view text = complete_text(last);
-    if (in_ext_) field(type != ValueType::null, text);
-    if (!in_ext_ && depth_ == 1 && type != ValueType::null) member(type, text);
+    if (in_ext_) {
+      if (type == ValueType::null)
+        erase_field();
+      else
+        set_field(text);
+    } else if (depth_ == 1 && type != ValueType::null) {
+      member(type, text);
+    }
     text_.clear();
     return true;
   }
-  void field(bool is_set, std::string_view text) {
-    if (fields_ == nullptr && is_set)
+  /// An extension field goes to `fields_` if the caller has given them, or else to the command.
+  void set_field(std::string_view text) {
+    if (fields_ == nullptr)
       command_.ext.insert_or_assign(command_.ext.end(), std::string(name_), text);
-    if (fields_ == nullptr && !is_set) command_.ext.erase(std::string(name_));
-    std::optional<std::string>* const known = fields_ != nullptr ? fields_->find(name_) : nullptr;
-    if (known != nullptr) is_set ? void(known->emplace(text)) : known->reset();
+    else if (std::optional<std::string>* const known = fields_->find(name_))
+      known->emplace(text);
+  }
+  /// A null cancels an earlier field of the same name.
+  void erase_field() {
+    if (fields_ == nullptr)
+      command_.ext.erase(std::string(name_));
+    else if (std::optional<std::string>* const known = fields_->find(name_))
+      known->reset();
   }
   void member(ValueType type, std::string_view text) {
     switch (member_) {
@@ -193,11 +212,12 @@ void put_text(std::string& out, std::string_view text) {
         std::find_if_not(text.begin(), text.end(), is_plain) - text.begin());
     out += text.substr(0, plain);
     if (plain == text.size()) break;
-    if (text[plain] > 2 || text[plain] == 0) {
-      out.append(json::serialize(json::string_view(text.data() + plain, text.size() - plain)), 1);
+    if (text[plain] != '\x01' && text[plain] != '\x02') {
+      const json::string_view rest(text.data() + plain, text.size() - plain);
+      out.append(json::serialize(rest), 1);  // without its opening quote
       return;
     }
-    out.append(text[plain] == 1 ? "\\u0001" : "\\u0002", 6);
+    out += text[plain] == '\x01' ? "\\u0001" : "\\u0002";
     text.remove_prefix(plain + 1);
   }
   out += '"';
@@ -208,7 +228,7 @@ Command read_json_header(std::string_view bytes, ResponseFields* fields) {
   if (fields != nullptr) *fields = {};
   json::basic_parser<HeaderHandler> parser{json::parse_options{}, bytes, command, fields};
   error_code error;
-  const std::size_t used = parser.write_some(false, bytes.data(), bytes.size(), error);
+  const std::size_t used = parser.write_some(/*more=*/false, bytes.data(), bytes.size(), error);
   if (!error && bytes.find_first_not_of(" \t\r\n", used) != std::string_view::npos)
     error = json::error::extra_data;
   if (error)
@@ -224,12 +244,16 @@ std::string write_json_header(const Command& command) {
   for (const auto& [name, value] : command.ext) {
     if (out.back() != '{') out += ',';
     put_text(out, name);
-    put_text(out += ':', value);
+    out += ':';
+    put_text(out, value);
   }
   out.append("},\"flag\":").append(std::to_string(flag_of(command)));
   out.append(",\"language\":\"").append(name_of(command.language));
   out.append("\",\"opaque\":").append(std::to_string(command.opaque));
-  if (command.remark) put_text(out.append(",\"remark\":"), *command.remark);
+  if (command.remark) {
+    out += ",\"remark\":";
+    put_text(out, *command.remark);
+  }
   out.append(",\"serializeTypeCurrentRPC\":\"JSON\",\"version\":")
       .append(std::to_string(command.version))
       .append("}");

@@ -59,11 +59,14 @@ class SendHead {
   std::string signed_bytes(const SendFields& own, std::string_view body) const;
 
  private:
-  /// The constant parts of the frame: before the SendFields, between them and the request id, and
-  /// after the request id.
-  std::string start_, middle_, end_;
-  std::size_t signature_at_ = 0, signature_size_ = 0;  ///< in `start_`
-  std::string signed_start_, signed_end_;  ///< the signed bytes before and after the SendFields
+  // The constant parts of the frame.
+  std::string start_;             ///< before the SendFields
+  std::string middle_;            ///< between them and the request id
+  std::string end_;               ///< after the request id
+  std::size_t signature_at_ = 0;  ///< in `start_`
+  std::size_t signature_size_ = 0;
+  std::string signed_start_;  ///< the signed bytes before the SendFields
+  std::string signed_end_;    ///< and those after them
 };
 
 struct RouteRequest {

@@ -8,7 +8,10 @@ namespace sidestep::support {
 
 /// Four bytes of the input are one event, so that a change of one byte changes one event.
 struct InputRecord {
-  std::uint8_t kind = 0, target = 0, x = 0, y = 0;
+  std::uint8_t kind = 0;
+  std::uint8_t target = 0;
+  std::uint8_t x = 0;
+  std::uint8_t y = 0;
 };
 
 class InputReader {

@@ -129,8 +129,9 @@ Script script_of(const std::string& lines) {
   std::set<std::string> topics;
   std::istringstream in(lines);
   std::size_t number = 0;
-  for (std::string line; std::getline(in, line);) try {
-      ++number;
+  for (std::string line; std::getline(in, line);) {
+    ++number;
+    try {
       std::istringstream line_in(line);
       Words words{std::istream_iterator<std::string>(line_in), {}};
       const auto starts_a_comment = [](const std::string& word) { return word.starts_with('#'); };
@@ -148,6 +149,7 @@ Script script_of(const std::string& lines) {
     } catch (const InputError& error) {
       throw InputError("line " + std::to_string(number) + ": " + error.what());
     }
+  }
   if (!script || script->calls.empty() || !std::holds_alternative<Select>(script->calls.back()))
     throw InputError("the last line must be a `select`");
   return *script;

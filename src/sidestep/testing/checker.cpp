@@ -46,7 +46,8 @@ struct Checker::Impl {
   std::set<std::string> known_failures;
 
   Scenario decode(std::span<const std::uint8_t> input) const {
-    return scenario_of({input.data(), std::min(input.size(), kMaxInputBytes)}, rule, true);
+    return scenario_of({input.data(), std::min(input.size(), kMaxInputBytes)}, rule,
+                       /*has_clock=*/true);
   }
 
   /// Returns the known failures that occurred.
@@ -90,11 +91,12 @@ std::string Checker::to_script(std::span<const std::uint8_t> input) const {
 }
 
 std::set<std::string> Checker::replay_corpus() const {
-  std::set<std::string> occurred, stale = impl_->known_failures;
-  for (const NamedScenario& named : fixed_scenarios(impl_->rule, true))
+  std::set<std::string> occurred;
+  std::set<std::string> stale = impl_->known_failures;
+  for (const NamedScenario& named : fixed_scenarios(impl_->rule, /*has_clock=*/true))
     occurred.merge(impl_->check(named.scenario, kRunsPerFixedScenario));
   for (const CorpusFile& file : corpus_files())
-    occurred.merge(impl_->check(scenario_of(file.input(), impl_->rule, true), 1));
+    occurred.merge(impl_->check(scenario_of(file.input(), impl_->rule, /*has_clock=*/true), 1));
   for (const std::string& name : occurred) stale.erase(name);
   return stale;
 }

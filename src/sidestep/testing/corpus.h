@@ -9,7 +9,8 @@
 namespace sidestep::testing {
 
 struct CorpusFile {
-  std::string name, bytes;
+  std::string name;
+  std::string bytes;
 
   /// Valid as long as this file is.
   support::InputReader input() const {

@@ -199,7 +199,8 @@ std::vector<std::string> to_text(const Evidence& evidence, const IsolationRule& 
     // Calls that repeat share one line.
     const std::size_t period = leading_period(calls, cluster);
     std::vector<std::string> parts;
-    std::size_t length = 0, selections = 0;
+    std::size_t length = 0;
+    std::size_t selections = 0;
     for (; length < calls.size() && calls[length] == calls[length % period]; ++length) {
       if (length < period) parts.push_back(describe_call(calls[length], rule, cluster));
       if (std::holds_alternative<Select>(calls[length])) ++selections;

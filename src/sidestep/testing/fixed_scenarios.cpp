@@ -13,8 +13,12 @@ const SetRoute kTwoBrokers{"T", {{kA, 1}, {kB, 1}}};
 const SetRoute kThreeBrokers{"T", {{kA, 2}, {kB, 1}, {kC, 2}}};
 const Rounds kFirstAttempts{{"T"}};
 
-Update fails(const std::string& broker) { return {broker, kFast, true}; }
-Update is_down(const std::string& broker) { return {broker, kFast, true, false}; }
+Update fails(const std::string& broker) {
+  return {.broker = broker, .latency = kFast, .failed = true};
+}
+Update is_down(const std::string& broker) {
+  return {.broker = broker, .latency = kFast, .failed = true, .reachable = false};
+}
 Rounds retries_after(const std::string& broker) { return {{"T"}, broker}; }
 
 /// Looks at the start of the isolation, 1 ms before its end, and at its end.
@@ -133,8 +137,9 @@ std::vector<NamedScenario> situations(const IsolationRule& rule) {
        {true, {kTwoBrokers, retries_after(kA), retries_after(kB), fails(kB), kFirstAttempts}}},
       {"retries after all brokers have returned",
        {true,
-        {kTwoBrokers, fails(kA), Update{kB, 100, true}, kFirstAttempts, whole, retries_after(kA)}}},
-      {"a failure takes long", isolation({kA, 20000, true}, rule.after_failure)},
+        {kTwoBrokers, fails(kA), Update{kB, 100, /*failed=*/true}, kFirstAttempts, whole,
+         retries_after(kA)}}},
+      {"a failure takes long", isolation({kA, 20000, /*failed=*/true}, rule.after_failure)},
       {"a broker loses and gains queues",
        {true,
         {SetRoute{"T", {{kA, 3}, {kB, 1}}}, kFirstAttempts, SetRoute{"T", {{kA, 1}, {kB, 3}}},

@@ -28,7 +28,8 @@ using Defects = std::set<std::pair<Guarantee, Situation>>;
 bool may_fall_back(model::Behaviour behaviour, const Cluster& cluster, const Select& select) {
   if (behaviour >= model::v5_1_4) return false;
   if (cluster.alternatives(select).empty()) return true;
-  const bool needs_last = behaviour == model::classic && !select.last.empty();  // [SE-8]
+  // [SE-8] A retry of classic accepts only a queue of the last broker.
+  const bool needs_last = behaviour == model::classic && !select.last.empty();
   return needs_last &&
          std::ranges::count(cluster.not_isolated(select.topic), select.last, &Broker::name) == 0;
 }
@@ -45,7 +46,7 @@ bool has_even_fallback(const Cluster& cluster, const std::string& topic,
 Situation situation_of(model::Behaviour behaviour, const IsolationRule& rule, const Script& script,
                        const GuaranteeViolation& violation) {
   if (!script.send_latency_fault_enable) return Situation::switch_off;
-  Cluster cluster(rule, true);
+  Cluster cluster(rule, /*send_latency_fault_enable=*/true);
   std::set<std::string> brokers;
   bool has_fallback = false;
   for (std::size_t i = 0; i <= violation.call; ++i) {
@@ -71,7 +72,7 @@ Defects defects_of(model::Behaviour behaviour) {
   const IsolationRule rule = isolation_rule_of(behaviour);
   const Runner java = java_runner(behaviour, rule);
   Defects defects;
-  for (const NamedScenario& named : fixed_scenarios(rule, true)) {
+  for (const NamedScenario& named : fixed_scenarios(rule, /*has_clock=*/true)) {
     const Script script = script_of(named.scenario).value();
     for (int start = 0; start < kInitialCounters; ++start)
       for (const GuaranteeViolation& violation : judge(rule, script, java(script).value()))

@@ -91,7 +91,8 @@ namespace {
 /// Selections in a row for one topic.
 struct Series {
   std::map<std::string, std::int32_t> messages{};  ///< by queue
-  std::int32_t length = 0, first_attempts = 0;
+  std::int32_t length = 0;
+  std::int32_t first_attempts = 0;
 
   void add(const Select& select, const model::Queue& queue) {
     ++messages[name_of(queue)];
@@ -105,8 +106,10 @@ struct Series {
 
 /// The series of a topic since its route or its brokers' health last changed.
 struct TopicSeries {
-  std::vector<Broker> not_isolated, reachable;
-  Series uninterrupted{}, interrupted{};
+  std::vector<Broker> not_isolated;
+  std::vector<Broker> reachable;
+  Series uninterrupted{};
+  Series interrupted{};
   std::size_t last_selection = 0;  ///< the index of its call
 };
 
@@ -128,7 +131,7 @@ class Judge {
       const std::optional<model::Queue> queue = queue_of(*answer);
       exercise(Guarantee::answers);
       if (!queue) {
-        note(Guarantee::answers, *answer);  // [GU-1]
+        note(Guarantee::answers, *answer);  // [GU-1] the selector has returned no queue
         break;
       }
       if (exercised_ != nullptr && calls[call_] != calls[call_ - 1]) exercise_choice(*select);
@@ -171,7 +174,8 @@ class Judge {
   void judge_choice(const Select& select, const model::Queue& queue) {
     const std::vector<Broker>& route = cluster_.route(select.topic);
     const auto broker = std::ranges::find(route, queue.broker, &Broker::name);
-    if (broker == route.end() || queue.id < 0 || queue.id >= broker->queues)  // [GU-2]
+    // [GU-2] Only the current route counts.
+    if (broker == route.end() || queue.id < 0 || queue.id >= broker->queues)
       note(Guarantee::exists, select.topic + " has no queue " + name_of(queue));
     if (broker == route.end()) return;
     if (const auto broken = cluster_.forbids(select, queue.broker))

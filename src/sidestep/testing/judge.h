@@ -22,7 +22,9 @@ enum class Guarantee : std::uint8_t {
 
 struct GuaranteeText {
   Guarantee guarantee;
-  std::string_view id, name, sentence;
+  std::string_view id;
+  std::string_view name;
+  std::string_view sentence;
 };
 
 /// In the order of the enumerators.

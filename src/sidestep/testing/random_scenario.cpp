@@ -130,7 +130,7 @@ class Generator {
     random_.shuffle(brokers);
     if (random_.percent(30)) brokers.pop_back();
     for (const Broker& broker : brokers)
-      add(Update{broker.name, any_level(), false, random_.percent(50)});
+      add(Update{.broker = broker.name, .latency = any_level(), .reachable = random_.percent(50)});
     scenario_.steps.emplace_back(Rounds{topics_, any_last_broker()});
   }
 

@@ -105,8 +105,8 @@ std::vector<Step> simpler_steps(const Scenario& scenario, const Step& step) {
   if (const auto* select = std::get_if<Select>(&call)) return {Select{select->topic}};
   if (const auto* update = std::get_if<Update>(&call)) {
     return {Update{update->broker, kFast, update->failed, update->reachable},
-            Update{update->broker, update->latency, update->failed, true},
-            Update{update->broker, update->latency, false, update->reachable}};
+            Update{update->broker, update->latency, update->failed, /*reachable=*/true},
+            Update{update->broker, update->latency, /*failed=*/false, update->reachable}};
   }
   return {};
 }

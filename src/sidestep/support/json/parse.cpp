@@ -36,9 +36,9 @@ class PathTracker {
 
   bool on_document_begin(error_code&) { return true; }
   bool on_document_end(error_code&) { return true; }
-  bool on_object_begin(error_code&) { return open(true); }
+  bool on_object_begin(error_code&) { return open(/*object=*/true); }
   bool on_object_end(std::size_t, error_code&) { return close(); }
-  bool on_array_begin(error_code&) { return open(false); }
+  bool on_array_begin(error_code&) { return open(/*object=*/false); }
   bool on_array_end(std::size_t, error_code&) { return close(); }
   bool on_key_part(json::string_view part, std::size_t, error_code&) {
     key_ += view(part);
@@ -107,7 +107,7 @@ json::value parse_json(std::string_view text, DuplicateKeys duplicates) {
   // The parsed value shows neither places nor duplicate keys: a second pass looks for them.
   json::basic_parser<PathTracker> parser(json::parse_options{}, duplicates);
   error_code ignored;
-  const std::size_t used = parser.write_some(false, text.data(), text.size(), ignored);
+  const std::size_t used = parser.write_some(/*more=*/false, text.data(), text.size(), ignored);
   const PathTracker& tracker = parser.handler();
   if (tracker.found_duplicate()) throw JsonError(tracker.path(), used, "duplicate key");
   if (error == json::error::extra_data)
