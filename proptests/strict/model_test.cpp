@@ -52,7 +52,7 @@ void run_with_caller_options(Check check) {
       if (!begin->queue && random.percent(50))
         begin->key = random.of<std::string>({"a", "order-7"});
       begin->follows_route = random.percent(80);
-      begin->jitter = random.percent(80);
+      begin->jitter = begin->retry_until_timeout && random.percent(80);
     }
     if (auto* route = std::get_if<events::SetRoute>(&event); route && random.percent(30))
       route->list = {};

@@ -136,6 +136,9 @@ TEST(SendContractOfModern, OneHungBrokerIsTheOnlyOneIsolated) {
   EXPECT_EQ(strategy.isolated(kStart + 3s), std::set{hung});
 }
 
+// A call through such a reference would bypass the resend of the next test.
+static_assert(!std::convertible_to<JavaStrategy<Modern>::Send&, Send<Modern>&>);
+
 // [SL-61]
 TEST(SendContractOfModern, ResendsOnceAfterGoAway) {
   JavaStrategy<Modern> strategy({.send_latency_fault_enable = true});

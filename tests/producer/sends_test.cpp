@@ -139,7 +139,10 @@ TEST(Sends, Report_2240_AnErrorNamesTheBrokerAndWhatItMayHave) {
                             {kSilence, SendErrorKind::no_response, true}}) {
     for (const producer::RuleChoice& rule : kRules) {
       SimCluster sim(1);
-      given.reaction ? sim.broker(0).react(on_sends(*given.reaction)) : sim.broker(0).stop();
+      if (given.reaction)
+        sim.broker(0).react(on_sends(*given.reaction));
+      else
+        sim.broker(0).stop();
       sim.start({.rule = rule});
       const SendResult result = sim.send_sync();
       SCOPED_TRACE(error_of(result).text);

@@ -5,13 +5,12 @@
 namespace sidestep::test {
 namespace {
 
-/// What start() throws.
+/// What the constructor throws.
 std::string settings_error(producer::Settings settings) {
   SimCluster sim(0);
   try {
-    sim.start(std::move(settings));
+    sim.create(std::move(settings));
   } catch (const producer::SettingsError& error) {
-    EXPECT_EQ(error_of(sim.send()).kind, SendErrorKind::not_started);
     return error.what();
   }
   return "valid";

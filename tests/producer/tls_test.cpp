@@ -206,7 +206,7 @@ TEST(Tls, AServerThatDoesNotRespondToTheHandshakeTimesOut) {
 
 std::string load_result(const Tls& tls) {
   try {
-    Producer({.name_servers = "a:1", .tls = tls}).start();
+    const Producer producer({.name_servers = "a:1", .tls = tls});
   } catch (const producer::SettingsError& error) {
     return error.what();
   }

@@ -8,8 +8,8 @@ namespace {
 
 std::string start_result(producer::Settings settings) {
   settings.name_servers = "127.0.0.1:1";
-  producer::Producer producer(std::move(settings));
   try {
+    producer::Producer producer(std::move(settings));
     producer.start();
   } catch (const producer::SettingsError& error) {
     return error.what();

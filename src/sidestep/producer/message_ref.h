@@ -2,7 +2,8 @@
 //
 // In `co_await producer.async_send({.topic = "T"}, {}, use_awaitable)`, GCC 12 copies the members
 // of the braced temporaries bit by bit, and destroys both copies. So the members of these types are
-// numbers and references, for which this has no effect.
+// numbers and references, for which this has no effect. Delete this file when the project
+// drops GCC 12, which is the compiler of Debian 12.
 #pragma once
 
 #include <chrono>

@@ -21,6 +21,7 @@
 #include <utility>
 #include <vector>
 
+#include "../detail/access.h"
 #include "../version.h"
 #include "completion.h"
 #include "counters.h"
@@ -40,6 +41,8 @@ template <class T>
 concept IsToken = !std::convertible_to<T, OptionsRef> && !std::convertible_to<T, Duration>;
 
 /// Sends messages to RocketMQ brokers. Call start() before the first send. Thread-safe.
+///
+/// Each constructor throws SettingsError for the first invalid setting or TLS file.
 class Producer {
  public:
   using executor_type = boost::asio::any_io_executor;
@@ -65,8 +68,8 @@ class Producer {
   /// Do not block it, and destroy its copies before the producer.
   executor_type get_executor() const noexcept;
 
-  /// Throws SettingsError if the constructor has found an invalid setting. The first send opens the
-  /// first connection. A second start() has no effect; after a shutdown it throws std::logic_error.
+  /// Lets the producer accept sends. The first send opens the first connection.
+  /// A second start() has no effect; after a shutdown it throws std::logic_error.
   void start();
   /// Waits until every pending send has ended, unregisters from the brokers, and closes the
   /// connections. Later sends end with `shut_down`. Sends that have not ended after `limit` end
@@ -118,8 +121,9 @@ class Producer {
   /// the adapter may lose the completion. SendOptions::timeout has none of these conditions.
   ///
   /// If the send is refused with `queue_full`, `not_started` or `shut_down`, its function runs on
-  /// your thread, inside async_send() [PR-20]. With Settings::block_when_full, async_send() first
-  /// waits [PR-62]. After any error, SendResult::messages has the message.
+  /// your thread, inside async_send() [PR-20]. So do not hold a mutex that the function locks.
+  /// With Settings::block_when_full, async_send() first waits [PR-62]. After any error,
+  /// SendResult::messages has the message.
   ///
   /// Asio's cancellation ends the send with `operation_aborted`, except that the type
   /// `total` is ignored [PR-48]. Use `as_tuple` with the operator
@@ -193,12 +197,12 @@ class Producer {
   /// The number of pending sends.
   std::size_t pending() const;
 
- protected:
+ private:
+  friend struct detail::Access;
+  struct Impl;
+
   /// Starts a send of any mode, by passing it to Pipeline::submit() in layers/pipeline.h.
   void submit(Callback<SendResult> callback, Call call);
-
- private:
-  struct Impl;
 
   /// Starts an operation as Asio expects it, with one of the functions that take a Callback.
   template <class Token, class... Result, class... Arguments>

@@ -36,6 +36,11 @@ TEST_F(StrictCaller, JitterLengthensABackOffByAtMostHalf) {
   }
 }
 
+// [ST-54]
+TEST_F(StrictCaller, RefusesJitterThatWouldHaveNoEffect) {
+  EXPECT_REFUSED(make_send({.queries_routes = true, .jitter = true}), "jitter");
+}
+
 // [ST-55]
 TEST_F(StrictCaller, WaitsWhileTheNameServersGiveNoQueue) {
   Send send = make_send(kAsync);

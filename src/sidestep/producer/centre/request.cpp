@@ -175,27 +175,32 @@ std::string_view Request::body(const Submission& submission) const {
 }
 
 std::variant<Request, SendError> make_request(const Submission& submission,
-                                              std::int64_t max_message_size, Millis born) try {
-  Request request = submission.is_batch ? batch_request(submission) : single_request(submission);
-  request.fields.born = born;
-  const std::string& body = submission.is_batch ? request.batch : submission.parts[0].message->body;
-  check_envelope(submission, body, max_message_size);
-  return request;
-} catch (SendError& error) {
-  return std::move(error);
+                                              std::int64_t max_message_size, Millis born) {
+  try {
+    Request request = submission.is_batch ? batch_request(submission) : single_request(submission);
+    request.fields.born = born;
+    const std::string& body =
+        submission.is_batch ? request.batch : submission.parts[0].message->body;
+    check_envelope(submission, body, max_message_size);
+    return request;
+  } catch (SendError& error) {
+    return std::move(error);
+  }
 }
 
 std::variant<std::string, SendError> check_message(const Submission& submission,
-                                                   std::int64_t max_message_size) try {
-  const Submission::Part& only = submission.parts.front();
-  std::string properties;
-  encode_properties(only, properties);
-  const std::string& body = only.message->body;
-  if (body.empty() || std::ssize(body) > max_message_size)
-    check_envelope(submission, body, max_message_size);
-  return properties;
-} catch (SendError& error) {
-  return std::move(error);
+                                                   std::int64_t max_message_size) {
+  try {
+    const Submission::Part& only = submission.parts.front();
+    std::string properties;
+    encode_properties(only, properties);
+    const std::string& body = only.message->body;
+    if (body.empty() || std::ssize(body) > max_message_size)
+      check_envelope(submission, body, max_message_size);
+    return properties;
+  } catch (SendError& error) {
+    return std::move(error);
+  }
 }
 
 std::optional<SendError> check_batchable(const Message& message) {
