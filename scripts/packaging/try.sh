@@ -61,7 +61,7 @@ try_packages() {
   cp /bin/true "$empty/bin/"  # needs a shared library
   ! inside "$empty" /bin/true 2>/dev/null \
     || die "$empty is not empty: a program with shared libraries runs there"
-  inside "$empty" "${emulator[@]}" /bin/sidestep list cases >/dev/null \
+  inside "$empty" "${emulator[@]}" /bin/sidestep check --list >/dev/null \
     || die "sidestep needs more than its own file"
   [[ $(inside "$empty" "${emulator[@]}" /bin/sidestep send --name-server 127.0.0.1:1 --topic T \
     --tls --ca /bin/true 2>&1) == *"as a PEM file"* ]] \

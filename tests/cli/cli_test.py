@@ -16,12 +16,18 @@ from .running import ROOT, SIDESTEP, Scratch, adapter, run
 
 
 class CommandLine(Scratch):
+    def expect_refused(self, words, *arguments):
+        with self.subTest(arguments):
+            code, out, err = run(*arguments)
+            self.assertEqual((code, out), (2, ""))
+            self.assertIn(words, err)
+
     def test_the_help_names_the_commands_and_fits_a_terminal(self):
         code, out, _ = run()
         self.assertEqual((code, out), run("--help")[:2])
         self.assertEqual(code, 0)
         commands = re.findall(r"^  (\w+)  ", out, re.MULTILINE)
-        self.assertCountEqual(commands, "check conform explain list send serve demo".split())
+        self.assertCountEqual(commands, "check conform send serve demo".split())
         for command in commands:
             code, out, _ = run(command, "--help")
             self.assertEqual(code, 0)
@@ -52,7 +58,7 @@ class CommandLine(Scratch):
 
     def test_a_full_output_is_an_error(self):
         with open("/dev/full", "w", encoding="utf-8") as full:
-            for arguments in (["list"], ["explain", "ST-14"], ["--help"]):
+            for arguments in (["demo"], ["check", "--list"], ["--help"]):
                 done = subprocess.run(
                     [SIDESTEP, *arguments],
                     stdout=full,
@@ -65,29 +71,30 @@ class CommandLine(Scratch):
                 self.assertIn("cannot be written", done.stderr)
 
     def test_a_mistyped_verb_gets_a_suggestion(self):
-        for typed, verb in ("confrom", "conform"), ("explai", "explain"), ("chek", "check"):
+        for typed, verb in ("confrom", "conform"), ("serv", "serve"), ("chek", "check"):
             code, _, err = run(typed, "--rule", "modern")
             self.assertEqual(
                 (code, err), (2, f"sidestep: {typed}: no such command; did you mean {verb}?\n")
             )
         self.assertIn("see: sidestep --help", run("frobnicate")[2])
 
-    def test_explain_knows_java_names_and_guarantees(self):
-        out = run("explain", "pickOneAtLeast")[1]
-        self.assertRegex(
-            out, r"(?s)^spec/classic.md: pickOneAtLeast\n.*FT-23.*\nspec/modern.md: .*FT-25"
-        )
-        self.assertNotIn("selectOneMessageQueue(", out)
-        self.assertEqual(run("explain", "LatencyFaultTolerance.pickOneAtLeast()")[1], out)
-        self.assertEqual(run("explain", "LatencyFaultTolerance#pickOneAtLeast")[1], out)
-        self.assertIn("spec/modern.md: MQFaultStrategy\n", run("explain", "latencyMax")[1])
-        self.assertRegex(run("explain", "sendDefaultImpl")[1], r"(?s)^spec/send.md: .*SL-20")
-        for name in "checkMessage", "tryToFindTopicPublishInfo", "ThreadLocal", "FaultItem":
-            self.assertIn(name, run("explain", name)[1])
-        self.assertIn("faultItemTable", run("explain", "LatencyFaultToleranceImpl")[1])
-        self.assertIn("previous attempt", run("explain", "lastBrokerName")[1])
-        self.assertEqual(run("explain", ".")[0], 2)
-        self.assertRegex(run("explain", "moves-on")[1], r"^GU-4 ")
+    def test_errors_in_files_name_the_place(self):
+        read = "check", "--list", "--cases"
+        path = os.path.join(self.folder, "odd.json")
+        for text, words in [
+            ("\ufeff[]", "byte order mark"),
+            ('[{"id": "a", "id": "b"}]', "[0].id: duplicate key"),
+            ('[{"id": "a",\n "steps":]}', "line 2, column 10"),
+            ("[]\n{}", "line 2, column 1"),
+        ]:
+            with open(path, "w", encoding="utf-8") as stream:
+                stream.write(text)
+            self.expect_refused(words, *read, path)
+        fifo = os.path.join(self.folder, "fifo")
+        os.mkfifo(fifo)
+        for special in fifo, "/dev/null":
+            self.expect_refused("not a regular file", *read, special)
+        self.expect_refused("gone.json: cannot be read", *read, "gone.json")
 
     def test_the_demo_traces_the_selections_and_the_fault_table_of_classic(self):
         out = run("demo", "--steps")[1]
@@ -141,10 +148,7 @@ class CommandLine(Scratch):
             (["conform", "--rule", "modern", "python3", "-u"], "write -- before"),
             (["conform", "--rule", "robin"], "round-robin"),
         ]:
-            with self.subTest(arguments):
-                code, out, err = run(*arguments, "--", "true")
-                self.assertEqual((code, out), (2, ""))
-                self.assertIn(words, err)
+            self.expect_refused(words, *arguments, "--", "true")
 
     def test_invalid_arguments_of_send_and_serve_are_refused(self):
         send = ["send", "--name-server", "127.0.0.1:1", "--topic", "T"]
@@ -166,10 +170,7 @@ class CommandLine(Scratch):
                     "cannot listen on 127.0.0.1:%d: Address already in use" % port,
                 ),
             ]:
-                with self.subTest(arguments):
-                    code, out, err = run(*arguments)
-                    self.assertEqual((code, out), (2, ""))
-                    self.assertIn(words, err)
+                self.expect_refused(words, *arguments)
 
     def test_errors_say_what_to_do(self):
         for arguments, words in [
@@ -177,16 +178,11 @@ class CommandLine(Scratch):
             (["conform", "--", "true"], "--rule is required"),
             (["conform", "--rule", "modern", "--", "no-such-command"], "command not found"),
             (["conform", "--rule", "9.9", "--", "true"], "the newest known release is"),
-            (["explain", "nothing"], "sidestep list"),
             (["demo", "--rule", ""], "--rule: must not be empty"),
             (["serve"], "--topic is required"),
             (["fly"], "fly"),
-            (["list", "colours"], "colours: no such list"),
         ]:
-            with self.subTest(arguments):
-                code, out, err = run(*arguments)
-                self.assertEqual(code, 2, out)
-                self.assertIn(words, err)
+            self.expect_refused(words, *arguments)
 
 
 if __name__ == "__main__":

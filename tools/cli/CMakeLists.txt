@@ -18,14 +18,10 @@ endif()
 target_sources(sidestep PRIVATE
   access_options.cpp
   check_command.cpp
-  explain_command.cpp
-  list_command.cpp
-  plain_text.cpp
   send_command.cpp
   send_tally.cpp
   serve_command.cpp)
 sidestep_embed(sidestep cli/built_in.h cli::built_in_check_cases tools/check/cases.json)
 sidestep_embed(sidestep cli/built_in.h cli::built_in_pages spec/*.md)
 sidestep_embed(sidestep cli/built_in.h cli::built_in_strict_pages spec/strict/*.md)
-sidestep_embed(sidestep cli/built_in.h cli::built_in_properties_page docs/properties.md)
 target_link_libraries(sidestep PRIVATE sidestep_check sidestep_test_cluster)

@@ -12,9 +12,8 @@ namespace sidestep::cli {
 std::vector<common::TextFile> built_in_check_cases();
 std::vector<common::TextFile> built_in_pages();         ///< of spec/
 std::vector<common::TextFile> built_in_strict_pages();  ///< of spec/strict/
-std::vector<common::TextFile> built_in_properties_page();
 
-/// The pages of spec/ as one text.
+/// The pages of spec/ as one text. The reports of `check` quote their requirements.
 inline std::string specification() {
   std::string text;
   for (const auto& pages : {built_in_pages(), built_in_strict_pages()})

@@ -1,24 +1,8 @@
 #include "common/text_layout.h"
 
 #include <algorithm>
-#include <sstream>
-#include <utility>
 
 namespace sidestep::common {
-
-std::string wrapped(const std::string& text, const std::string& prefix) {
-  std::string lines, line;
-  std::istringstream words(text);
-  for (std::string next; words >> next; line += next) {
-    if (line.empty())
-      line = prefix;
-    else if (line.size() + 1 + next.size() > kTerminalColumns)
-      lines += std::exchange(line, std::string(prefix.size(), ' ')) + "\n";
-    else
-      line += ' ';
-  }
-  return lines + line + "\n";
-}
 
 std::string last_lines(const std::string& text, int n) {
   for (std::size_t at = text.size(); at-- > 0;)

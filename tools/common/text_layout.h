@@ -1,4 +1,4 @@
-// Lays out paragraphs and tables for a terminal, and extracts parts of a text.
+// Lays out tables for a terminal, and extracts parts of a text.
 #pragma once
 
 #include <cstddef>
@@ -6,12 +6,6 @@
 #include <vector>
 
 namespace sidestep::common {
-
-inline constexpr std::size_t kTerminalColumns = 80;
-
-/// Wraps a paragraph at kTerminalColumns. The first line begins with `prefix`, and the others are
-/// indented by its width.
-std::string wrapped(const std::string& text, const std::string& prefix = "");
 
 /// The last `n` lines of a text.
 std::string last_lines(const std::string& text, int n);
