@@ -2,7 +2,7 @@
 
 #include <rapidcheck.h>
 
-#include "common/shrink.h"
+#include "support/shrink.h"
 
 namespace sidestep::proptests {
 namespace {
@@ -86,15 +86,18 @@ History counterexample(std::string_view property, const rc::Shrinkable<Scenario>
   History history = history_of(rc::shrinkable::findLocalMin(scenario, still_breaks).first, limits);
   history.events.resize(finding_of(property, history).event);
 
-  const auto first_that_breaks = [&](const std::vector<std::vector<Event>>& rests) {
-    std::vector<bool> broken;
-    for (const std::vector<Event>& rest : rests) {
-      broken.push_back(breaks({history.settings, rest}));
-      if (broken.back()) break;
-    }
-    return broken;
+  const auto first_that_breaks =
+      [&](const support::ShorterLists<Event>& candidates) -> std::optional<std::size_t> {
+    for (std::size_t i = 0; i < candidates.size(); ++i)
+      if (breaks({history.settings, candidates[i]})) return i;
+    return std::nullopt;
   };
-  common::shrink_list(history.events, first_that_breaks, Time::max());
+  // One removal can allow another that was tried before it.
+  std::size_t size_before = 0;
+  do {
+    size_before = history.events.size();
+    support::shrink_list(history.events, first_that_breaks);
+  } while (history.events.size() < size_before);
   return history;
 }
 

@@ -7,7 +7,7 @@
 #include "check/check.h"
 #include "check/servers/sockets.h"
 #include "check/workload.h"
-#include "common/shrink.h"
+#include "support/shrink.h"
 #include "support/text.h"
 
 namespace sidestep::check {
@@ -67,26 +67,27 @@ Case case_of(const Episodes& episodes, const std::string& id) {
 
 /// Deletes episodes while the same requirement fails, with at least the same grade.
 Verdict shrink(const Check& check, Episodes episodes, Verdict failure) {
-  const auto still_fail = [&](const std::vector<Episodes>& candidates) {
+  const auto deadline = std::chrono::steady_clock::now() + kShrinkTime;
+  const auto first_failing =
+      [&](const support::ShorterLists<Episode>& candidates) -> std::optional<std::size_t> {
+    if (std::chrono::steady_clock::now() >= deadline) return std::nullopt;
     std::vector<Verdict> verdicts(candidates.size());
     check.in_parallel([&](std::size_t n) {
       if (n < candidates.size() && !candidates[n].empty())
         verdicts[n] = check.decide(case_of(candidates[n], failure.definition.id));
       return n < candidates.size();
     });
-    std::vector<bool> fails(candidates.size());
     const auto same = std::ranges::find_if(verdicts, [&](const Verdict& v) {
       return v.judgement.requirement() == failure.judgement.requirement() &&
              v.judgement.grade >= failure.judgement.grade;
     });
-    if (same == verdicts.end()) return fails;
-    fails[static_cast<std::size_t>(same - verdicts.begin())] = true;
+    if (same == verdicts.end()) return std::nullopt;
     failure = std::move(*same);
     check.options().progress("it also fails with " +
                              support::counted(failure.definition.steps.size(), "step"));
-    return fails;
+    return static_cast<std::size_t>(same - verdicts.begin());
   };
-  common::shrink_list(episodes, still_fail, std::chrono::steady_clock::now() + kShrinkTime);
+  support::shrink_list(episodes, first_failing);
   return failure;
 }
 

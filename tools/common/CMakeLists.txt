@@ -1,5 +1,5 @@
-# Portable helpers that the tools share with the property tests: files, JSON documents, text layout
-# and shrinking. Not installed.
+# Portable helpers that the tools share with the property tests: files, JSON documents and text
+# layout. Not installed.
 add_library(sidestep_common STATIC
   files.cpp
   json_document.cpp

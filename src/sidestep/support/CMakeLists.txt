@@ -1,5 +1,5 @@
-# Internals of the installed libraries: JSON for the protocol, and header-only text and random
-# helpers for sidestep::testing. This library has no public header.
+# Internals of the installed libraries: JSON for the protocol, and header-only text, random and
+# shrinking helpers for sidestep::testing. This library has no public header.
 sidestep_library(support
   json/codec.cpp
   json/parse.cpp

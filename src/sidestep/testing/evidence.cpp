@@ -1,9 +1,9 @@
 #include "testing/evidence.h"
 
 #include <algorithm>
-#include <bit>
 #include <span>
 
+#include "support/shrink.h"
 #include "support/text.h"
 
 namespace sidestep::testing {
@@ -103,22 +103,22 @@ std::optional<Evidence> in_each_run(const Search& search, const Script& script) 
   return found;
 }
 
-/// Tries to remove ever smaller chunks of steps, down to `min_size`, and keeps each removal after
-/// which the script `still_fails`.
+/// Removes chunks of at least `min_size` steps while the script `still_fails`. Only valid scenarios
+/// count towards `max_scripts`.
 void remove_chunks(Scenario& scenario, std::size_t min_size, std::size_t max_scripts,
                    const std::function<bool(const Script&)>& still_fails) {
-  for (std::size_t size = std::bit_floor(scenario.steps.size()); size >= min_size; size /= 2) {
-    // From the end, because the steps after a violation can mostly go.
-    for (std::size_t end = scenario.steps.size(); end >= size && max_scripts > 0; end -= size) {
-      Scenario fewer = scenario;
-      const auto chunk_end = fewer.steps.begin() + static_cast<std::ptrdiff_t>(end);
-      fewer.steps.erase(chunk_end - static_cast<std::ptrdiff_t>(size), chunk_end);
-      const std::optional<Script> script = script_of(fewer);
+  const auto first_failing =
+      [&](const support::ShorterLists<Step>& candidates) -> std::optional<std::size_t> {
+    for (std::size_t i = 0; i < candidates.size() && max_scripts > 0; ++i) {
+      const std::optional<Script> script =
+          script_of(Scenario{scenario.send_latency_fault_enable, candidates[i]});
       if (!script) continue;
       --max_scripts;
-      if (still_fails(*script)) scenario = std::move(fewer);
+      if (still_fails(*script)) return i;
     }
-  }
+    return std::nullopt;
+  };
+  support::shrink_list(scenario.steps, first_failing, min_size);
 }
 
 /// The steps up to the one that makes this call.
@@ -176,7 +176,7 @@ Evidence Search::shrink(Scenario scenario, Evidence evidence, std::size_t max_sc
 
   // One step of a scenario can be hundreds of calls.
   Scenario single_calls = scenario_of(evidence.script);
-  remove_chunks(single_calls, 1, std::min(max_scenarios, kMaxShorterScripts),
+  remove_chunks(single_calls, /*min_size=*/1, std::min(max_scenarios, kMaxShorterScripts),
                 [&](const Script& script) { return adopt(in_each_run(*this, script)); });
   return evidence;
 }
