@@ -20,8 +20,9 @@ packages() {
       packages compiler
       echo ccache libboost{,-json}$boost-dev libcli11-dev libpugixml-dev
       ;;
-    build) packages conform; echo git libnghttp2-dev libprotozero-dev zlib1g-dev libssl-dev ;;
-    test) packages reference; echo pkg-config python3 python3-h2 openssl ;;
+    build) packages conform; echo git zlib1g-dev libssl-dev ;;
+    grpc) echo libnghttp2-dev libprotozero-dev ;;
+    test) packages reference; packages grpc; echo pkg-config python3 python3-h2 openssl ;;
     java) echo python3 maven default-jdk-headless bsdextrautils openssl ;;
     go) echo golang-go ;;
     node) echo nodejs ;;

@@ -24,6 +24,8 @@ endif()
 sidestep_summarize("the commands conform and demo" SIDESTEP_TOOLS SIDESTEP_TOOLS)
 sidestep_summarize("the other commands" "the producer and SIDESTEP_TOOLS"
   SIDESTEP_PRODUCER AND SIDESTEP_TOOLS)
+sidestep_summarize("the gRPC servers of check" "all commands, SIDESTEP_GRPC, nghttp2 and protozero"
+  SIDESTEP_PRODUCER AND SIDESTEP_TOOLS AND SIDESTEP_GRPC)
 sidestep_summarize("the tests of the core" "SIDESTEP_TESTS, GoogleTest, RapidCheck and Boost.JSON"
   SIDESTEP_TESTS)
 sidestep_summarize("all other tests" "all commands and SIDESTEP_TESTS"

@@ -61,7 +61,7 @@ cmd_package() {
     "" | --quick) ;;
     *) die "package has no option $1" ;;
   esac
-  need build package
+  need build grpc package
   rm -rf "$PACKAGES" && mkdir -p "$PACKAGES"
   pack static x86_64
   try_packages x86_64 amd64

@@ -5,4 +5,15 @@ add_test(NAME check.cases
   COMMAND ${RUN_MODULE} tests.check.check_test $<TARGET_FILE:sidestep>
   $<TARGET_FILE:check_producer>)
 # The longest test starts first.
-set_tests_properties(check.cases PROPERTIES LABELS check COST 300 TIMEOUT 1800)
+set_tests_properties(check.cases PROPERTIES LABELS check COST 300 TIMEOUT 1800
+  ENVIRONMENT SIDESTEP_GRPC=$<BOOL:${SIDESTEP_GRPC}>)
+
+# The command without gRPC, whether this build has it or not. The linker takes this file instead of
+# the one in the library.
+add_executable(sidestep_without_grpc
+  $<TARGET_OBJECTS:sidestep> ${PROJECT_SOURCE_DIR}/tools/check/servers/without_grpc.cpp)
+target_link_libraries(sidestep_without_grpc
+  PRIVATE sidestep_check sidestep_conform sidestep_test_cluster CLI11::CLI11 sidestep_warnings)
+add_dependencies(sidestep_without_grpc sidestep)
+add_test(NAME check.without_grpc
+  COMMAND ${RUN_MODULE} tests.check.without_grpc_test $<TARGET_FILE:sidestep_without_grpc>)

@@ -34,6 +34,7 @@ STARTING = threading.Lock()
 COMPILED = tempfile.TemporaryDirectory()  # else each of 1,000 processes would compile the client
 TIMEOUT = 900  # seconds in which a test tries again while the machine is too busy
 long = unittest.skipUnless(os.environ.get("SIDESTEP_LONG_TESTS"), "needs SIDESTEP_LONG_TESTS")
+needs_grpc = unittest.skipIf(os.environ.get("SIDESTEP_GRPC") == "0", "this build has no gRPC")
 TOO_BUSY = "the machine was too busy to judge"
 START = {"do": "start"}
 SEND = {"do": "send", "count": 6, "expect": ["stored"]}
@@ -318,16 +319,19 @@ class Bugs(Checking):
         verdict = self.check(1, *MORE_CASES, *program)["name-server-gone"]
         self.assertIn("each of its first 6 sends", violations_of(verdict)["DL-24 broken"])
 
+    @needs_grpc
     def test_grpc_retry_takes_the_next_queue(self):
         program = grpc_client("retry-takes-the-next-queue")
         self.expect_caught(program, "one-killed", "DL-4 broken", "of 24 sends fail")
 
     @long
+    @needs_grpc
     def test_grpc_always_one_broker(self):
         program = grpc_client("always-the-first-queue")
         self.expect_caught(program, "healthy", "DL-12 weak", "1 of 3 brokers are used")
 
     @long
+    @needs_grpc
     def test_grpc_with_tls_no_retry_after_busy(self):
         program = grpc_client("tls", "no-retry-after-busy")
         self.expect_caught(program, "one-busy", "DL-3 weak", "of 120 sends fail")
@@ -389,6 +393,7 @@ class AllGood(Checking):
         self.expect_good_in_every_case(*client("random-queues", "async", "logs-on-stdout"))
 
     @long
+    @needs_grpc
     def test_grpc(self):
         self.expect_good_in_every_case(
             *grpc_client(),
@@ -401,6 +406,7 @@ class AllGood(Checking):
         self.expect_good(*MORE_CASES, "--", PRODUCER)
         self.expect_good(*MORE_CASES, *client())
 
+    @needs_grpc
     def test_grpc_with_tls(self):
         self.expect_good(*self.FAULTS, *grpc_client("tls"), protocol="gRPC")
 

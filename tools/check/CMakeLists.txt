@@ -14,13 +14,22 @@ add_library(sidestep_check STATIC
   step_findings.cpp
   workload.cpp
   servers/cluster.cpp
-  servers/grpc.cpp
   servers/refusals.cpp
   servers/remoting.cpp
   servers/sockets.cpp
   servers/tls.cpp)
 target_compile_options(sidestep_check PRIVATE $<$<CONFIG:Release>:-O1>)  # the check mostly waits
-target_include_directories(sidestep_check SYSTEM PRIVATE ${NGHTTP2_INCLUDE} ${PROTOZERO_INCLUDE})
 target_link_libraries(sidestep_check
   PUBLIC sidestep_harness sidestep_protocol
-  PRIVATE sidestep_test_cluster pugixml OpenSSL::SSL ${NGHTTP2_LIBRARY} sidestep_warnings)
+  PRIVATE sidestep_test_cluster pugixml OpenSSL::SSL sidestep_warnings)
+
+if(SIDESTEP_GRPC)
+  target_sources(sidestep_check PRIVATE servers/grpc.cpp)
+  target_include_directories(sidestep_check SYSTEM PRIVATE ${NGHTTP2_INCLUDE} ${PROTOZERO_INCLUDE})
+  target_link_libraries(sidestep_check PRIVATE ${NGHTTP2_LIBRARY})
+else()
+  target_sources(sidestep_check PRIVATE servers/without_grpc.cpp)
+endif()
+# So a change of SIDESTEP_GRPC compiles only one file.
+set_source_files_properties(servers/grpc.cpp servers/without_grpc.cpp
+  PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

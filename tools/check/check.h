@@ -33,7 +33,8 @@ struct ProgramError : std::runtime_error {
 
 class Check {
  public:
-  /// Tries the program with one message. Throws ProgramError and common::StartError.
+  /// Tries the program with one message. Throws ProgramError, UnsupportedProtocol and
+  /// common::StartError.
   explicit Check(CheckOptions options);
 
   bool is_grpc() const { return is_grpc_; }

@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <memory>
+#include <stdexcept>
 
 #include "check/servers/cluster.h"
 
@@ -16,6 +17,11 @@ class Link {
   virtual void close() = 0;
   /// Calls `work` after so many ms; at once for 0.
   virtual void after(Millis delay, std::function<void()> work) = 0;
+};
+
+/// This build lacks the client's protocol. That is not the client's fault, so it ends the check.
+struct UnsupportedProtocol : std::runtime_error {
+  using std::runtime_error::runtime_error;
 };
 
 class Protocol {
@@ -41,9 +47,9 @@ std::unique_ptr<Protocol> make_tls(Link& link, const ServerContext& context);
 inline std::unique_ptr<Protocol> detect_protocol(char first, Link& link,
                                                  const ServerContext& context) {
   constexpr char kTlsHandshake = 0x16, kHttp2Preface = 'P';
-  return (first == kTlsHandshake   ? make_tls
-          : first == kHttp2Preface ? make_grpc
-                                   : make_remoting)(link, context);
+  if (first == kTlsHandshake) return make_tls(link, context);
+  if (first == kHttp2Preface) return make_grpc(link, context);
+  return make_remoting(link, context);
 }
 
 }  // namespace sidestep::check

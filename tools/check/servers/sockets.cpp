@@ -146,6 +146,8 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
     try {
       if (!protocol_) protocol_ = detect_protocol(chunk.front(), *this, context_);
       protocol_->receive({chunk.data(), size});
+    } catch (const UnsupportedProtocol&) {
+      throw;
     } catch (const std::exception& violation) {
       context_.cluster.record_violation(context_.server, violation.what());
       return abort();
