@@ -14,6 +14,8 @@ import unittest
 
 from .running import ROOT, SIDESTEP, Scratch, adapter, run
 
+COMMANDS = ["check", "conform", "demo", "send", "serve"]
+
 
 class CommandLine(Scratch):
     def expect_refused(self, words, *arguments):
@@ -27,13 +29,36 @@ class CommandLine(Scratch):
         self.assertEqual((code, out), run("--help")[:2])
         self.assertEqual(code, 0)
         commands = re.findall(r"^  (\w+)  ", out, re.MULTILINE)
-        self.assertCountEqual(commands, "check conform send serve demo".split())
+        self.assertCountEqual(commands, COMMANDS)
         for command in commands:
             code, out, _ = run(command, "--help")
             self.assertEqual(code, 0)
             self.assertIn("Usage: sidestep " + command, out)
             self.assertEqual([line for line in out.splitlines() if len(line) > 100], [])
         self.assertRegex(run("--version")[1], r"^sidestep \d+\.\d+\.\d+\n$")
+
+    def test_the_help_of_a_command_has_only_its_own_examples_and_real_syntax(self):
+        for command in COMMANDS:
+            with self.subTest(command):
+                out = run(command, "--help")[1]
+                self.assertEqual(set(re.findall(r"[: ] sidestep (\w+)", out)), {command})
+                self.assertNotRegex(out, r"[A-Z]=[a-z0-9]|Excludes:|Needs:|Env:|REQUIRED|:\{")
+        self.assertIn("(default: strict; not with --steps)", run("demo", "--help")[1])
+        self.assertIn("(default: 1; needs --random)", run("check", "--help")[1])
+        self.assertIn("(required; also read from $NAMESRV_ADDR)", run("send", "--help")[1])
+
+    def test_errors_of_send_name_the_option_instead_of_the_setting(self):
+        send = "send", "--topic", "T", "--name-server"
+        self.expect_refused("--name-server: 'localhost' is not", *send, "localhost")
+        for words, *options in [
+            ("--timeout: 3 is not a number of ms from 10 to 86400000", "--timeout", "3"),
+            ("--linger: 501 is not a number of ms from 0 to 500", "--async", "--linger", "501"),
+            ("--group: must not be empty", "--group", ""),
+            ("--namespace: must have at most", "--namespace", "n" * 256),
+            ("--broker-address: 'a:1' and 'b'", "--broker-address", "a:1=b"),
+            ("--certificate requires --key", "--tls", "--certificate", "client.pem"),
+        ]:
+            self.expect_refused(words, *send, "127.0.0.1:1", *options)
 
     def test_help_is_also_a_command(self):
         self.assertEqual(run("help"), run("--help"))
@@ -157,6 +182,7 @@ class CommandLine(Scratch):
             for arguments, words in [
                 ([*send, "--rate", "nan"], "nan is neither"),
                 ([*send, "--rate", "1e-300"], "1e-300 is neither"),
+                ([*send, "--rate", "5x"], "5x is neither"),
                 ([*send, "--count", "0"], "0 is not a number of messages"),
                 ([*send, "--size", "99999999999999"], "--size"),
                 (["serve", "--topic", ""], "'' is not a valid topic: it must not be blank"),

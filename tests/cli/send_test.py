@@ -107,7 +107,7 @@ class Sends(Scratch):
             code, out, err = self.send("--count", "30", *options)
             self.assertEqual(code, 0, out + err)
             word = "handed over" if "--oneway" in options else "stored"
-            self.assertIn(f"30 sent: 30 {word}, 0 failed", out)
+            self.assertIn(f"30 messages: 30 {word}, 0 failed", out)
             sent += 30
         self.assertTrue(self.wait_for(sent), self.stored()[1])
 
@@ -160,7 +160,7 @@ class Sends(Scratch):
             (("--rule", "4.9.8"), "strict,classic,modern"),
             ((FAULT_ENABLE,), "add --rule classic"),
             (("--rule", "modern", "--tolerance", "50"), "only --rule strict"),
-            (("--tolerance", "0"), "tolerance: is out of range"),
+            (("--tolerance", "0"), "--tolerance: 0 is not a number of ms from 1"),
             (("--rule", "modern", "--latency-max", "50"), f"requires {FAULT_ENABLE}"),
             (("--rule", "modern", FAULT_ENABLE, "--latency-max", "50"), "the same length"),
         ):
@@ -295,7 +295,7 @@ class Sends(Scratch):
         path = self.results + ".yml"
         for text, code, error in (
             ("accessKey: me\n# a comment\nsecretKey: 'hidden'\n", 0, ""),
-            ("accessKey: me\n", 2, "credentials.secret_key: must not be empty"),
+            ("accessKey: me\n", 2, "--credentials: secretKey: must not be empty"),
             ("accessKey: me\nhidden\n", 2, "line 2: expected accessKey"),
         ):
             with open(path, "w", encoding="utf-8") as stream:
@@ -325,16 +325,16 @@ class Sends(Scratch):
         os.close(os.open(self.results, os.O_RDONLY))
         out, err = process.communicate(timeout=20)
         self.assertEqual(process.returncode, 2, err)
-        self.assertIn("300 sent: 300 stored", out)
+        self.assertIn("300 messages: 300 stored", out)
 
     def test_text_from_a_server_stays_on_one_line(self):
-        with FixedNameServer("disk full\n300 sent: 300 stored" + "!" * 100000) as server:
+        with FixedNameServer("disk full\n300 messages: 300 stored" + "!" * 100000) as server:
             code, out, _ = run(
                 "send", "--name-server", f"127.0.0.1:{server.server_address[1]}", "--topic", "T"
             )
             server.shutdown()
         self.assertEqual(code, 1)
-        self.assertIn("disk full\\x0a300 sent", out)
+        self.assertIn("disk full\\x0a300 messages", out)
         self.assertLess(len(out), 1000)
 
     def skip_if_sanitized(self, reason):
@@ -439,14 +439,19 @@ class Sends(Scratch):
             *"--topic T --async --count 5 --timeout 2000".split(),
         )
         self.assertEqual(code, 1)
-        self.assertIn("5 sent: 0 stored, 5 failed", out)
+        self.assertIn("5 messages: 0 stored, 5 failed", out)
         self.assertRegex(out, r"\d+ x broker_error 2\b")
 
     def test_without_servers_every_send_fails(self):
         self.server.end()
         code, out, _ = self.send("--count", "2", "--timeout", "300")
         self.assertEqual(code, 1)
-        self.assertIn("2 sent: 0 stored, 2 failed", out)
+        self.assertIn("2 messages: 0 stored, 2 failed", out)
+
+    def test_a_refused_message_does_not_count_as_sent(self):
+        code, out, _ = run("send", "--name-server", self.server.address, "--topic", "a b")
+        self.assertEqual(code, 1)
+        self.assertIn("1 message: 0 stored, 1 failed", out)
 
     def test_an_unknown_topic_is_reported(self):
         code, out, _ = run(

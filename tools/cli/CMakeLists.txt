@@ -3,6 +3,7 @@ add_executable(sidestep
   classic_trace.cpp
   conform_command.cpp
   demo_command.cpp
+  help_formatter.cpp
   main.cpp
   options.cpp
   terminal.cpp)

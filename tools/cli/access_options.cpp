@@ -16,6 +16,14 @@ std::string from_environment(const char* name) {
   return value ? value : "";
 }
 
+/// Null if the name is unknown.
+std::string* member_named(const std::string& name, producer::Credentials& credentials) {
+  if (name == "accessKey") return &credentials.access_key;
+  if (name == "secretKey") return &credentials.secret_key;
+  if (name == "securityToken") return &credentials.security_token;
+  return nullptr;
+}
+
 /// Reads lines such as `accessKey: me`, as in the file conf/tools.yml of RocketMQ's tools. Errors
 /// never quote a line: it may be a key.
 producer::Credentials from_file(const std::string& path) {
@@ -29,10 +37,7 @@ producer::Credentials from_file(const std::string& path) {
     if (line.empty() || line.starts_with('#')) continue;
     const std::size_t colon = std::min(line.find(':'), line.size());
     const std::string name = line.substr(0, colon);
-    std::string* const member = name == "accessKey"       ? &found.access_key
-                                : name == "secretKey"     ? &found.secret_key
-                                : name == "securityToken" ? &found.security_token
-                                                          : nullptr;
+    std::string* const member = member_named(name, found);
     if (!member || colon == line.size())
       throw std::runtime_error(
           "--credentials: " + path + ", line " + std::to_string(number) +
@@ -46,9 +51,9 @@ producer::Credentials from_file(const std::string& path) {
 }  // namespace
 
 void AccessArguments::apply(producer::Settings& settings) const {
-  const producer::Credentials named{from_environment("SIDESTEP_ACCESS_KEY"),
-                                    from_environment("SIDESTEP_SECRET_KEY"),
-                                    from_environment("SIDESTEP_SECURITY_TOKEN")};
+  const producer::Credentials named{.access_key = from_environment("SIDESTEP_ACCESS_KEY"),
+                                    .secret_key = from_environment("SIDESTEP_SECRET_KEY"),
+                                    .security_token = from_environment("SIDESTEP_SECURITY_TOKEN")};
   if (!credentials.empty())
     settings.credentials = from_file(credentials);
   else if (!named.access_key.empty() || !named.secret_key.empty())
@@ -88,9 +93,12 @@ void add_access_options(CLI::App& command, AccessArguments& arguments) {
       ->check(not_empty())
       ->needs(tls)
       ->type_name("NAME");
-  const auto own = file("--certificate", arguments.tls.certificate_file,
-                        "the client certificate, if the servers require one");
-  file("--key", arguments.tls.key_file, "the private key of the client certificate")->needs(own);
+  const auto certificate = file("--certificate", arguments.tls.certificate_file,
+                                "the client certificate, if the servers require one");
+  const auto key =
+      file("--key", arguments.tls.key_file, "the private key of the client certificate");
+  key->needs(certificate);
+  certificate->needs(key);
   command.add_flag("--insecure", arguments.insecure, "accept any certificate")->needs(tls);
 }
 

@@ -1,5 +1,6 @@
 // sidestep check: judges any client from outside.
 #include <algorithm>
+#include <boost/algorithm/string/trim.hpp>
 #include <csignal>
 #include <iostream>
 #include <memory>
@@ -9,6 +10,7 @@
 #include "cli/built_in.h"
 #include "cli/commands.h"
 #include "cli/options.h"
+#include "common/harness/process_groups.h"
 #include "common/text_layout.h"
 #include "support/text.h"
 
@@ -63,7 +65,7 @@ check::KnownFailures known_failures(const CheckArguments& arguments) {
   check::KnownFailures known;
   for (const std::string& line : arguments.known_failures()) {
     const std::string id = line.substr(0, line.find_first_of(" \t"));
-    const std::string rest = CLI::detail::trim_copy(line.substr(id.size()));
+    const std::string rest = boost::algorithm::trim_copy(line.substr(id.size()));
     if (!rest.empty() && rest != "sometimes")
       throw InvalidInput("--known-failures: " + line +
                          ": only the word `sometimes` may follow an id");
@@ -98,6 +100,7 @@ std::vector<check::Case> cases_to_run(const CheckArguments& arguments,
   return cases;
 }
 
+/// Throws InvalidInput if the case names a requirement for which a report would have no advice.
 void require_advice(const check::Report& report, const check::Case& c) {
   std::vector<std::string> ids{c.requirement};
   for (const check::Step& step : c.steps) {
@@ -132,25 +135,29 @@ int run_check(const CheckArguments& arguments) {
   if (arguments.command.empty()) throw CLI::RequiredError("COMMAND");
   arguments.prepare();
   const std::vector<ReportFile> files = report_files(arguments);
-  check::Report report{support::join(arguments.command, " "),
-                       false,
-                       {},
-                       known_failures(arguments),
-                       specification(),
-                       arguments.fail_on == "weak" ? check::Grade::weak : check::Grade::broken};
+  check::Report report{
+      .command = support::join(arguments.command, " "),
+      .verdicts = {},
+      .known_failures = known_failures(arguments),
+      .specification = specification(),
+      .fail_on = arguments.fail_on == "weak" ? check::Grade::weak : check::Grade::broken};
   const std::vector<check::Case> cases = cases_to_run(arguments, report.known_failures);
   for (const check::Case& c : cases) require_advice(report, c);
   check::ProgramOptions program{.command = arguments.command,
-                                .memory = arguments.memory_limit_mib << 20U};
+                                .memory = arguments.memory_limit_mib * common::kMebibyte};
   program.timeout = arguments.timeout;
   const check::Check check(
-      {program, arguments.jobs, [](const std::string& line) { std::cerr << line << "\n"; }});
+      {.program = program, .jobs = arguments.jobs, .progress = [](const std::string& line) {
+         std::cerr << line << "\n";
+       }});
   report_on_interrupt();
   report.is_grpc = check.is_grpc();
   std::cerr << "The program works and uses " << (report.is_grpc ? "gRPC" : "remoting")
             << ". Running the cases.\n";
-  const check::RandomOptions random{arguments.seed, arguments.random, arguments.time,
-                                    report.fail_on};
+  const check::RandomOptions random{.seed = arguments.seed,
+                                    .sequences = arguments.random,
+                                    .time = arguments.time,
+                                    .fail_on = report.fail_on};
   if (random.sequences == 0)
     report.verdicts = check.run(cases);
   else
@@ -169,7 +176,7 @@ int run_check(const CheckArguments& arguments) {
       out << "written to " << file << "\n";
   if (arguments.out.empty() && report.has_unexpected_result())
     std::cerr << "--out DIR saves each failure with its whole log.\n";
-  if (check::are_runs_interrupted()) return 128 + SIGINT;
+  if (check::are_runs_interrupted()) return common::exit_code_after(SIGINT);
   if (report.has_unexpected_result()) return kExitFailure;
   return was_too_busy && !arguments.allow_skips ? kExitCouldNotRun : kExitSuccess;
 }
@@ -193,8 +200,8 @@ void add_check(CLI::App& app, int& exit_code) {
   command->get_option("COMMAND")->required(false);  // --list needs none
   command->add_flag("--list", arguments->list, "list the cases without running them");
   command
-      ->add_option("--fail-on", arguments->fail_on, "the mildest grade that gives the exit code 1")
-      ->check(CLI::IsMember({"weak", "broken"}))
+      ->add_option("--fail-on", arguments->fail_on, "the mildest grade that fails: weak or broken")
+      ->check(CLI::IsMember({"weak", "broken"}).description(""))
       ->capture_default_str()
       ->type_name("GRADE");
   command
@@ -203,7 +210,7 @@ void add_check(CLI::App& app, int& exit_code) {
       ->type_name("FILE");
   add_file(*command, "--html", arguments->html, "write an HTML report");
   add_file(*command, "--markdown", arguments->markdown, "write a summary for a pull request");
-  CLI::Option* random = add_random(*command, arguments->random, 1, 1'000'000,
+  CLI::Option* random = add_random(*command, arguments->random, /*least=*/1, /*most=*/1'000'000,
                                    "run N random sequences of faults, and shrink a failure")
                             ->excludes("--cases", "--only");
   for (const char* name : {"--seed", "--time"}) command->get_option(name)->needs(random);

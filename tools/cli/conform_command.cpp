@@ -54,7 +54,7 @@ conform::AdapterOptions adapter_options(const ConformArguments& arguments) {
   options.command = arguments.command;
   options.start_timeout = std::chrono::milliseconds(arguments.start_timeout);
   options.timeout = std::chrono::milliseconds(arguments.timeout);
-  options.limits.memory = arguments.memory_limit_mib << 20U;
+  options.limits.memory = arguments.memory_limit_mib * common::kMebibyte;
   options.on_slow_start = [] {
     std::cerr << "Waiting for the adapter's first response, such as `sidestep: a/0`. Does "
                  "it\nprint this prefix, and flush stdout?"
@@ -63,7 +63,8 @@ conform::AdapterOptions adapter_options(const ConformArguments& arguments) {
   return options;
 }
 
-int say(const std::string& verdict, int exit_code) {
+/// Prints the last paragraph of a run, and returns `exit_code`.
+int conclude(const std::string& verdict, int exit_code) {
   std::cout << "\n" << verdict << std::endl;
   return exit_code;
 }
@@ -124,10 +125,10 @@ int run_conform(const ConformArguments& arguments) {
   };
   const conform::Verdict verdict = conform::judge_port(options);
   if (verdict.never_isolates)
-    return say("The port never isolates a broker, so it was not judged by " + arguments.rule +
-                   ".\nIf it has no latency tables, use --rule round-robin. Otherwise check "
-                   "that\n`case on` and `update` reach it.",
-               kExitCouldNotRun);
+    return conclude("The port never isolates a broker, so it was not judged by " + arguments.rule +
+                        ".\nIf it has no latency tables, use --rule round-robin. Otherwise check "
+                        "that\n`case on` and `update` reach it.",
+                    kExitCouldNotRun);
   const conform::VerdictReport report(options, verdict, arguments.fails_on_inherited, known);
   std::cout << report.text() << std::flush;
   for (const std::string& file : report.save(arguments.out))
@@ -135,22 +136,23 @@ int run_conform(const ConformArguments& arguments) {
   if (!arguments.junit.empty()) report.write_junit(arguments.rule, arguments.junit);
 
   if (!report.failures().empty())
-    return say("Does not conform: " + support::join(report.failures(), ", ") + ".", kExitFailure);
+    return conclude("Does not conform: " + support::join(report.failures(), ", ") + ".",
+                    kExitFailure);
   if (verdict.judged.total() <= verdict.too_slow)
-    return say("Too few scenarios were judged to give a verdict.", kExitCouldNotRun);
+    return conclude("Too few scenarios were judged to give a verdict.", kExitCouldNotRun);
   // Only a run of all parts can show that a known failure no longer occurs.
   if (!report.stale().empty() && arguments.parts.size() == kParts.size())
-    return say("Not found any more, so remove from " + arguments.known_failures_file + ": " +
-                   support::join(report.stale(), ", ") + ".",
-               kExitFailure);
+    return conclude("Not found any more, so remove from " + arguments.known_failures_file + ": " +
+                        support::join(report.stale(), ", ") + ".",
+                    kExitFailure);
   if (!verdict.failed_exit.empty())
-    return say("No own finding, but the adapter failed at its exit.", kExitCouldNotRun);
+    return conclude("No own finding, but the adapter failed at its exit.", kExitCouldNotRun);
   std::string conforms = "Conforms to the guarantees";
   if (!known.empty())
     conforms += ", except for the known failures";
   else if (!verdict.findings.empty())
     conforms += ", except for findings inherited from Java";
-  return say(conforms + ".\n" + not_judged(options.rule), kExitSuccess);
+  return conclude(conforms + ".\n" + not_judged(options.rule), kExitSuccess);
 }
 
 void add_guarantee_options(CLI::App& command, ConformArguments& arguments) {
@@ -165,7 +167,7 @@ void add_guarantee_options(CLI::App& command, ConformArguments& arguments) {
 }
 
 void add_random_options(CLI::App& command, ConformArguments& arguments) {
-  add_random(command, arguments.random, 0, kMaxRandomScenarios,
+  add_random(command, arguments.random, /*least=*/0, kMaxRandomScenarios,
              "the number of random scenarios; with --time, no limit")
       ->capture_default_str();
   command.add_option("--from", arguments.from, "the number of the first random scenario")
@@ -205,7 +207,7 @@ void add_conform(CLI::App& app, int& exit_code) {
       ->type_name("PART");
   arguments->add_to(*command);
   command->get_option("--out")->description("the folder of saved failures")->capture_default_str();
-  command->get_option("--seed")->default_str("new")->envname(kSeedVariable);
+  command->get_option("--seed")->default_str("a new one for each run")->envname(kSeedVariable);
   command->add_option("--start-timeout", arguments->start_timeout, "time limit for the start")
       ->check(time_limit())
       ->capture_default_str()

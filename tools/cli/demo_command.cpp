@@ -45,7 +45,7 @@ std::string traffic_table(const auto& make_send) {
         now += kDelay;
         ++slow;
       }
-      send.report(step.attempt, AttemptOutcome::response, 0, now);
+      send.report(step.attempt, AttemptOutcome::response, /*code=*/0, now);
     }
     rows.push_back({std::to_string(from.count()) + " s", phase_label(from)});
     for (const int count : {messages["a"], messages["b"], messages["c"], slow})
@@ -74,7 +74,7 @@ std::string demo_of(const std::string& rule) {
   if (rule == "classic" || rule == "classic-off") return java_demo<Classic>(isolates);
   if (rule == "modern" || rule == "modern-off") return java_demo<Modern>(isolates);
   throw std::invalid_argument(
-      rule + ": no such rule; use classic, classic-off, modern, modern-off or strict");
+      "--rule " + rule + ": no such rule; use classic, classic-off, modern, modern-off or strict");
 }
 
 void run_demo(const std::string& rule) {
@@ -87,6 +87,9 @@ void run_demo(const std::string& rule) {
 
 void add_demo(CLI::App& app, int& /*exit_code*/) {
   CLI::App* command = app.add_subcommand("demo", "Watch traffic leave a slow broker and return");
+  command->footer(R"(Examples:
+  sidestep demo --rule modern
+  sidestep demo --steps)");
   const auto rule = std::make_shared<std::string>("strict");
   command
       ->add_option("--rule", *rule,
@@ -98,7 +101,12 @@ void add_demo(CLI::App& app, int& /*exit_code*/) {
       command->add_flag("--steps")
           ->description("instead, trace three sends of classic with its fault table")
           ->excludes("--rule");
-  command->callback([rule, steps] { *steps ? trace_classic_sends(std::cout) : run_demo(*rule); });
+  command->callback([rule, steps] {
+    if (*steps)
+      trace_classic_sends(std::cout);
+    else
+      run_demo(*rule);
+  });
 }
 
 }  // namespace sidestep::cli

@@ -4,12 +4,14 @@
 #include <array>
 #include <exception>
 #include <iostream>
+#include <memory>
 #include <numeric>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "cli/commands.h"
+#include "cli/help_formatter.h"
 #include "cli/terminal.h"
 #include "common/harness/process_groups.h"
 
@@ -62,11 +64,13 @@ std::size_t edit_distance(std::string_view one, std::string_view other) {
 /// Throws std::invalid_argument that suggests the most similar subcommand.
 void refuse_unknown_verb(const CLI::App& app, const std::string& word) {
   if (word.starts_with('-') || subcommand(app, word) != nullptr) return;
+  constexpr std::size_t kMaxTypos = 2;
   const auto distance = [&](const CLI::App* verb) { return edit_distance(word, verb->get_name()); };
   const CLI::App* nearest = std::ranges::min(app.get_subcommands({}), {}, distance);
   throw std::invalid_argument(word + ": no such command; " +
-                              (distance(nearest) <= 2 ? "did you mean " + nearest->get_name() + "?"
-                                                      : "see: sidestep --help"));
+                              (distance(nearest) <= kMaxTypos
+                                   ? "did you mean " + nearest->get_name() + "?"
+                                   : "see: sidestep --help"));
 }
 
 /// Rewrites `help [COMMAND]` as `[COMMAND] --help`.
@@ -80,6 +84,7 @@ std::vector<std::string> with_help_as_option(std::vector<std::string> words) {
 int run(int argc, char** argv) {
   CLI::App app{"A reference for the RocketMQ producer's fault strategy, with tests for any client.",
                "sidestep"};
+  app.formatter(std::make_shared<HelpFormatter>());
   app.set_version_flag("--version", "sidestep " PROJECT_VERSION);
   const std::string examples = R"(Examples:
   sidestep demo --steps
@@ -87,7 +92,7 @@ int run(int argc, char** argv) {
 )";
   app.footer(examples + kOtherCommands +
              "\nRun `sidestep help COMMAND` for the options of a command.");
-  app.require_subcommand(0, 1);
+  app.require_subcommand(/*min=*/0, /*max=*/1);
   int exit_code = kExitSuccess;
   for (const auto add : kCommands) add(app, exit_code);
   try {

@@ -1,5 +1,6 @@
 #include "cli/options.h"
 
+#include <boost/algorithm/string/trim.hpp>
 #include <filesystem>
 #include <iostream>
 #include <sstream>
@@ -9,18 +10,29 @@
 #include "support/json/parse.h"
 
 namespace sidestep::cli {
+namespace {
+
+constexpr std::int64_t kMinTimeLimit = 10;  ///< ms
+constexpr int kSecondsPerYear = 365 * 24 * 60 * 60;
+constexpr std::size_t kMaxMemoryLimit = 1U << 20U;  ///< MiB
+
+}  // namespace
 
 CLI::Validator rate() {
   const auto complaint = [](const std::string& text) -> std::string {
     double value = -1;
-    const bool is_number = CLI::detail::lexical_cast(text, value);
+    std::istringstream stream(text);
+    stream >> value;
+    const bool is_number = !stream.fail() && stream.eof();
     if (is_number && (value == 0 || (value >= 0.001 && value <= 1e9))) return "";
     return text + " is neither 0 nor a number of messages per second from 0.001 to 1000000000";
   };
   return {complaint, ""};
 }
 
-CLI::Validator time_limit() { return within<std::int64_t>(10, 86'400'000, "a number of ms"); }
+CLI::Validator time_limit() {
+  return within<std::int64_t>(kMinTimeLimit, kMaxOptionMillis, "a number of ms");
+}
 
 CLI::Option* add_file(CLI::App& command, const std::string& name, std::string& file,
                       const std::string& description) {
@@ -54,7 +66,7 @@ void JudgeArguments::add_to(CLI::App& app) {
       ->type_name("N");
   const auto set_time = [this](int seconds) { time = std::chrono::seconds(seconds); };
   app.add_option_function<int>("--time", set_time, "stop starting random cases after this time")
-      ->check(within(1, 31'536'000, "a number of seconds"))
+      ->check(within(1, kSecondsPerYear, "a number of seconds"))
       ->type_name("SECONDS");
   app.add_option("--timeout", timeout, "time limit for each response")
       ->check(time_limit())
@@ -62,7 +74,7 @@ void JudgeArguments::add_to(CLI::App& app) {
       ->type_name("MS");
   app.add_option("--memory-limit", memory_limit_mib,
                  "memory limit for the program and its children")
-      ->check(within<std::size_t>(1, 1U << 20U, "a number of MiB"))
+      ->check(within<std::size_t>(1, kMaxMemoryLimit, "a number of MiB"))
       ->capture_default_str()
       ->type_name("MIB");
 }
@@ -88,7 +100,7 @@ std::set<std::string> JudgeArguments::known_failures() const {
   }
   std::istringstream lines(common::read_file(known_failures_file));
   for (std::string line; std::getline(lines, line);) {
-    line = CLI::detail::trim_copy(line.substr(0, line.find('#')));
+    line = boost::algorithm::trim_copy(line.substr(0, line.find('#')));
     if (!line.empty()) ids.insert(line);
   }
   return ids;

@@ -13,6 +13,9 @@
 
 namespace sidestep::cli {
 
+/// The upper limit of the options in ms: one day.
+inline constexpr std::int64_t kMaxOptionMillis = 86'400'000;
+
 /// Accepts a decimal integer from `min` to `max`; `what` describes it, as in "a number of seconds".
 /// Unlike CLI::Range, it rejects -1 for an unsigned type, overflow, and leading zeros, which CLI11
 /// would read as octal.
@@ -44,6 +47,7 @@ inline CLI::Option* add_repeated(CLI::App& command, const std::string& name,
       ->allow_extra_args(false)
       ->take_all();
 }
+/// An option whose value is a path. It refuses `-`, which users would expect to mean stdout.
 CLI::Option* add_file(CLI::App& command, const std::string& name, std::string& file,
                       const std::string& description);
 /// --random: a number of random cases, from `least` to `most`.
@@ -64,6 +68,7 @@ struct JudgeArguments {
   /// Reports an unwritable file before the run, so that no result is lost. From now on a watchdog
   /// ends the user's program together with this one. Throws InvalidInput.
   void prepare() const;
+  /// The lines of --known-failures, without comments. A missing file counts as empty.
   std::set<std::string> known_failures() const;
 };
 

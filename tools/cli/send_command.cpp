@@ -6,6 +6,7 @@
 #include <fstream>
 #include <future>
 #include <iostream>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -17,6 +18,7 @@
 #include "cli/options.h"
 #include "cli/send_tally.h"
 #include "cli/terminal.h"
+#include "common/files.h"
 #include "producer/producer.h"
 #include "support/json/printable.h"
 
@@ -26,7 +28,8 @@ namespace {
 using std::chrono::milliseconds;
 using std::chrono::steady_clock;
 
-constexpr std::size_t kMaxBodySize = 67108864;  ///< larger than any server takes
+constexpr std::size_t kMaxBodySize = 64 * common::kMebibyte;  ///< larger than any server takes
+constexpr std::chrono::seconds kInterruptGrace{3};
 
 /// The options that choose and configure the rule.
 struct RuleArguments {
@@ -60,6 +63,9 @@ struct SendArguments {
   std::size_t size = 0;
   bool async = false, oneway = false;
   std::string results;
+
+  /// Nobody confirms that a oneway message is stored.
+  const char* success_name() const { return oneway ? "handed over" : "stored"; }
 };
 
 /// Counts the results of the sends, and writes them to the file of --results, if there is one.
@@ -101,20 +107,20 @@ bool wait_until_due(const SendArguments& arguments, steady_clock::time_point beg
                     std::chrono::duration<double>(static_cast<double>(i) / arguments.rate));
     while (steady_clock::now() < due && !interrupted())
       std::this_thread::sleep_for(
-          std::min<steady_clock::duration>(due - steady_clock::now(), milliseconds(50)));
+          std::min<steady_clock::duration>(due - steady_clock::now(), kInterruptPoll));
   }
   return !interrupted();
 }
 
-/// After Ctrl-C, sends in progress have 3 s to end, whatever their timeout is. Then the producer
-/// shuts down and ends them.
+/// After Ctrl-C, sends in progress have kInterruptGrace to end, whatever their timeout is. Then the
+/// producer shuts down and ends them.
 void shut_down_after_interrupt(std::future<void> all_have_ended, producer::Producer& producer) {
   const auto end_within = [&all_have_ended](milliseconds time) {
     return all_have_ended.wait_for(time) == std::future_status::ready;
   };
   while (!interrupted())
-    if (end_within(milliseconds(50))) return;
-  if (!end_within(std::chrono::seconds(3))) producer.shutdown(Duration::zero());
+    if (end_within(kInterruptPoll)) return;
+  if (!end_within(kInterruptGrace)) producer.shutdown(Duration::zero());
 }
 
 void send_one_by_one(producer::Producer& producer, const SendArguments& arguments,
@@ -124,7 +130,7 @@ void send_one_by_one(producer::Producer& producer, const SendArguments& argument
   for (std::size_t i = 0; i < arguments.count && wait_until_due(arguments, begin, i); ++i) {
     results.add(arguments.oneway ? producer.send_oneway(arguments.message)
                                  : producer.send(arguments.message));
-    progress.print([&results] { return results.tally.line(); });
+    progress.print([&] { return results.tally.line(arguments.success_name()); });
   }
 }
 
@@ -137,7 +143,7 @@ void send_async(producer::Producer& producer, const SendArguments& arguments,
                         [&results](boost::system::error_code, const producer::SendResult& result) {
                           results.add(result);
                         });
-    progress.print([&results] { return results.tally.line(); });
+    progress.print([&] { return results.tally.line(arguments.success_name()); });
   }
   std::ignore = producer.flush(producer::kMaxDuration);
 }
@@ -151,7 +157,8 @@ int run_send(SendArguments& arguments) {
   // The producer is destroyed first, because its callbacks use the results.
   std::optional<SendResults> opened;
   producer::Producer producer(arguments.settings);
-  producer.start();  // checks the settings before the file is created
+  producer.start();
+  // Only now, so that invalid settings leave no file.
   SendResults& results = opened.emplace(arguments.results);
   if (arguments.size > 0) arguments.message.body.assign(arguments.size, 'x');
   catch_interrupts();
@@ -163,24 +170,48 @@ int run_send(SendArguments& arguments) {
     std::promise<void> all_have_ended;  // its destructor tells the watcher
     interrupt_watcher = std::async(std::launch::async, shut_down_after_interrupt,
                                    all_have_ended.get_future(), std::ref(producer));
-    arguments.async ? send_async(producer, arguments, results)
-                    : send_one_by_one(producer, arguments, results);
+    if (arguments.async)
+      send_async(producer, arguments, results);
+    else
+      send_one_by_one(producer, arguments, results);
   }
   producer.shutdown();
-  std::cout << results.tally.report(arguments.oneway ? "handed over" : "stored");
+  std::cout << results.tally.report(arguments.success_name());
   if (interrupted())
     std::cout << "interrupted: " << arguments.count - results.tally.ended() << " not sent\n";
   results.flush();
   return results.tally.stored() == arguments.count ? kExitSuccess : kExitFailure;
 }
 
+/// The text of the error, with the name that the user has typed instead of the setting's name.
+std::string in_terms_of_options(const producer::SettingsError& error,
+                                const AccessArguments& access) {
+  const bool has_file = !access.credentials.empty();
+  const std::map<std::string, std::string> options{
+      {"broker_addresses", "--broker-address"},
+      {"credentials.access_key", has_file ? "--credentials: accessKey" : "SIDESTEP_ACCESS_KEY"},
+      {"credentials.secret_key", has_file ? "--credentials: secretKey" : "SIDESTEP_SECRET_KEY"},
+      {"credentials.security_token",
+       has_file ? "--credentials: securityToken" : "SIDESTEP_SECURITY_TOKEN"},
+      {"group", "--group"},
+      {"latency_max", "--latency-max"},
+      {"name_servers", "--name-server"},
+      {"name_space", "--namespace"},
+      {"not_available_duration", "--not-available-duration"},
+      {"tls", "--tls"},
+      {"tls.ca_file", "--ca"},
+      {"tls.certificate_file", "--certificate"},
+      {"tls.key_file", "--key"}};
+  std::string text = error.what();
+  if (options.contains(error.part)) text.replace(0, error.part.size(), options.at(error.part));
+  return text;
+}
+
 /// An option in ms. `value` is a Duration, or an optional one.
 CLI::Option* add_duration(CLI::App& command, const char* name, auto& value,
                           const char* description) {
   const auto set = [&value](std::int64_t ms) { value = milliseconds(ms); };
-  return command.add_option_function<std::int64_t>(name, set, description)
-      ->check(within<std::int64_t>(0, producer::in_ms(producer::kMaxDuration), "a number of ms"))
-      ->type_name("MS");
+  return command.add_option_function<std::int64_t>(name, set, description)->type_name("MS");
 }
 
 void add_rule_options(CLI::App& command, RuleArguments& rule) {
@@ -190,6 +221,7 @@ void add_rule_options(CLI::App& command, RuleArguments& rule) {
       ->type_name("NAME");
   add_duration(command, "--tolerance", rule.tolerance,
                "strict isolates brokers slower than twice the best latency plus this")
+      ->check(within(1, 1'000'000, "a number of ms"))
       ->default_str(std::to_string(core::kDefaultTolerance));
   const auto enable =
       command.add_flag("--send-latency-fault-enable", rule.send_latency_fault_enable,
@@ -200,8 +232,8 @@ void add_rule_options(CLI::App& command, RuleArguments& rule) {
     command.add_option_function<Numbers>(name, set, description)
         ->needs(enable)
         ->delimiter(',')
-        ->check(within<std::int64_t>(0, INT64_MAX, "a number of ms"))
-        ->type_name("MS,MS");
+        ->check(within<std::int64_t>(0, kMaxOptionMillis, "a number of ms"))
+        ->type_name("MS,...");
   };
   add_table("--latency-max", rule.latency_max, "latency thresholds, in ascending order");
   add_table("--not-available-duration", rule.not_available_duration,
@@ -247,12 +279,14 @@ void add_send(CLI::App& app, int& exit_code) {
       ->add_option("--namespace", arguments->settings.name_space,
                    "the namespace of topic and group")
       ->type_name("NAME");
-  add_duration(*command, "--timeout", arguments->settings.async_timeout,
-               "time limit of a send, in ms: 3000, or 30000 with --async and strict");
+  add_duration(*command, "--timeout", arguments->settings.async_timeout, "time limit of a send")
+      ->check(time_limit())
+      ->default_str("3000, or 30000 with --async and strict");
   const auto async = command->add_flag("--async", arguments->async,
                                        "do not wait for a response before the next send");
   add_duration(*command, "--linger", arguments->settings.linger,
                "collect async messages for this long and send them as one batch")
+      ->check(within(0, 500, "a number of ms"))
       ->needs(async);
   command->add_flag("--oneway", arguments->oneway, "do not request a response")->excludes(async);
   add_rule_options(*command, arguments->rule);
@@ -267,7 +301,13 @@ monotonic clock and the duration, both in ms, followed by "ok QUEUE" or "error K
 Exit code: 0 all messages were stored, or with --oneway, written; 1 the run was interrupted or a
 send failed, as with an invalid message or no reachable server; 2 the command itself failed, as
 with an invalid option or an unwritable file.)");
-  command->callback([arguments, &exit_code] { exit_code = run_send(*arguments); });
+  command->callback([arguments, &exit_code] {
+    try {
+      exit_code = run_send(*arguments);
+    } catch (const producer::SettingsError& error) {
+      throw std::invalid_argument(in_terms_of_options(error, arguments->access));
+    }
+  });
 }
 
 }  // namespace sidestep::cli

@@ -11,6 +11,8 @@ namespace sidestep::cli {
 
 namespace {
 
+constexpr std::size_t kMaxServerText = 300;  ///< bytes
+
 bool is_success(const producer::AttemptRecord& attempt) {
   return attempt.outcome == core::AttemptOutcome::response ||
          attempt.outcome == core::AttemptOutcome::written;
@@ -25,7 +27,7 @@ std::string kind_of(const producer::SendError& error) {
 }
 
 /// Truncates and escapes text received from a server.
-std::string abbreviated(const std::string& text) { return printable_line(text, 300); }
+std::string abbreviated(const std::string& text) { return printable_line(text, kMaxServerText); }
 
 constexpr std::size_t kMaxBrokers = 100;  ///< a name server may report any number of brokers
 
@@ -86,7 +88,7 @@ std::size_t SendTally::stored() const {
   return stored_;
 }
 
-std::string SendTally::line() const {
+std::string SendTally::line(const std::string& done) const {
   const std::lock_guard lock(mutex_);
   std::vector<std::string> shares;
   for (const auto& [name, broker] : brokers_) {
@@ -97,8 +99,8 @@ std::string SendTally::line() const {
   const std::chrono::duration<double> since = std::chrono::steady_clock::now() - began_;
   const auto rate =
       static_cast<std::size_t>(static_cast<double>(ended_) / std::max(since.count(), 0.001));
-  return std::to_string(stored_) + " stored, " + std::to_string(ended_ - stored_) + " failed, " +
-         std::to_string(rate) + " per second" +
+  return std::to_string(stored_) + " " + done + ", " + std::to_string(ended_ - stored_) +
+         " failed, " + std::to_string(rate) + " per second" +
          (shares.empty() ? "" : "; " + support::join(shares, ", "));
 }
 
@@ -111,10 +113,10 @@ std::string SendTally::report(const std::string& done) const {
   for (const auto& [kind, error] : errors_)
     all += support::counted(error.count, "message") + " failed: " + kind +
            (error.count > 1 ? ", the last one" : "") + error.last + "\n";
-  all += std::to_string(ended_) + " sent: " + std::to_string(stored_) + " " + done + ", " +
+  all += support::counted(ended_, "message") + ": " + std::to_string(stored_) + " " + done + ", " +
          std::to_string(ended_ - stored_) + " failed; p50 " +
-         std::to_string(quantile(times_, ended_, 500)) + " ms, p99 " +
-         std::to_string(quantile(times_, ended_, 990)) + " ms\n";
+         std::to_string(quantile(times_, ended_, /*per_mille=*/500)) + " ms, p99 " +
+         std::to_string(quantile(times_, ended_, /*per_mille=*/990)) + " ms\n";
   return all;
 }
 

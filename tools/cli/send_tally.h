@@ -18,10 +18,11 @@ class SendTally {
   std::size_t ended() const;
   std::size_t stored() const;
   /// "1200 stored, 3 failed, 400 per second; a 590, b 607 (failed: silent 3)", for progress.
-  std::string line() const;
+  /// `done` is as for report().
+  std::string line(const std::string& done) const;
   /// A table of the brokers, the errors and the times. `done` names a success: "stored" or "handed
   /// over".
-  std::string report(const std::string& done = "stored") const;
+  std::string report(const std::string& done) const;
 
  private:
   struct BrokerCounts {

@@ -112,7 +112,7 @@ int run_serve(const ServeArguments& arguments) {
     }
   }
   std::cout << servers.name_servers() << "\n" << std::flush;
-  while (!interrupted()) std::this_thread::sleep_for(std::chrono::milliseconds(50));
+  while (!interrupted()) std::this_thread::sleep_for(kInterruptPoll);
   std::vector<std::vector<std::string>> rows{{"broker", "stored"}};
   servers.with([&](test_cluster::Cluster& s) {
     for (std::size_t i = 0; i < s.size(); ++i)
@@ -135,7 +135,7 @@ void add_serve(CLI::App& app, int& exit_code) {
   command
       ->add_option("--fault", arguments->faults,
                    "a fault, such as b=frozen or c=slow:600; repeatable")
-      ->type_name("BROKER=HOW");
+      ->type_name("BROKER=FAULT");
   command->add_option("--brokers", arguments->brokers, "number of brokers, from 1 to 26")
       ->capture_default_str()
       ->check(within(1, 26, "a number of brokers"))
@@ -164,7 +164,7 @@ void add_serve(CLI::App& app, int& exit_code) {
       R"(The servers listen on this machine only. They count messages but do not store them.
 The brokers are named a, b, c and so on. Ctrl-C stops them and prints their counts.
 
-HOW is one of:
+FAULT is one of:
   killed    the broker refuses connections
   silent    it reads requests but never responds
   busy      it rejects sends as busy

@@ -9,6 +9,8 @@ namespace sidestep::cli {
 
 namespace {
 
+constexpr std::chrono::seconds kProgressInterval{2};
+
 volatile std::sig_atomic_t noted = 0;
 
 extern "C" void note(int) { noted = 1; }
@@ -29,7 +31,7 @@ bool interrupted() { return noted != 0; }
 
 void Progress::print(const std::function<std::string()>& words) {
   const auto now = std::chrono::steady_clock::now();
-  if (now - last_ < std::chrono::seconds(2)) return;
+  if (now - last_ < kProgressInterval) return;
   last_ = now;
   std::cerr << words() << "\n";
 }

@@ -25,6 +25,8 @@ enum class SecondInterrupt : bool { ends_program, is_ignored };
 /// From now on the first SIGINT or SIGTERM only makes interrupted() true.
 void catch_interrupts(SecondInterrupt second = SecondInterrupt::ends_program);
 bool interrupted();
+/// How often a waiting command should call interrupted().
+inline constexpr std::chrono::milliseconds kInterruptPoll{50};
 
 /// Escapes control characters and broken UTF-8, so that they do not reach the terminal.
 /// Replaces the buffer of a stream during its lifetime. Writes whole lines at once, and the rest in

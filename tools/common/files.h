@@ -1,12 +1,15 @@
 // Reads and writes text files. Each function throws InvalidInput that starts with the path.
 #pragma once
 
+#include <cstddef>
 #include <string>
 #include <vector>
 
 #include "support/json/parse.h"
 
 namespace sidestep::common {
+
+inline constexpr std::size_t kMebibyte = std::size_t{1} << 20U;
 
 struct TextFile {
   std::string name, text;

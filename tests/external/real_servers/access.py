@@ -8,7 +8,7 @@ from . import guard
 from .processes import Failed
 
 HEAD = ["`sidestep send` with", "result"]
-STORED = "1 sent: 1 stored, 0 failed"
+STORED = "1 message: 1 stored, 0 failed"
 
 
 @dataclasses.dataclass

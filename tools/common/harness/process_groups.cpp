@@ -36,14 +36,14 @@ void kill_groups() {
 
 void kill_all(int signal) {
   kill_groups();
-  ::_exit(128 + signal);
+  ::_exit(exit_code_after(signal));
 }
 
 /// Waits until every copy of the pipe's other end is closed, which is when the program ends, then
 /// kills the groups that are left. Processes that have left their group still have `variable`.
 [[noreturn]] void run_watchdog(int pipe, const std::string& variable) {
   ::setsid();  // signals from the terminal do not reach the watchdog
-  for (const int standard : {0, 1, 2}) ::close(standard);
+  for (const int standard : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) ::close(standard);
   char nothing = 0;
   while (::read(pipe, &nothing, 1) < 0 && errno == EINTR) {
   }
@@ -83,7 +83,7 @@ void start_adapter_watchdog() {
       ::mmap(nullptr, sizeof(Groups), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   if (shared != MAP_FAILED) known_groups = new (shared) Groups{};
   const std::string name = "SIDESTEP_PARENT", id = std::to_string(::getpid());
-  ::setenv(name.c_str(), id.c_str(), 1);
+  ::setenv(name.c_str(), id.c_str(), /*replace=*/1);
   if (::fork() == 0) {
     ::close(pipe[1]);
     run_watchdog(pipe[0], name + "=" + id);
@@ -109,7 +109,7 @@ void BlockedSignals::in_child() const {
   ::pthread_sigmask(SIG_SETMASK, &before_, nullptr);
 #ifdef __linux__
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-  if (::getppid() != parent_) ::_exit(128 + SIGKILL);
+  if (::getppid() != parent_) ::_exit(exit_code_after(SIGKILL));
 #endif
 }
 

@@ -6,6 +6,9 @@
 
 namespace sidestep::common {
 
+/// The exit code with which a shell reports that this signal has ended a program.
+constexpr int exit_code_after(int signal) { return 128 + signal; }
+
 /// From now on SIGINT, SIGTERM, SIGHUP and SIGQUIT kill all adapters and end the program with 128 +
 /// signal. Ignored signals stay ignored.
 void kill_adapters_on_signal();
