@@ -33,6 +33,7 @@ sidestep_optimize_for_tests(0)
 get_target_property(properties sidestep_core_proptests SOURCES)
 list(TRANSFORM properties PREPEND ../)
 add_executable(sidestep_mutant_proptests ${properties})
+sidestep_only_for_long_tests(sidestep_mutant_proptests)
 add_dependencies(sidestep_mutant_proptests sidestep_mutated_source)
 target_include_directories(sidestep_mutant_proptests
   BEFORE PRIVATE ${changed} ${PROJECT_SOURCE_DIR})
@@ -52,7 +53,8 @@ foreach(index RANGE ${last})
     set(program sidestep_mutant_producer_proptests)
   endif()
   if(test AND (SIDESTEP_TOOLS OR program STREQUAL sidestep_mutant_proptests))
-    add_test(NAME mutants.${name} COMMAND ${program} --gtest_filter=${test})
+    add_test(NAME mutants.${name} CONFIGURATIONS Long
+      COMMAND ${program} --gtest_filter=${test})
     set_tests_properties(mutants.${name} PROPERTIES PASS_REGULAR_EXPRESSION "Falsifiable"
       ENVIRONMENT "SIDESTEP_MUTANT=${name};RC_PARAMS=seed=1 max_success=10000 noshrink=1")
   endif()

@@ -10,6 +10,13 @@ function(sidestep_optimize_for_tests level)
   endif()
 endfunction()
 
+# sidestep_only_for_long_tests(TARGET…): the target long_tests builds these, and `all` does not.
+# Their tests have the configuration Long, which ./dev test --long runs.
+function(sidestep_only_for_long_tests)
+  set_target_properties(${ARGN} PROPERTIES EXCLUDE_FROM_ALL ON)
+  add_dependencies(long_tests ${ARGN})
+endfunction()
+
 # sidestep_library(NAME FILE…): a library that other projects use as sidestep::NAME.
 # BUILD_SHARED_LIBS makes it a shared one. Without files it is the core, which all others link.
 function(sidestep_library name)

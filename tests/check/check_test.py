@@ -23,7 +23,7 @@ import time
 import unittest
 import xml.etree.ElementTree as xml
 
-from tests.cli.running import ROOT, SIDESTEP, Scratch, content, eventually
+from tests.cli.running import ROOT, SIDESTEP, Scratch, content, eventually, long
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 
@@ -33,7 +33,6 @@ MORE_CASES = ["--cases", os.path.join(HERE, "cases")]
 STARTING = threading.Lock()
 COMPILED = tempfile.TemporaryDirectory()  # else each of 1,000 processes would compile the client
 TIMEOUT = 900  # seconds in which a test tries again while the machine is too busy
-long = unittest.skipUnless(os.environ.get("SIDESTEP_LONG_TESTS"), "needs SIDESTEP_LONG_TESTS")
 needs_grpc = unittest.skipIf(os.environ.get("SIDESTEP_GRPC") == "0", "this build has no gRPC")
 TOO_BUSY = "the machine was too busy to judge"
 START = {"do": "start"}
@@ -41,44 +40,44 @@ SEND = {"do": "send", "count": 6, "expect": ["stored"]}
 REST = {"do": "wait", "ms": 2000}  # the start of a process may have waited for a processor
 
 # switches | case | requirement and grade | a part of the figures | option
-# The bugs that take longest come first. Each requirement has at least one bug with a star.
+# The bugs that take longest come first. Those with a star show within seconds.
 BUGS = """
-# [DL-5, DL-6, DL-7, DL-17, DL-18, DL-24, DL-28, DL-29]
+# [DL-5, DL-6, DL-7, DL-17, DL-18, DL-24, DL-28, DL-29] Changes of routes and name servers, and recovery
 stops-refreshing-an-idle-topic | name-server-down | DL-7 broken | to IdleTopic still use the old
 drops-an-idle-topic-for-ever | turns-read-only | DL-29 broken | to IdleTopic still fail
 refreshes-only-the-first-topic | new-broker | DL-7 broken | broker c gets nothing
-*refreshes-only-the-newest-topic | new-address | DL-29 broken | to IdleTopic still fail
+refreshes-only-the-newest-topic | new-address | DL-29 broken | to IdleTopic still fail
 remembers-that-a-topic-had-no-queue | no-queue | DL-29 broken | still fail 65 s after the fault
 failed-send-keeps-the-lock-of-its-key | keys-one-killed | DL-29 broken | to OrderedTopic still fail
-*uses-a-closed-connection | idle | DL-28 weak | of 24 sends fail
+uses-a-closed-connection | idle | DL-28 weak | of 24 sends fail
 isolates-for-ever | recovers | DL-5 weak | broker a gets nothing in 65 s
-*isolates-too-long | recovers | DL-5 weak | broker a gets a message after
+isolates-too-long | recovers | DL-5 weak | broker a gets a message after
 stops-asking-after-a-failed-query | name-server-down | DL-7 broken | still use the old route
-*stays-on-a-dead-broker | all-down-one-back | DL-6 broken | broker b gets nothing
+stays-on-a-dead-broker | all-down-one-back | DL-6 broken | broker b gets nothing
 gives-up-when-all-brokers-are-isolated | all-down-one-back | DL-6 broken | broker b gets nothing
 list-is-never-replaced | new-broker | DL-7 broken | broker c gets nothing
-*keeps-the-first-address | new-address | DL-7 broken | broker a gets nothing
+keeps-the-first-address | new-address | DL-7 broken | broker a gets nothing
 only-new-brokers-count-as-a-change | other-queues | DL-7 broken | a new queue gets nothing
 remembers-that-a-topic-had-no-queue | new-topic | DL-7 broken | broker a gets nothing
 removed-queues-stay | turns-read-only | DL-7 broken | still use the old route
-*keeps-a-connection-after-a-timeout | dropped-connection | DL-17 weak | broker a gets nothing
+keeps-a-connection-after-a-timeout | dropped-connection | DL-17 weak | broker a gets nothing
 forgets-the-route-without-name-server | name-server-down | DL-18 broken | sends fail
-*forgets-the-route-of-an-unknown-topic | name-server-forgets | DL-18 weak | sends fail
+forgets-the-route-of-an-unknown-topic | name-server-forgets | DL-18 weak | sends fail
 waits-for-a-frozen-name-server | name-server-frozen | DL-13 weak | of the throughput is lost
-*asks-only-the-first-name-server | two-name-servers | DL-24 broken | each of its first 6 sends
+asks-only-the-first-name-server | two-name-servers | DL-24 broken | each of its first 6 sends
 leaves-only-a-name-server-that-refuses | two-name-servers | DL-24 weak | 8 of 8 sends fail
 failed-sends-keep-their-permit | outage | DL-29 broken | still fail 65 s after the fault
 
-# [DL-13, DL-22, DL-23]
-*never-avoids-a-slow-broker | one-slow | DL-13 weak | of the throughput is lost
+# [DL-13, DL-22, DL-23] Slow and unresponsive brokers
+never-avoids-a-slow-broker | one-slow | DL-13 weak | of the throughput is lost
 never-avoids-a-broker | one-grey | DL-13 weak | of the throughput is lost
 hedges-when-all-are-slow | all-slow | DL-23 weak | 6 of 6 messages are stored twice
 impatient-with-slow-brokers | all-slow | DL-23 weak | 6 of 6 sends fail
 *resends-an-unflushed-message | unflushed | DL-23 weak | 24 of 24 sends fail
-*unresponsive-broker-uses-up-the-time | one-frozen | DL-22 weak | 1 of 30 sends fail
+unresponsive-broker-uses-up-the-time | one-frozen | DL-22 weak | 1 of 30 sends fail
 unresponsive-broker-uses-up-the-time async | one-grey | DL-22 weak | of 12 sends fail
 
-# [DL-2, DL-3, DL-4]
+# [DL-2, DL-3, DL-4] Retries
 isolated-brokers-are-no-last-resort | rolling-restart | DL-2 weak | of 48 sends fail
 *never-retries | one-killed | DL-4 broken | of 24 sends fail
 retry-takes-the-next-queue | one-killed | DL-4 broken | of 24 sends fail
@@ -93,7 +92,7 @@ no-retry-after-busy | one-busy | DL-3 weak | of 120 sends fail
 retries-only-refused-connections | one-unavailable | DL-3 weak | of 120 sends fail
 retries-only-refused-connections | one-resets | DL-3 weak | of 48 sends fail
 
-# [DL-1, DL-10, DL-12, DL-21, DL-26, DL-27]
+# [DL-1, DL-10, DL-12, DL-21, DL-26, DL-27] The first sends, and the choice of a queue
 *concurrent-first-sends-find-no-route | healthy | DL-26 broken | of 24 sends fail
 concurrent-first-sends-find-no-route | only-broker-blips | DL-26 weak | of 12 first sends fail
 *takes-no-host-names | host-names | DL-27 weak | fails each of its first 6 sends
@@ -111,7 +110,7 @@ retry-keeps-the-queue-id | fair-shares | DL-1 broken | a queue that no route off
 sends-to-a-slave | not-writable | DL-1 broken | 1 of 109 sends go to a queue that no
 takes-any-address-of-a-broker | pieces | DL-1 broken | a queue that no route offers
 
-# [DL-9]
+# [DL-9] Keys
 key-is-ignored | keys | DL-9 broken | leave their key's queue
 key-is-hashed-with-a-seed-of-the-process | keys | DL-9 broken | leave their key's queue
 negative-hash-of-a-key | keys | DL-9 broken | of 24 sends fail
@@ -121,7 +120,7 @@ order-of-the-route-decides-about-a-key | keys | DL-9 weak | if the route has ano
 *retry-ignores-the-key | keys-one-killed | DL-9 broken | leave their key's queue
 *absolute-value-of-the-smallest-hash | rare-keys | DL-9 weak | 24 of 24 sends fail
 
-# [DL-14, DL-19, DL-20, DL-25, DL-30]
+# [DL-14, DL-19, DL-20, DL-25, DL-30] Duplicates, damaged messages and wasted resources
 *asks-for-an-unknown-topic-in-a-loop | no-queue | DL-30 weak | 4 sends cause route queries
 retry-compresses-again | one-unavailable | DL-19 broken | arrive with another body
 *retry-appends-to-the-body | only-broker-blips | DL-19 broken | 1 of 74 messages arrive with another
@@ -136,7 +135,7 @@ reads-a-response-only-once | pieces | DL-14 broken | are sent again after an OK
 *stores-twice | response-lost | DL-14 broken | 49 of 49 messages are sent again after an OK
 three-copies-after-the-first-error | one-killed | DL-14 broken | are sent again after an OK
 
-# [DL-8, DL-11, DL-15]
+# [DL-8, DL-11, DL-15] Results and retry storms
 *empty-list-divides-by-zero | no-queue | DL-8 weak | 4 of 4 errors are unclear
 error-has-no-text | outage | DL-8 weak | 4 of 4 errors are unclear
 error-is-reported-as-stored | outage | DL-11 broken | 74 of 184 sends say ok, but no broker
@@ -146,8 +145,8 @@ stored-is-reported-as-error | response-lost | DL-11 broken | 1 of 49 sends fail,
 two-results | keys-one-killed | DL-11 broken | 1 of 96 sends have several results
 *retry-storm | outage | DL-15 broken | 74 of 184 sends make more than 30 attempts
 
-# [DL-16]
-*empty-list-hangs | no-queue | DL-16 broken | prints no result within 15.0 s | --timeout=15000
+# [DL-16] Crashes and hangs
+empty-list-hangs | no-queue | DL-16 broken | prints no result within 15.0 s | --timeout=15000
 connects-without-a-timeout | one-gone | DL-16 broken | no result within 15.0 s | --timeout=15000
 hangs async | one-killed | DL-16 broken | prints no result within 15.0 s | --timeout=15000
 empty-list-ends-the-process | no-queue | DL-16 broken | exited with 1
@@ -297,6 +296,7 @@ class Checking(Scratch):
 
 class Bugs(Checking):
     @unittest.skipUnless(has_raw_sockets(), "needs the right CAP_NET_RAW")
+    @long
     def test_redials_a_dead_broker(self):
         program = client("redials-a-dead-broker")
         self.expect_caught(program, "all-down-one-back", "DL-30 weak", "sends cause connects")
@@ -377,6 +377,10 @@ class AllGood(Checking):
         expected = {one["id"]: "not judged" if one["id"] in not_judged else "good" for one in CASES}
         self.assertEqual(grades, expected, self.out)
 
+    def test_our_producer_in_short_cases(self):
+        self.expect_good(*only("one-killed", "one-busy", "keys"), "--", PRODUCER)
+
+    @long
     def test_our_producer(self):
         self.expect_good_in_every_case("--", PRODUCER)
 
@@ -407,9 +411,11 @@ class AllGood(Checking):
         self.expect_good(*MORE_CASES, *client())
 
     @needs_grpc
+    @long
     def test_grpc_with_tls(self):
         self.expect_good(*self.FAULTS, *grpc_client("tls"), protocol="gRPC")
 
+    @long
     def test_the_binary_header_on_the_vip_port(self):
         self.expect_good(*self.FAULTS, *client("binary-header", "vip-port"))
 
@@ -451,6 +457,7 @@ class NoFalseAlarms(Checking):
         cases = only("healthy", "many-queues", "fair-shares", "recovers", "all-down-one-back")
         self.check(0, "--fail-on", "broken", *cases, *client(design))
 
+    @long
     def test_a_sticky_queue_is_not_broken(self):
         self.expect_nothing_broken("sticky")
         self.assertEqual(self.verdicts()["healthy"]["grade"], "weak")
@@ -479,6 +486,7 @@ class NoFalseAlarms(Checking):
         ]
         self.check(0, "--allow-skips", "--jobs", "8", *self.own_cases(*cases), "--", PRODUCER)
 
+    @long
     def test_a_program_that_waits_for_a_processor_is_not_judged(self):
         self.assertEqual(
             self.once(*self.own_case(START, SEND | {"expect": ["fast"]}), *client("is-starved")),
@@ -487,6 +495,7 @@ class NoFalseAlarms(Checking):
         )
         self.assertEqual(self.verdicts()["own"]["figures"], TOO_BUSY)
 
+    @long
     def test_servers_that_stand_still_do_not_count_against_the_program(self):
         self.assertEqual(
             self.once("--allow-skips", *self.own_case(START, SEND), *client("stops-the-check")),
@@ -594,6 +603,7 @@ class Command(Checking):
         self.check(1, *case, "--html", self.path("html"), *client("needs-a-route-to-start"))
         self.assertEqual(list(violations_of(self.verdicts()["own"])), ["DL-16 broken"])
 
+    @long
     def test_known_failures(self):
         known = ["--known-failures", self.write("known", "# a comment\n\n  one-busy  # why\n")]
         known += ["--junit", self.path("junit.xml")]
@@ -605,6 +615,7 @@ class Command(Checking):
         for report in self.out, content(self.path("junit.xml")):
             self.assertIn("one-busy is good now; remove it", report)
 
+    @long
     def test_a_failure_that_shows_only_sometimes(self):
         known = ["--known-failures", self.write("known", "one-busy sometimes")]
         self.check(0, "--only", "one-busy", *known, *client("never-retries"))
@@ -631,6 +642,7 @@ class Command(Checking):
         self.assertIn("1 good, 0 weak, 0 broken, 1 not judged", out)
         self.assertEqual(self.verdicts()["turns-read-only"]["figures"], "interrupted")
 
+    @long
     def test_a_saved_failure_fails_until_the_bug_is_fixed(self):
         self.check(
             1,
@@ -665,6 +677,7 @@ class Command(Checking):
             ),
         ]
 
+    @long
     def test_random_cases_find_a_bug_and_shrink_it(self):
         [verdict] = self.check(
             1, *self.random_cases(), "--out", self.path("saved"), *self.BUSY_IS_FINAL
@@ -683,6 +696,7 @@ class Command(Checking):
         self.assertEqual(verdict["grade"], "weak")
         self.assertRegex(self.err, r"is weak\n(.*\n)*random-\S+ is ")
 
+    @long
     def test_random_cases_leave_out_a_known_failure(self):
         self.expect_good(*self.random_cases("one-busy"), *self.BUSY_IS_FINAL)
 

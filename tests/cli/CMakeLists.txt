@@ -4,4 +4,4 @@ foreach(name IN ITEMS cli conform send)
     COMMAND ${RUN_MODULE} tests.cli.${name}_test $<TARGET_FILE:sidestep>)
   set_tests_properties(cli.${name} PROPERTIES LABELS cli)
 endforeach()
-set_tests_properties(cli.conform PROPERTIES TIMEOUT 2400)  # with sanitizers, on a slow machine
+set_tests_properties(cli.conform PROPERTIES TIMEOUT 2400)  # the long tests, on a slow machine

@@ -14,7 +14,7 @@ import unittest
 import unittest.mock
 import xml.etree.ElementTree
 
-from .running import ROOT, SIDESTEP, Scratch, adapter, content, ended, eventually, run
+from .running import ROOT, SIDESTEP, Scratch, adapter, content, ended, eventually, long, run
 
 SAMPLE = pathlib.Path(ROOT, "examples/port")
 CHANGED_FILES = "port.py adapter.py send.py send_test.py strategy_test.py validation.py route.py"
@@ -238,6 +238,7 @@ class SendVectors(Ports):
         self.assertTrue(self.passes_send_vectors(no_updates, (', "update"}', "}")))
 
 
+@long
 class ExactVectors(Ports):
     def passes_exact_vectors(self, changes, *skipped):
         skipped += "CounterOverflow", "UnusedMethod"
@@ -270,6 +271,7 @@ class ExactVectors(Ports):
 
 
 class Findings(Ports):
+    @long
     def test_sound_ports_conform_and_pass_the_vectors(self):
         for name, changes in {"the sample": [], **SOUND_DESIGNS}.items():
             with self.subTest(name):
@@ -279,6 +281,7 @@ class Findings(Ports):
                 self.assertTrue(self.passes_selection_vectors(changes))
         self.assertTrue(self.passes_selection_vectors(CLASSIC, "classic"))
 
+    @long
     def test_each_bug_gets_its_finding_without_a_clock_and_fails_the_vectors(self):
         for name, changes in BUGS.items():
             with self.subTest(name):
@@ -288,6 +291,7 @@ class Findings(Ports):
                 self.assertIn("Not checked: how long an isolation lasts", out)
                 self.assertFalse(self.passes_selection_vectors(changes))
 
+    @long
     def test_subtle_bugs_of_retries_and_of_reachability_are_found(self):
         for name, bug in [
             ("last-resort", ("b != last and self.reachable[b]", "self.reachable[b]")),
@@ -298,6 +302,7 @@ class Findings(Ports):
                 self.assertEqual(findings(self.conform([bug], "--part=vectors")[1]), [name])
                 self.assertFalse(self.passes_selection_vectors([bug]))
 
+    @long
     def test_rare_bugs_get_a_short_finding_whatever_the_seed(self):
         for words, bug in RARE_BUGS.items():
             with self.subTest(words):
@@ -305,6 +310,7 @@ class Findings(Ports):
                 self.assertIn(words, out)
                 self.assertRegex(out, r"own finding, .*\n(    .{1,160}\n){2,4}    \^ ")
 
+    @long
     def test_truncated_times_and_lost_fault_items_fail_the_vectors(self):
         int32 = "({} + 2**31) % 2**32 - 2**31".format
         end = "max(self.isolated_until[broker], end)"
@@ -318,6 +324,7 @@ class Findings(Ports):
         ]:
             self.assertFalse(self.passes_selection_vectors([bug]), bug)
 
+    @long
     def test_hot_queues_of_the_only_broker_are_inherited_only_with_javas_stride(self):
         for stride, origin in (2, "own"), (3, "inherited"):
             fallback = "topic.next_queue(lambda b: b != last and self.reachable[b])"
@@ -325,6 +332,7 @@ class Findings(Ports):
             out = self.conform(CLASSIC + skips, rule="4.9.3")[1]
             self.assertEqual(findings(out, origin), ["shares"], out)
 
+    @long
     def test_an_inherited_finding_says_if_java_passes_its_scenario(self):
         saved = pathlib.Path(self.folder, "saved")
         saved.mkdir()
@@ -358,6 +366,7 @@ class Findings(Ports):
             self.conform(CLASSIC + CLASSIC_RETRY, "--fail-on-inherited", rule="classic")[0], 1
         )
 
+    @long
     def test_a_defect_of_java_does_not_hide_an_own_bug(self):
         off_ignores_last = [
             (
@@ -369,6 +378,7 @@ class Findings(Ports):
         self.assertRegex(out, r"\nmoves-on +broken: own\n")
         self.assertIn("\nown: a bug in the port", out)
 
+    @long
     def test_a_hot_queue_is_found_during_an_isolation(self):
         first_queue = [("topic.next_queue(lambda b: True)", "topic.queues[0]")]
         for changes in HOT_QUEUE, first_queue:
@@ -377,6 +387,7 @@ class Findings(Ports):
         code, out = self.conform(CLASSIC + HOT_QUEUE + THREE_STEPS, rule="classic")
         self.assertEqual((code, findings(out, "inherited")), (0, ["shares"]), out)
 
+    @long
     def test_the_origin_does_not_depend_on_the_seed(self):
         for seed in range(1, 6):
             options = "--part=random", "--random=100", f"--seed={seed}"
@@ -384,6 +395,7 @@ class Findings(Ports):
             self.assertEqual(code, 0, out)
             self.assertIn("avoids", findings(out, "inherited"))
 
+    @long
     def test_matching_names_by_prefix_is_found(self):
         by_prefix = [
             (f"b != last and {rest}", f"not b.startswith(last or '-') and {rest}")
@@ -403,6 +415,7 @@ class Findings(Ports):
             findings(self.conform(shortens, "--clock", "--part=corpus")[1]), ["avoids"]
         )
 
+    @long
     def test_a_selector_that_never_isolates_has_its_own_rule(self):
         plain = [("if not self.enabled:", "if True:")]
         code, out = self.conform(plain)
@@ -415,6 +428,7 @@ class Findings(Ports):
         out = self.conform(plain + BUGS["moves-on"], rule="round-robin")[1]
         self.assertEqual(findings(out), ["moves-on"])
 
+    @long
     def test_a_port_that_probes_too_few_queues_gets_a_finding(self):
         # Only the first pass is short, and it moves the counter only if it finds a queue.
         short = [
@@ -425,6 +439,7 @@ class Findings(Ports):
         ]
         self.assertIn("avoids", findings(self.conform(short)[1]))
 
+    @long
     def test_other_tables_are_named_and_the_selection_is_not_blamed(self):
         code, out = self.conform(TYPO_IN_THE_TABLES, "--clock")
         self.assertEqual((code, findings(out)), (1, ["tables"]), out)
@@ -438,12 +453,14 @@ class Findings(Ports):
         self.assertEqual(findings(out), ["tables"], out)
         self.assertIn("a latency of 550 ms does not isolate a broker", out)
 
+    @long
     def test_the_wrong_rule_is_named(self):
         for options in ["--clock"], []:
             code, out = self.conform(CLASSIC, *options)
             self.assertEqual(code, 1, out)
             self.assertIn("use --rule classic", out)
 
+    @long
     def test_a_finding_is_saved_once_and_replayed(self):
         saved = os.path.join(self.folder, "saved")
         for _ in range(2):
@@ -466,6 +483,7 @@ class Findings(Ports):
         failed = {test.get("name"): test.find("failure") is not None for test in tests}
         self.assertEqual(failed, {name: name == "last-resort" for name in BUGS})
 
+    @long
     def test_a_known_failure_passes_until_it_is_repaired(self):
         known = pathlib.Path(self.folder, "known")
         known.write_text("last-resort\n", encoding="utf-8")
@@ -510,10 +528,12 @@ class Options(Ports):
             self.assertEqual((code, out), (2, ""))
             self.assertIn(words, err)
 
+    @long
     def test_a_report_that_fails_late_does_not_lose_the_findings(self):
         code, out = self.conform(BUGS["last-resort"], "--junit=/dev/full")
         self.assertEqual((code, findings(out)), (2, ["last-resort"]))
 
+    @long
     def test_a_full_disk_leaves_no_part_of_a_finding(self):
         saved = os.path.join(self.folder, "saved")
         limits = [(resource.RLIMIT_FSIZE, 10)]
@@ -521,6 +541,7 @@ class Options(Ports):
         self.assertEqual((code, os.listdir(saved)), (2, []))
         self.assertIn("cannot be written", out)
 
+    @long
     def test_a_missing_list_of_known_failures_is_empty(self):
         code, out = self.conform([], "--known-failures=missing.txt", cases=1)
         self.assertEqual(code, 0)
@@ -567,6 +588,7 @@ class Adapters(Ports):
             self.assertEqual((code, findings(out)), (2, []), out)
             self.assertIn(words, out)
 
+    @long
     def test_a_late_crash_is_not_blamed_on_its_scenario_alone(self):
         counting = "n = 0\nfor line in sys.stdin:\n    n += 'case' in line\n    assert n < 500"
         code, out = self.conform([("for line in sys.stdin:", counting)], cases=200)
@@ -579,17 +601,20 @@ class Adapters(Ports):
         for name in "avoids", "last-resort", "shares":
             self.assertRegex(out, rf"\n{name} +not judged\n")
 
+    @long
     def test_a_long_stack_trace_does_not_hide_the_message(self):
         trace = r"'Error: out of luck' + '\n\tat Port.update(Port.java:1)' * 1024"
         out = self.conform([("if not self.enabled:", f"if exit({trace}):")], "--part=vectors")[1]
         self.assertIn("Error: out of luck", out)
         self.assertEqual(out.count("Port.update"), 2, out)
 
+    @long
     def test_a_failing_exit_code_is_reported(self):
         code, out = self.conform([(ANSWER, ANSWER + "\nsys.exit(3)")], cases=1)
         self.assertEqual(code, 2, out)
         self.assertIn("the adapter exited with 3", out)
 
+    @long
     def test_a_long_wait_for_the_first_response_is_announced(self):
         command = [SIDESTEP, "conform", "--rule=modern", "--part=vectors", "--", "sleep", "60"]
         with subprocess.Popen(
@@ -598,6 +623,7 @@ class Adapters(Ports):
             self.assertIn("Waiting for the adapter's first response", program.stderr.readline())
             program.terminate()
 
+    @long
     def test_an_ignored_clock_is_named(self):
         out = self.conform([("now += int(name)", "pass")], "--clock", cases=5)[1]
         self.assertIn("Does the adapter move the port's clock", out)
@@ -611,6 +637,7 @@ class Adapters(Ports):
         self.assertEqual((code, findings(out)), (1, ["answers"]), out)
         self.assertIn("^ the adapter did not respond within 1000 ms", out)
 
+    @long
     def test_a_pause_gives_no_finding(self):
         """The machine pauses once: for longer than an isolation, or than the timeout."""
         for seconds, timeout in (2.1, 60000), (60, 1500):

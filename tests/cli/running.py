@@ -13,6 +13,9 @@ SIDESTEP = os.path.abspath(sys.argv.pop(1))
 HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
 
+# Marks a test that only ./dev test --long runs.
+long = unittest.skipUnless(os.environ.get("SIDESTEP_LONG_TESTS"), "needs SIDESTEP_LONG_TESTS")
+
 
 def run(*arguments, limits=(), cwd=None):
     """(exit code, stdout, stderr). `limits`: pairs of a resource and its limit. Without `cwd` the

@@ -73,13 +73,15 @@ add_test(NAME consumer.core_page CONFIGURATIONS Long COMMAND ${CMAKE_CTEST_COMMA
     --page docs/use-the-core.md --cwd ${work}/core_page)
 # The public classes need no compiled library: these programs link without one.
 foreach(name first modern strict)
-  add_test(NAME consumer.headers_alone_${name} COMMAND ${CMAKE_CXX_COMPILER} -std=c++20
+  add_test(NAME consumer.headers_alone_${name} CONFIGURATIONS Long
+    COMMAND ${CMAKE_CXX_COMPILER} -std=c++20
     -I${work}/prefix/include ${PROJECT_SOURCE_DIR}/examples/core/${name}.cpp
     -o ${work}/${name}_alone)
   set_tests_properties(consumer.headers_alone_${name}
     PROPERTIES FIXTURES_REQUIRED installed LABELS consumer)
 endforeach()
-add_test(NAME consumer.core_fetch_content COMMAND ${CMAKE_CTEST_COMMAND}
+add_test(NAME consumer.core_fetch_content CONFIGURATIONS Long
+  COMMAND ${CMAKE_CTEST_COMMAND}
   --build-and-test ${PROJECT_SOURCE_DIR}/examples/core/fetch_content ${work}/core_fetched
   --build-generator ${CMAKE_GENERATOR}
   --build-options -DSIDESTEP_SOURCE=${PROJECT_SOURCE_DIR} ${bare}
@@ -102,7 +104,8 @@ add_test(NAME consumer.conform_alone CONFIGURATIONS Long COMMAND ${CMAKE_CTEST_C
 set_tests_properties(consumer.conform_alone PROPERTIES LABELS consumer)
 
 # docs/test-in-cpp.md, without Boost. ./dev slow examples also runs its fuzzer, with FetchContent.
-add_test(NAME consumer.testing COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/testing_example.sh
+add_test(NAME consumer.testing CONFIGURATIONS Long
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/testing_example.sh
   ${work}/testing "corpus regression property"
   -G ${CMAKE_GENERATOR} -DCMAKE_PREFIX_PATH=${work}/prefix ${compiler})
 set_tests_properties(consumer.testing PROPERTIES FIXTURES_REQUIRED installed LABELS consumer)

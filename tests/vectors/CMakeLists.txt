@@ -1,5 +1,5 @@
 # The files of spec/vectors are up to date, and the public classes pass them.
-add_test(NAME vectors.are_current
+add_test(NAME vectors.are_current CONFIGURATIONS Long
   COMMAND sidestep_write_vectors --check ${PROJECT_SOURCE_DIR}/spec/vectors)
 
 sidestep_optimize_for_tests(0)
@@ -14,12 +14,14 @@ add_test(NAME vectors.public_classes COMMAND sidestep_vectors_test)
 # The vectors of each step catch every mutant of that step's source, unless the mutant has a member
 # `no_vector` with the reason. proptests/README.md describes the mutants.
 add_executable(sidestep_mutant_vectors ${sources})
+sidestep_only_for_long_tests(sidestep_mutant_vectors)
 add_dependencies(sidestep_mutant_vectors sidestep_mutated_source)
 target_include_directories(sidestep_mutant_vectors BEFORE PRIVATE ${PROJECT_BINARY_DIR}/mutants)
 target_link_libraries(sidestep_mutant_vectors PRIVATE sidestep_common GTest::gtest_main)
 # A wrong queue id makes the public classes read beyond a vector, which must not depend on luck.
 target_compile_definitions(sidestep_mutant_vectors PRIVATE _GLIBCXX_ASSERTIONS)
-add_test(NAME mutants.vectors.pass_without_one COMMAND sidestep_mutant_vectors)
+add_test(NAME mutants.vectors.pass_without_one CONFIGURATIONS Long
+  COMMAND sidestep_mutant_vectors)
 
 set(list ${PROJECT_SOURCE_DIR}/proptests/mutants/mutants.json)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${list})
@@ -45,7 +47,8 @@ foreach(index RANGE ${last})
     set(filter ExactVectors.*:SelectionVectors.*)
   endif()
   # With cmake in between, ctest sees an abort as an exit code.
-  add_test(NAME mutants.vectors.${name} COMMAND ${CMAKE_COMMAND} -E env SIDESTEP_MUTANT=${name}
+  add_test(NAME mutants.vectors.${name} CONFIGURATIONS Long
+    COMMAND ${CMAKE_COMMAND} -E env SIDESTEP_MUTANT=${name}
     $<TARGET_FILE:sidestep_mutant_vectors> --gtest_filter=${filter})
   set_tests_properties(mutants.vectors.${name}
     PROPERTIES PASS_REGULAR_EXPRESSION "FAILED TEST;Assertion .* failed")
