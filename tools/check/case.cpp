@@ -155,14 +155,15 @@ void require_broker(const std::string& name, const std::string& path) {
 }
 
 void validate(const Start& start, const std::string& path) {
-  require_range(start.warm_up, 0, 1000, path + ".warm_up");
-  require_range(start.name_servers, 1, std::ssize(kNameServers), path + ".name_servers");
-  require_range(start.burst, 0, 500, path + ".burst");
+  require_range(start.warm_up, /*min=*/0, /*max=*/1000, path + ".warm_up");
+  require_range(start.name_servers, /*min=*/1, /*max=*/std::ssize(kNameServers),
+                path + ".name_servers");
+  require_range(start.burst, /*min=*/0, /*max=*/500, path + ".burst");
   if (!start.other_topics.empty()) require_names(start.other_topics, path + ".other_topics");
 }
 
 void validate(const Wait& wait, const std::string& path) {
-  require_range(wait.ms, 0, 600000, path + ".ms");
+  require_range(wait.ms, /*min=*/0, /*max=*/600000, path + ".ms");
 }
 
 void validate(const SetState& set, const std::string& path) {
@@ -172,7 +173,7 @@ void validate(const SetState& set, const std::string& path) {
   for (const std::string& server : set.servers)
     if (needs_brokers || std::ranges::count(kNameServers, server) == 0)
       require_broker(server, path + ".servers");
-  require_range(set.delay, 1, 60000, path + ".delay");
+  require_range(set.delay, /*min=*/1, /*max=*/60000, path + ".delay");
   if (set.once && !is_about_messages)
     reject(path + ".once", "needs a state in which messages arrive");
 }
@@ -184,17 +185,18 @@ void validate(const SetRoute& route, const std::string& path) {
     require_broker(entry.broker, path + ".brokers");
     if (!seen.insert(entry.broker).second)
       reject(path + ".brokers", "has " + entry.broker + " twice");
-    require_range(entry.queues, 1, 64, path + ".brokers.queues");
-    require_range(entry.read_queues.value_or(1), 1, 64, path + ".brokers.read_queues");
+    require_range(entry.queues, /*min=*/1, /*max=*/64, path + ".brokers.queues");
+    require_range(entry.read_queues.value_or(1), /*min=*/1, /*max=*/64,
+                  path + ".brokers.read_queues");
   }
 }
 
 void validate(const SendMessages& send, const std::string& path) {
   // the pipe must have room for all lines
-  require_range(send.count, 1, send.at_once ? 500 : 10000, path + ".count");
-  require_range(send.size, 0, send.at_once ? 0 : 30000, path + ".size");
-  require_range(send.seconds, 0, 600, path + ".seconds");
-  require_range(send.pause, 1, 60000, path + ".pause");
+  require_range(send.count, /*min=*/1, /*max=*/send.at_once ? 500 : 10000, path + ".count");
+  require_range(send.size, /*min=*/0, /*max=*/send.at_once ? 0 : 30000, path + ".size");
+  require_range(send.seconds, /*min=*/0, /*max=*/600, path + ".seconds");
+  require_range(send.pause, /*min=*/1, /*max=*/60000, path + ".pause");
   require_names(send.topics, path + ".topics");
   if (!send.keys.empty()) require_names(send.keys, path + ".keys");
   if (send.until) require_broker(send.until->broker_name, path + ".until");
@@ -203,6 +205,7 @@ void validate(const SendMessages& send, const std::string& path) {
   if (send.grade < Grade::weak) reject(path + ".grade", "must be weak or broken");
 }
 
+/// Reads the alternative of Step whose name is `kind`, searching from kIndex on.
 template <std::size_t kIndex = 0>
 Step read_step(const std::string& kind, Fields& fields) {
   if constexpr (kIndex == kStepNames.size()) {
@@ -231,12 +234,16 @@ std::string to_text(const Start& start) {
 
 std::string to_text(const Wait& wait) { return in_seconds(wait.ms) + " pass."; }
 
+/// The servers as the subject of a sentence in the singular.
+std::string subject_of(const std::vector<std::string>& servers) {
+  if (servers.size() != 1) return "Each of " + support::join(servers, ", ");
+  if (servers[0] == kNameServers[0]) return "The name server";
+  if (servers[0] == kNameServers[1]) return "The second name server";
+  return "Broker " + servers[0];
+}
+
 std::string to_text(const SetState& set) {
-  const std::string names = support::join(set.servers, ", ");
-  const std::string who = names == kNameServers[0]   ? "The name server"
-                          : names == kNameServers[1] ? "The second name server"
-                          : set.servers.size() == 1  ? "Broker " + names
-                                                     : "Each of " + names;
+  const std::string who = subject_of(set.servers);
   return who + " " + describe(set.state) +
          (set.state == State::slow ? ", by " + in_seconds(set.delay) : "") +
          (set.new_address ? ", at a new address" : "") +
@@ -339,13 +346,15 @@ std::string describe(State state) {
 }
 
 std::string describe(const RouteEntry& entry) {
-  const char* role = entry.role == Role::read_only    ? ", read-only"
-                     : entry.role == Role::write_only ? ", write-only"
-                     : entry.role == Role::slave      ? ", only a slave"
-                                                      : "";
-  return support::counted(static_cast<std::size_t>(entry.queues), "queue") +
-         (entry.read_queues ? ", " + std::to_string(*entry.read_queues) + " for reading" : "") +
-         role;
+  std::string text = support::counted(static_cast<std::size_t>(entry.queues), "queue");
+  if (entry.read_queues) text += ", " + std::to_string(*entry.read_queues) + " for reading";
+  switch (entry.role) {
+    case Role::master: break;
+    case Role::read_only: return text + ", read-only";
+    case Role::write_only: return text + ", write-only";
+    case Role::slave: return text + ", only a slave";
+  }
+  return text;
 }
 
 std::string describe(const Step& step) {

@@ -14,21 +14,28 @@
 namespace sidestep::check {
 namespace {
 
+constexpr std::size_t kFailuresToConfirm = 2;
+constexpr rlim_t kWantedDescriptors = 8192;
+constexpr Millis kLongPause = 10000;  ///< a case with a longer `wait` starts early
+constexpr Millis kUsualStartTime = 8000;
 constexpr int kMaxRuns = 4;
 constexpr std::chrono::seconds kProgressPause{10};
-const Judgement kInterrupted{Grade::not_judged, "interrupted"};
+
+Verdict without_grade(const Case& c, const std::string& reason) {
+  return {.definition = c, .judgement = {.grade = Grade::not_judged, .figures = reason}};
+}
 
 /// Each run has about 40 descriptors, and the usual limit is 1,024.
 void raise_descriptor_limit() {
   rlimit limit{};
   ::getrlimit(RLIMIT_NOFILE, &limit);
-  limit.rlim_cur = std::max(limit.rlim_cur, std::min<rlim_t>(limit.rlim_max, 8192));
+  limit.rlim_cur = std::max(limit.rlim_cur, std::min<rlim_t>(limit.rlim_max, kWantedDescriptors));
   ::setrlimit(RLIMIT_NOFILE, &limit);
 }
 
 bool takes_long(const Case& c) {
   return std::ranges::any_of(c.steps, [](const Step& step) {
-    if (const auto* wait = std::get_if<Wait>(&step)) return wait->ms > 10000;
+    if (const auto* wait = std::get_if<Wait>(&step)) return wait->ms > kLongPause;
     const auto* send = std::get_if<SendMessages>(&step);
     return send != nullptr && (send->until || send->seconds > 0);
   });
@@ -36,7 +43,7 @@ bool takes_long(const Case& c) {
 
 /// An estimate: the steps that send for a fixed time, one change that shows late, and the start.
 Millis longest_good_run(const Case& c) {
-  Millis time = kExpectedWait + 8000;
+  Millis time = kExpectedWait + kUsualStartTime;
   for (const Step& step : c.steps)
     if (const auto* send = std::get_if<SendMessages>(&step)) time += Millis{send->seconds} * 1000;
   return time;
@@ -97,16 +104,15 @@ Check::Check(CheckOptions options) : options_(std::move(options)) {
 /// gets the milder grade.
 Verdict Check::decide(const Case& c) const {
   if (c.remoting_only && is_grpc_)
-    return {c, {}, {Grade::not_judged, "only for remoting: with gRPC, the proxy does this"}};
+    return without_grade(c, "only for remoting: with gRPC, the proxy does this");
   for (const Step& step : c.steps)
     if (const auto* set = std::get_if<SetState>(&step); set && !is_available(set->state))
-      return {
-          c, {}, {Grade::not_judged, "not available: `" + enum_name(set->state) + "` needs Linux"}};
+      return without_grade(c, "not available: `" + enum_name(set->state) + "` needs Linux");
   std::vector<Verdict> failures;
   std::size_t good = 0;
   std::unique_ptr<BackgroundRun> next;
   for (int runs = 1;; ++runs) {
-    if (are_runs_interrupted()) return {c, {}, kInterrupted};
+    if (are_runs_interrupted()) return without_grade(c, "interrupted");
     const auto current =
         next ? std::move(next) : std::make_unique<BackgroundRun>(c, options_.program);
     // A run this long is unlikely to pass. Its repetition starts now, to save time.
@@ -114,7 +120,7 @@ Verdict Check::decide(const Case& c) const {
     if (runs == 1 && current->record.wait_for(usual_time) == std::future_status::timeout)
       next = std::make_unique<BackgroundRun>(c, options_.program);
     Verdict verdict{c, current->record.get()};
-    if (are_runs_interrupted()) return {c, {}, kInterrupted};
+    if (are_runs_interrupted()) return without_grade(c, "interrupted");
     // One case reports that host names do not work. The others must still judge their faults.
     const bool needs_addresses = c.host_names && !verdict.record.has_success();
     if (needs_addresses && c.requirement != kHostNameRequirement) {
@@ -124,10 +130,12 @@ Verdict Check::decide(const Case& c) const {
     }
     verdict.judgement = judge(c, verdict.record);
     if (verdict.has_failed()) failures.push_back(verdict);
-    if (failures.size() == 2)
+    if (failures.size() == kFailuresToConfirm)
       return std::ranges::min(failures, {},
                               [](const Verdict& failure) { return failure.judgement.grade; });
-    if (!verdict.has_failed() && !verdict.judgement.was_too_busy && ++good > failures.size()) {
+    const bool is_good = !verdict.has_failed() && !verdict.judgement.was_too_busy;
+    if (is_good) ++good;
+    if (is_good && good > failures.size()) {
       if (!failures.empty())
         verdict.judgement.figures +=
             " (once, and not again: " + failures.front().judgement.figures + ")";
@@ -144,8 +152,8 @@ void Check::in_parallel(const std::function<bool(std::size_t)>& work) const {
   std::vector<std::future<void>> workers;
   while (workers.size() < options_.jobs)
     workers.push_back(std::async(std::launch::async, [&] {
-      while (work(next++)) {
-      }
+      bool has_more = true;
+      while (has_more) has_more = work(next++);
     }));
   for (std::future<void>& worker : workers) worker.get();
 }
@@ -167,7 +175,8 @@ std::vector<Verdict> Check::run(const std::vector<Case>& cases) const {
     if (are_runs_interrupted()) return true;
     const std::lock_guard lock(reporting);
     const auto now = std::chrono::steady_clock::now();
-    if (++done == cases.size() || now < next_progress) return true;
+    ++done;
+    if (done == cases.size() || now < next_progress) return true;
     next_progress = now + kProgressPause;
     options_.progress(std::to_string(done) + " of " + std::to_string(cases.size()) +
                       " cases are done");

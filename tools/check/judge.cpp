@@ -29,13 +29,14 @@ std::string requirement_of_fault(const Case& c, const Record& record) {
 Finding finding_of_failure(const Case& c, const Record& record) {
   const auto open = std::ranges::find(record.sends, 0, &SendRecord::results);
   const SendRecord& witness = open == record.sends.end() ? record.sends.back() : *open;
-  return {"the program " + record.failure->words,
-          {&witness},
-          requirement_of_fault(c, record),
-          Grade::broken,
-          record.failure->kind == ProgramFailure::Kind::crash ? LoadTolerance::none
-                                                              : LoadTolerance::slow_sends,
-          !witness.is_ok};
+  return {.figure = "the program " + record.failure->words,
+          .witnesses = {&witness},
+          .requirement = requirement_of_fault(c, record),
+          .grade = Grade::broken,
+          .load_tolerance = record.failure->kind == ProgramFailure::Kind::crash
+                                ? LoadTolerance::none
+                                : LoadTolerance::slow_sends,
+          .shows_witnesses = !witness.is_ok};
 }
 
 /// [DL-1] A send that goes to a slave fails for that reason. Any other advice would mislead.
@@ -85,7 +86,9 @@ Judgement judge(const Case& c, const Record& record) {
   if (record.unsupported) return {Grade::not_judged, "unsupported: " + *record.unsupported};
   if (record.sends.empty()) {
     const std::string figure = "the program " + record.failure.value().words;
-    return {c.at_most, figure, {{"DL-16", c.at_most, figure}}};
+    return {.grade = c.at_most,
+            .figures = figure,
+            .violations = {{.requirement = "DL-16", .grade = c.at_most, .figure = figure}}};
   }
   std::vector<Violation> violations;
   std::vector<std::string> figures_of_violations, other_figures;
@@ -96,7 +99,7 @@ Judgement judge(const Case& c, const Record& record) {
       if (std::ranges::count(other_figures, finding.figure) == 0)
         other_figures.push_back(finding.figure);
     } else if (2 * sure.size() < finding.witnesses.size()) {
-      was_too_busy = true;
+      was_too_busy = true;  // the load explains most of the witnesses
     } else if (std::ranges::count(violations, finding.requirement, &Violation::requirement) == 0) {
       violations.push_back({finding.requirement, finding.grade, finding.figure});
       if (finding.shows_witnesses)
@@ -106,7 +109,9 @@ Judgement judge(const Case& c, const Record& record) {
     }
   }
   if (!violations.empty())
-    return {violations.front().grade, support::join(figures_of_violations, "; "), violations};
+    return {.grade = violations.front().grade,
+            .figures = support::join(figures_of_violations, "; "),
+            .violations = violations};
   if (other_figures.empty()) other_figures.push_back(support::counted(record.sends.size(), "send"));
   return was_too_busy ? kTooBusy : Judgement{Grade::good, support::join(other_figures, "; ")};
 }
@@ -132,7 +137,8 @@ std::string describe(const Record& record, const SendRecord& send) {
     attempts[kShown - 1] = std::to_string(attempts.size() - kShown + 1) + " more";
     attempts.resize(kShown);
   }
-  const std::string result = send.results == 0 ? "no result" : send.is_ok ? "ok" : "error";
+  std::string result = send.is_ok ? "ok" : "error";
+  if (send.results == 0) result = "no result";
   return name_of(record.number_of(send)) + (send.key.empty() ? "" : " with the key " + send.key) +
          (send.process > 1 ? " of process " + std::to_string(send.process) : "") +
          (attempts.empty() ? " was read by no broker"
@@ -151,8 +157,11 @@ std::string log_excerpt(const Record& record, const Span& time) {
     if (part.at < time.begin || part.at > time.end) continue;
     std::istringstream lines(part.lines);
     for (std::string line; std::getline(lines, line);) {
-      line = "log: " + printable_line(line, 200) + "\n";
-      first.size() < kAtEachEnd ? first.push_back(line) : last.push_back(line);
+      line = "log: " + printable_line(line, /*max_bytes=*/200) + "\n";
+      if (first.size() < kAtEachEnd)
+        first.push_back(line);
+      else
+        last.push_back(line);
       if (last.size() <= kAtEachEnd) continue;
       last.pop_front();
       ++left_out;

@@ -12,8 +12,10 @@ const std::string kAddressVariable = "NAMESRV_ADDR";
 /// Marks the processes of one case, also those that leave their group. The address alone would not
 /// do: a program in another network namespace may have the same one.
 const std::string kRunVariable = "SIDESTEP_RUN";
-constexpr std::size_t kMaxOutput = std::size_t{16} << 20U;
+constexpr std::size_t kMaxOutput = 16 * common::kMebibyte;
 constexpr Millis kInspection = 1000, kMaxSearchPause = 10000;
+/// After stdout has closed: how long stderr may still bring the reason, and the process may live.
+constexpr Millis kStderrGrace = 100, kExitGrace = 5000;
 
 /// Removes the first word from the line, and the space after it.
 std::string_view take_word(std::string_view& line) {
@@ -57,18 +59,25 @@ void Program::read(Output& output) {
           if (&output == &out_) closed_at_ = record_.now();
           return;
         }
-        std::size_t begin = 0, end = output.rest.size();
-        output.rest.append(output.chunk.data(), size);
-        for (; (end = output.rest.find('\n', end)) != std::string::npos; begin = ++end) {
-          const std::string_view line =
-              std::string_view(output.rest).substr(begin, end + 1 - begin);
-          if (&output != &out_ || !take_result(line)) record_.note(line);
-        }
-        output.rest.erase(0, begin);
-        if ((output_size_ += size) > kMaxOutput)
-          return fail("wrote more than " + std::to_string(kMaxOutput >> 20U) + " MiB of output");
+        take_lines(output, size);
+        output_size_ += size;
+        if (output_size_ > kMaxOutput)
+          return fail("wrote more than " + std::to_string(kMaxOutput / common::kMebibyte) +
+                      " MiB of output");
         read(output);
       });
+}
+
+void Program::take_lines(Output& output, std::size_t size) {
+  std::string_view unread(output.chunk.data(), size);
+  for (auto end = unread.find('\n'); end != std::string_view::npos; end = unread.find('\n')) {
+    output.rest += unread.substr(0, end + 1);
+    unread.remove_prefix(end + 1);
+    const bool is_result = &output == &out_ && take_result(output.rest);
+    if (!is_result) record_.note(output.rest);
+    output.rest.clear();
+  }
+  output.rest += unread;
 }
 
 bool Program::take_result(std::string_view line) {
@@ -80,10 +89,11 @@ bool Program::take_result(std::string_view line) {
   if (!number) return false;
   has_result_ = true;
   SendRecord& send = record_.sends[*number];
-  if (++send.results > 1) return true;
+  ++send.results;
+  if (send.results > 1) return true;
   send.ended = record_.now();
   send.is_ok = result == "ok";
-  if (!send.is_ok) send.error = printable_line(line, 300);
+  if (!send.is_ok) send.error = printable_line(line, /*max_bytes=*/300);
   // Every client must support the other sends, so for them this result is an error.
   const bool is_optional =
       !send.key.empty() || record_.has_two_name_servers || record_.has_host_names;
@@ -93,10 +103,10 @@ bool Program::take_result(std::string_view line) {
 
 void Program::inspect() {
   const Millis now = record_.now();
-  if (closed_at_ && now - *closed_at_ > 100) {  // stderr may still have the reason
+  if (closed_at_ && now - *closed_at_ > kStderrGrace) {
     if (const std::optional<int> status = child_.status())
       return fail(common::describe_status(*status));
-    if (now - *closed_at_ > 5000) return fail("closed its stdout");
+    if (now - *closed_at_ > kExitGrace) return fail("closed its stdout");
   }
   if (now - inspected_at_ < kInspection) return;
   if (now >= next_search_) {
@@ -105,8 +115,10 @@ void Program::inspect() {
     next_search_ = now + std::min(now - started_at_, kMaxSearchPause);
   }
   if (common::memory_of(processes_) > options_.memory)
-    return fail("used more than " + std::to_string(options_.memory >> 20U) + " MiB of memory");
+    return fail("used more than " + std::to_string(options_.memory / common::kMebibyte) +
+                " MiB of memory");
   auto before = std::exchange(waits_, common::waits_for_processor(processes_));
+  // A thread is starved if it has waited for a processor during half of the time.
   const auto was_cpu_starved = [&](const auto& wait) {
     return 2 * (wait.second - before[wait.first]) > std::chrono::milliseconds(now - inspected_at_);
   };

@@ -36,6 +36,9 @@ class Program : public std::enable_shared_from_this<Program> {
   };
 
   void read(Output& output);
+  /// Records each line that the first `size` bytes of the chunk complete, as a result or as a log.
+  void take_lines(Output& output, std::size_t size);
+  /// Returns whether the line is the result of a send.
   bool take_result(std::string_view line);
   void fail(const std::string& failure);
 

@@ -119,21 +119,29 @@ Verdict check_at_random(const Check& check, const RandomOptions& options,
     if (are_runs_interrupted()) return false;
     const std::lock_guard lock(mutex);
     check.options().progress(verdict.definition.id + " is " + enum_name(verdict.judgement.grade));
-    if (verdict.has_failed())
-      (verdict.judgement.grade >= options.fail_on ? failures : tolerated)[n] = {episodes, verdict};
-    ++(verdict.judgement.grade == Grade::not_judged ? not_judged : good);
+    if (verdict.judgement.grade >= options.fail_on)
+      failures[n] = {episodes, verdict};
+    else if (verdict.has_failed())
+      tolerated[n] = {episodes, verdict};
+    if (verdict.judgement.grade == Grade::not_judged)
+      ++not_judged;
+    else
+      ++good;
     const bool has_time = !options.time || std::chrono::steady_clock::now() - begin < *options.time;
     return failures.empty() && has_time;
   });
   if (failures.empty()) failures = std::move(tolerated);
-  if (!failures.empty())
-    return shrink(check, failures.begin()->second.first, failures.begin()->second.second);
+  if (!failures.empty()) {
+    const auto& [episodes, verdict] = failures.begin()->second;
+    return shrink(check, episodes, verdict);
+  }
   const bool was_too_busy = not_judged > good;
   const std::string figures = support::counted(good, "sequence") + " without a failure; for " +
                               std::to_string(not_judged) + " the machine was too busy";
-  return {case_of({}, "random-" + std::to_string(seed)),
-          {},
-          {was_too_busy ? Grade::not_judged : Grade::good, figures, {}, was_too_busy}};
+  return {.definition = case_of({}, "random-" + std::to_string(seed)),
+          .judgement = {.grade = was_too_busy ? Grade::not_judged : Grade::good,
+                        .figures = figures,
+                        .was_too_busy = was_too_busy}};
 }
 
 }  // namespace sidestep::check

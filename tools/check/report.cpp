@@ -87,7 +87,7 @@ std::string fenced(const std::string& text) {
 /// On one line, with Markdown's special characters escaped.
 std::string in_markdown(const std::string& text) {
   std::string out;
-  for (const char c : printable_line(text, 1000)) {
+  for (const char c : printable_line(text)) {
     if (std::string_view("\\`*_[]<>#|~&").find(c) != std::string_view::npos) out += '\\';
     out += c;
   }
@@ -268,8 +268,9 @@ std::vector<std::string> save_failures(const Report& report, const std::string& 
     if (report.is_known(*failure)) continue;
     std::filesystem::create_directories(folder);
     const std::string stem = (std::filesystem::path(folder) / failure->definition.id).string();
-    common::save_file(files.emplace_back(stem + ".json"), write_case(failure->definition));
-    common::save_file(files.emplace_back(stem + ".log"), whole_log(failure->record));
+    common::save_file(stem + ".json", write_case(failure->definition));
+    common::save_file(stem + ".log", whole_log(failure->record));
+    files.insert(files.end(), {stem + ".json", stem + ".log"});
   }
   return files;
 }

@@ -72,20 +72,23 @@ class TimeLine {
     svg_.append_attribute("role") = "img";
     svg_.append_attribute("aria-label") = "time line";
     for (int lane = 0; lane < send_lane(); ++lane) draw_server(lane);
-    for (const Millis at : record_.route_queries) mark(0, {at, at}, "good", "a route query");
+    for (const Millis at : record_.route_queries)
+      mark(/*lane=*/0, {at, at}, "good", "a route query");
     label(send_lane(), "sends");
-    for (const SendRecord& send : record_.sends) draw_send(send, false);
+    for (const SendRecord& send : record_.sends) draw_send(send, /*decides=*/false);
     for (const Violation& violation : verdict.judgement.violations)  // on top of the others
-      for (const std::size_t send : violation.sends) draw_send(record_.sends[send], true);
+      for (const std::size_t send : violation.sends)
+        draw_send(record_.sends[send], /*decides=*/true);
     label(send_lane() + 1, in_seconds(0));
     label(send_lane() + 1, in_seconds(record_.end / 2), "50%", "middle");
     label(send_lane() + 1, in_seconds(record_.end), "99%", "end");
   }
 
  private:
-  static constexpr int kLane = 40, kLabel = 18;  ///< pixels; a lane begins with its label
-  static constexpr int kColumns = 400;           ///< on the time axis
-  static constexpr int kWidestMark = 3;          ///< places for a moment
+  static constexpr int kLane = 40, kLabel = 18;         ///< pixels; a lane begins with its label
+  static constexpr int kTallMark = 18, kShortMark = 8;  ///< pixels
+  static constexpr int kColumns = 400;                  ///< on the time axis
+  static constexpr int kWidestMark = 3;                 ///< places for a moment
 
   int send_lane() const { return static_cast<int>(servers_.size()); }
 
@@ -114,10 +117,12 @@ class TimeLine {
     return {"lane", describe(*change.entry)};
   }
 
+  /// `decides`: the send is a witness of a violation.
   void draw_send(const SendRecord& send, bool decides) {
     const std::string words = describe(record_, send);
     const auto style = [](bool is_bad, bool is_good) {
-      return is_bad ? "bad" : is_good ? "good" : "other";
+      if (is_bad) return "bad";
+      return is_good ? "good" : "other";
     };
     mark(send_lane(), {send.began, send.ended}, style(decides, send.is_ok), words);
     for (const Attempt& attempt : send.attempts) {
@@ -134,7 +139,7 @@ class TimeLine {
   /// place, only the first is drawn.
   void mark(int lane, const Span& span, const std::string& style, const std::string& words) {
     if (marks_.emplace(lane, column_of(span.begin), column_of(span.end), style).second)
-      box(lane, span, style == "bad" ? 18 : 8, style, words);
+      box(lane, span, style == "bad" ? kTallMark : kShortMark, style, words);
   }
 
   void box(int lane, const Span& span, int height, const std::string& style,
@@ -173,7 +178,8 @@ class TimeLine {
 };
 
 const char* style_of(Grade grade) {
-  return grade == Grade::good ? "good" : grade == Grade::broken ? "bad" : "skipped";
+  if (grade == Grade::good) return "good";
+  return grade == Grade::broken ? "bad" : "skipped";
 }
 
 void add_link(pugi::xml_node parent, const std::string& text, const std::string& id) {
@@ -184,9 +190,12 @@ void add_link(pugi::xml_node parent, const std::string& text, const std::string&
 void add_advice(pugi::xml_node parent, std::string advice, std::set<std::string>& cited) {
   static const std::regex kRequirement("[A-Z]{2}-\\d+");
   const pugi::xml_node paragraph = add_text(parent, "p", "Instead: ");
-  for (std::smatch found; std::regex_search(advice, found, kRequirement); advice = found.suffix()) {
+  std::smatch found;
+  while (std::regex_search(advice, found, kRequirement)) {
     add_text(paragraph, "span", found.prefix());
-    add_link(paragraph, found.str(), *cited.insert(found.str()).first);
+    add_link(paragraph, found.str(), found.str());
+    cited.insert(found.str());
+    advice = found.suffix();
   }
   add_text(paragraph, "span", advice);
 }

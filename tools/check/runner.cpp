@@ -32,9 +32,9 @@ class StartupLock {
   StartupLock() {
     std::unique_lock lock(mutex_);
     const std::size_t ticket = tickets_++;
-    changed_.wait(lock, [ticket] {
-      return ticket < ended_ + std::max(std::thread::hardware_concurrency() * 3 / 4, 1U);
-    });
+    // A quarter of the processors is left for the programs that already run.
+    const unsigned at_once = std::max(std::thread::hardware_concurrency() * 3 / 4, 1U);
+    changed_.wait(lock, [&] { return ticket < ended_ + at_once; });
   }
   ~StartupLock() {
     const std::lock_guard lock(mutex_);
@@ -87,15 +87,18 @@ class CaseRunner {
     program_ = std::make_shared<Program>(io_, options_, addresses, record_);
     program_->start();
     ++processes_;
-    for (int sends = 0; sends < start.burst; ++sends) write({kTopic, "", Phase::burst});
+    for (int sends = 0; sends < start.burst; ++sends)
+      write({.topic = kTopic, .key = "", .phase = Phase::burst});
     if (start.burst > 0) wait_for_results();
     for (const std::string& topic : start.other_topics) send_until_success(topic);
     if (start.warm_up > 0) send_until_success(kTopic);
-    for (int sends = 1; sends < start.warm_up && !has_ended(); ++sends) send_one({kTopic, ""});
+    for (int sends = 1; sends < start.warm_up && !has_ended(); ++sends)
+      send_one({.topic = kTopic, .key = ""});
   }
 
   void send_until_success(const std::string& topic) {
-    for (int tries = 1; !has_ended() && !send_one({topic, ""}).is_ok; ++tries) {
+    for (int tries = 1; !has_ended(); ++tries) {
+      if (send_one({.topic = topic, .key = ""}).is_ok) return;
       if (tries == kFirstSends)
         abort_run(ProgramFailure::Kind::no_success, "fails each of its first " +
                                                         std::to_string(kFirstSends) + " sends" +
@@ -129,9 +132,11 @@ class CaseRunner {
                         : std::cmp_equal(sends, step.count);
     };
     for (std::size_t n = 0; !is_done(n) && !has_ended(); ++n) {
-      write({step.topics[n % step.topics.size()],
-             step.keys.empty() ? "" : step.keys[n % step.keys.size()], Phase::step, step_,
-             static_cast<std::size_t>(step.size)});
+      write({.topic = step.topics[n % step.topics.size()],
+             .key = step.keys.empty() ? "" : step.keys[n % step.keys.size()],
+             .phase = Phase::step,
+             .step = step_,
+             .size = static_cast<std::size_t>(step.size)});
       if (step.at_once) continue;
       wait_for_results();
       wait(step.pause);
@@ -158,8 +163,9 @@ class CaseRunner {
     while (!keys.empty()) {
       for (const auto& [topic, own] : keys) {
         if (has_ended()) return;
-        const SendRecord& send =
-            send_one({topic, own[in_a_row[topic]++ % own.size()], Phase::recovery});
+        const std::string& key = own[in_a_row[topic] % own.size()];
+        ++in_a_row[topic];
+        const SendRecord& send = send_one({.topic = topic, .key = key, .phase = Phase::recovery});
         if (!is_failed_or_stale(send)) continue;
         if (send.began > deadline) return;
         in_a_row[topic] = 0;
@@ -183,11 +189,11 @@ class CaseRunner {
 
   /// The counts since the run began.
   StepCounts counts() const {
-    return {{},
-            std::ssize(record_.route_queries),
-            sockets_.accepted(),
-            sockets_.refused(),
-            sockets_.open()};
+    return {.usable = {},
+            .route_queries = std::ssize(record_.route_queries),
+            .new_connections = sockets_.accepted(),
+            .refused_connects = sockets_.refused(),
+            .left_open = sockets_.open()};
   }
 
   /// The first wait for the startup lock is not part of the run.
@@ -214,7 +220,8 @@ class CaseRunner {
   /// other.
   void wait_for_results() {
     const auto open = [this] { return std::ranges::count(record_.sends, 0, &SendRecord::results); };
-    for (std::ptrdiff_t before = 0; !has_ended() && (before = open()) > 0;) {
+    while (!has_ended() && open() > 0) {
+      const std::ptrdiff_t before = open();
       run_until(record_.now() + options_.timeout, [&] { return open() < before; });
       if (open() == before)
         abort_run(ProgramFailure::Kind::hang,
@@ -226,8 +233,10 @@ class CaseRunner {
     run_until(record_.now() + time, [] { return false; });
   }
 
+  /// Runs the servers and reads the program. A tick that comes late shows that the machine is busy.
   void run_until(Millis deadline, const auto& is_done) {
-    for (Millis now = record_.now(); now < deadline && !has_ended() && !is_done();) {
+    Millis now = record_.now();
+    while (now < deadline && !has_ended() && !is_done()) {
       io_.run_one_for(std::chrono::milliseconds(std::min(deadline - now, kTick)));
       if (program_) program_->inspect();
       const Millis before = std::exchange(now, record_.now());

@@ -112,7 +112,11 @@ std::vector<Finding> findings_of_every_send(const Record& record) {
                           LoadTolerance load_tolerance = LoadTolerance::none) {
     const Finding counted = count_of(sends, test, words);
     if (!counted.witnesses.empty())
-      findings.push_back({counted.figure, counted.witnesses, requirement, grade, load_tolerance});
+      findings.push_back({.figure = counted.figure,
+                          .witnesses = counted.witnesses,
+                          .requirement = requirement,
+                          .grade = grade,
+                          .load_tolerance = load_tolerance});
   };
   forbid("DL-19", "messages go to another topic", is_in_other_topic);
   forbid("DL-19", "messages arrive with another body",
@@ -131,9 +135,10 @@ std::vector<Finding> findings_of_every_send(const Record& record) {
   forbid("DL-1", "sends go to a queue that no route offers", is_misrouted);
 
   sends = filter(sends, [](const SendRecord& send) { return !send.key.empty(); });
-  forbid("DL-9", "messages leave their key's queue", leaves_queue_of_key(record, false));
+  forbid("DL-9", "messages leave their key's queue",
+         leaves_queue_of_key(record, /*in_any_order=*/false));
   forbid("DL-9", "messages leave their key's queue if the route has another order",
-         leaves_queue_of_key(record, true), Grade::weak);
+         leaves_queue_of_key(record, /*in_any_order=*/true), Grade::weak);
   return findings;
 }
 
@@ -143,7 +148,10 @@ std::vector<Finding> findings_of_burst(const Record& record) {
       filter(all_sends(record), [](const SendRecord& send) { return send.phase == Phase::burst; });
   const Finding failed = count_of(burst, &SendRecord::has_failed, "first sends fail");
   if (failed.witnesses.empty()) return {};
-  return {{failed.figure, failed.witnesses, "DL-26", Grade::weak}};
+  return {{.figure = failed.figure,
+           .witnesses = failed.witnesses,
+           .requirement = "DL-26",
+           .grade = Grade::weak}};
 }
 
 /// [DL-7, DL-29] The recovery phase ends on a failed or stale send only after its deadline.
@@ -152,8 +160,13 @@ std::vector<Finding> findings_of_recovery(const Record& record) {
   if (record.failure || last.phase != Phase::recovery || !is_failed_or_stale(last)) return {};
   const std::string sends = "sends to " + last.topic + " still ";
   const std::string time = std::to_string(kMaxWait / 1000) + " s";
-  if (uses_old_route(last)) return {{sends + "use the old route after " + time, {&last}, "DL-7"}};
-  return {{sends + "fail " + time + " after the fault has ended", {&last}, "DL-29"}};
+  if (uses_old_route(last))
+    return {{.figure = sends + "use the old route after " + time,
+             .witnesses = {&last},
+             .requirement = "DL-7"}};
+  return {{.figure = sends + "fail " + time + " after the fault has ended",
+           .witnesses = {&last},
+           .requirement = "DL-29"}};
 }
 
 }  // namespace sidestep::check

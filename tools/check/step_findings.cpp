@@ -10,12 +10,18 @@ namespace {
 constexpr Millis kLongWait = 500;  ///< [DL-13] a healthy broker responds much sooner
 /// [DL-20] connections that a client may keep, eight for a broker
 constexpr std::ptrdiff_t kPool = 24;
+constexpr Millis kMaxLostPercent = 25;     ///< [DL-13] of the throughput
+constexpr std::size_t kMaxFairShares = 3;  ///< [DL-12] that the fullest queue may get
 
 Millis duration_of(const SendList& sends) { return sends.back()->ended - sends.front()->began; }
 
 /// A design may accept this violation, so it is weak whatever the step says.
 Finding at_most_weak(Finding finding, const char* requirement, LoadTolerance load_tolerance) {
-  return {finding.figure, finding.witnesses, requirement, Grade::weak, load_tolerance};
+  return {.figure = finding.figure,
+          .witnesses = finding.witnesses,
+          .requirement = requirement,
+          .grade = Grade::weak,
+          .load_tolerance = load_tolerance};
 }
 
 Finding with_slowest(Finding finding, const SendList& sends) {
@@ -24,8 +30,8 @@ Finding with_slowest(Finding finding, const SendList& sends) {
   return finding;
 }
 
-/// Many requirements differ only in their fault, and all demand that no send fails:
-/// [DL-2, DL-3, DL-4, DL-18, DL-21, DL-22, DL-23, DL-24, DL-26, DL-27, DL-28]
+/// [DL-2, DL-3, DL-4, DL-18, DL-21, DL-22, DL-23, DL-24, DL-26, DL-27, DL-28] These differ only in
+/// their fault, and all demand that no send fails.
 Finding are_stored(const SendList& sends) {
   return with_slowest(count_of(sends, &SendRecord::has_failed, "sends fail"), sends);
 }
@@ -38,7 +44,7 @@ Finding are_fast(const SendList& sends) {
   for (const SendRecord* send : finding.witnesses) lost += send->took();
   const Millis percent = 100 * lost / std::max<Millis>(duration_of(sends), 1);
   finding.figure += ", " + std::to_string(percent) + " % of the throughput is lost";
-  if (percent <= 25) finding.witnesses.clear();
+  if (percent <= kMaxLostPercent) finding.witnesses.clear();
   return at_most_weak(finding, "DL-13", LoadTolerance::slow_sends);
 }
 
@@ -81,8 +87,10 @@ Finding are_spread(const SendList& sends, const std::set<MessageQueue>& usable,
   // While a client goes on trying an unhealthy broker, all its retries may go to the next queue.
   const SendList retried =
       filter(sends, [](const SendRecord& send) { return send.attempts.size() > 1; });
-  const bool keeps_trying = 10 * retried.size() > sends.size();
-  const bool is_uneven = !keeps_trying && fullest.size() * usable.size() > 3 * sends.size();
+  constexpr std::size_t kMaxRetriedPercent = 10;
+  const bool keeps_trying = 100 * retried.size() > kMaxRetriedPercent * sends.size();
+  const bool is_uneven =
+      !keeps_trying && fullest.size() * usable.size() > kMaxFairShares * sends.size();
   const std::string figure = std::to_string(used) + " of " + support::counted(usable.size(), noun) +
                              " are used, the fullest gets " +
                              std::to_string(100 * fullest.size() / sends.size()) + " %";
@@ -149,7 +157,10 @@ class StepJudge {
  private:
   /// Adds a finding with the step's requirement and grade.
   void add(const Finding& finding) {
-    findings_.push_back({finding.figure, finding.witnesses, requirement_, step_.grade});
+    findings_.push_back({.figure = finding.figure,
+                         .witnesses = finding.witnesses,
+                         .requirement = requirement_,
+                         .grade = step_.grade});
   }
 
   void judge(Expect expectation) {
@@ -190,35 +201,50 @@ class StepJudge {
     // A client whose sends succeed within the current route may merely prefer another broker.
     const SendList harmful = filter(late, is_failed_or_stale);
     if (harmful.empty())
-      return findings_.push_back(without_example(
-          {what + figure, late, requirement_, Grade::weak, LoadTolerance::all_sends}));
+      return findings_.push_back(without_example({.figure = what + figure,
+                                                  .witnesses = late,
+                                                  .requirement = requirement_,
+                                                  .grade = Grade::weak,
+                                                  .load_tolerance = LoadTolerance::all_sends}));
     // A busy machine does not make a client keep an old route, or fail at once, for so long.
-    findings_.push_back({what + figure, harmful, requirement_,
-                         has_arrived ? Grade::weak : step_.grade,
-                         has_arrived ? LoadTolerance::all_sends : LoadTolerance::slow_sends});
+    findings_.push_back(
+        {.figure = what + figure,
+         .witnesses = harmful,
+         .requirement = requirement_,
+         .grade = has_arrived ? Grade::weak : step_.grade,
+         .load_tolerance = has_arrived ? LoadTolerance::all_sends : LoadTolerance::slow_sends});
   }
 
   /// [DL-4] A step that expects something else must not pass because nothing was sent.
   void judge_total_failure() {
     const Finding failed = are_stored(sends_);
-    const bool nearly_all_fail =
-        sends_.size() >= 10 && 10 * failed.witnesses.size() >= 9 * sends_.size();
+    constexpr std::size_t kMinSends = 10, kNearlyAllPercent = 90;
+    const bool nearly_all_fail = sends_.size() >= kMinSends &&
+                                 100 * failed.witnesses.size() >= kNearlyAllPercent * sends_.size();
     const bool expects_success = std::ranges::count(step_.expect, Expect::stored) > 0;
     if (nearly_all_fail && !expects_success && !counts_.usable.empty())
       findings_.push_back(at_most_weak(failed, "DL-4", LoadTolerance::slow_sends));
   }
 
+  /// Adds a finding if `count` exceeds `most`. `words` completes "24 sends …".
   void limit(std::ptrdiff_t count, std::ptrdiff_t most, const char* words, const char* requirement,
              Grade grade = Grade::weak) {
     if (count <= most) return;
     const std::string figure =
         std::to_string(sends_.size()) + " sends " + words + ": " + std::to_string(count);
-    findings_.push_back(without_example({figure, sends_, requirement, grade, LoadTolerance::none}));
+    findings_.push_back(without_example({.figure = figure,
+                                         .witnesses = sends_,
+                                         .requirement = requirement,
+                                         .grade = grade,
+                                         .load_tolerance = LoadTolerance::none}));
   }
 
-  /// [DL-30] Ten requests for each send, and twenty a second for timers.
+  /// [DL-30] Even during a fault, only sends and timers may cause requests.
   void judge_storm() {
-    const std::ptrdiff_t most = kPool + 10 * std::ssize(sends_) + duration_of(sends_) / 50;
+    constexpr std::ptrdiff_t kRequestsPerSend = 10;
+    constexpr Millis kTimerPeriod = 50;
+    const std::ptrdiff_t most =
+        kPool + kRequestsPerSend * std::ssize(sends_) + duration_of(sends_) / kTimerPeriod;
     limit(counts_.new_connections + counts_.refused_connects, most, "cause connects", "DL-30");
     limit(counts_.route_queries, most, "cause route queries", "DL-30");
   }
@@ -233,8 +259,10 @@ class StepJudge {
       return send->is_ok && send->attempts.size() == 1;
     };
     if (met_fault || !std::ranges::all_of(sends_, is_plain)) return;
-    // Timers may cause two requests a second.
-    const std::ptrdiff_t most = kPool + std::ssize(sends_) / 10 + duration_of(sends_) / 500;
+    constexpr std::ptrdiff_t kSendsPerRequest = 10;
+    constexpr Millis kTimerPeriod = 500;
+    const std::ptrdiff_t most =
+        kPool + std::ssize(sends_) / kSendsPerRequest + duration_of(sends_) / kTimerPeriod;
     limit(counts_.new_connections, most, "open new connections", "DL-20");
     limit(counts_.route_queries, most, "cause route queries", "DL-20");
   }

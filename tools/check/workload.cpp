@@ -9,6 +9,7 @@ namespace {
 
 constexpr std::uint64_t kSeed = 1;
 constexpr std::int32_t kBurst = 12;
+constexpr std::int32_t kMinSendsToShare = 24;  ///< 12 queues for each of two topics
 
 /// The id chooses the numbers, so that a new case leaves the work of the others as it is.
 support::SeededRandom random_for(const Case& c) {
@@ -34,7 +35,7 @@ bool can_share(const SendMessages& send) {
     return expectation == Expect::stored || expectation == Expect::one_copy ||
            expectation == Expect::clear_error;
   };
-  return send.topics == SendMessages{}.topics && !send.until && send.count >= 24 &&
+  return send.topics == SendMessages{}.topics && !send.until && send.count >= kMinSendsToShare &&
          std::ranges::all_of(send.expect, holds_for_each_send);
 }
 
@@ -55,8 +56,10 @@ bool share_with_second_topic(std::vector<Step>& steps) {
 
 Case with_varied_workload(Case c) {
   support::SeededRandom random = random_for(c);
-  const bool has_burst = random.percent(35), has_idle_topic = random.percent(50);
-  const bool has_second_topic = random.percent(50), has_host_names = random.percent(15);
+  const bool has_burst = random.percent(35);
+  const bool has_idle_topic = random.percent(50);
+  const bool has_second_topic = random.percent(50);
+  const bool has_host_names = random.percent(15);
   c.host_names |= has_host_names;
   if (std::ranges::count_if(c.steps, is_a<Start>) != 1) return c;
   const auto at_start = std::ranges::find_if(c.steps, is_a<Start>);

@@ -126,7 +126,7 @@ void report_on_interrupt() {
 int list_cases(const CheckArguments& arguments) {
   std::vector<std::vector<std::string>> rows{{"case", "what happens"}};
   for (const check::Case& c : cases_to_run(arguments, {})) rows.push_back({c.id, c.title});
-  std::cout << common::table(rows, 2);
+  std::cout << common::table(rows, /*left=*/2);
   return kExitSuccess;
 }
 

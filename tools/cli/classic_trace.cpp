@@ -28,11 +28,13 @@ class TracedProducer {
     find_route();
     Send send(strategy_, topic_);
     std::int32_t counter = topic_.send_which_queue();
-    for (Step step = send.start(now_); !step.end;) {
-      print_selection(step, std::exchange(counter, topic_.send_which_queue()));
+    Step step = send.start(now_);
+    while (!step.end) {
+      print_selection(step, counter);
+      counter = topic_.send_which_queue();
       const auto [outcome, latency] = reactions.at(static_cast<std::size_t>(step.attempt - 1));
       now_ += latency;
-      step = send.report(step.attempt, outcome, 0, now_);
+      step = send.report(step.attempt, outcome, /*code=*/0, now_);
       out_ << "  4. send      " << (step.stored() ? "stored" : "failed") << " after "
            << latency.count() << " ms";
       if (!step.stored())

@@ -51,7 +51,7 @@ std::string traffic_table(const auto& make_send) {
     for (const int count : {messages["a"], messages["b"], messages["c"], slow})
       rows.back().push_back(std::to_string(count));
   }
-  return common::table(rows, 2);
+  return common::table(rows, /*left=*/2);
 }
 
 std::string strict_demo() {

@@ -109,7 +109,7 @@ std::string SendTally::report(const std::string& done) const {
   std::vector<std::vector<std::string>> rows{{"broker", "failed attempts", done}};
   for (const auto& [name, broker] : brokers_)
     rows.push_back({name, describe_counts(broker.failed), std::to_string(broker.stored)});
-  std::string all = rows.size() > 1 ? common::table(rows, 2) + "\n" : "";
+  std::string all = rows.size() > 1 ? common::table(rows, /*left=*/2) + "\n" : "";
   for (const auto& [kind, error] : errors_)
     all += support::counted(error.count, "message") + " failed: " + kind +
            (error.count > 1 ? ", the last one" : "") + error.last + "\n";

@@ -118,7 +118,7 @@ int run_serve(const ServeArguments& arguments) {
     for (std::size_t i = 0; i < s.size(); ++i)
       rows.push_back({s.broker(i).name(), std::to_string(s.broker(i).count())});
   });
-  std::cerr << common::table(rows, 1);
+  std::cerr << common::table(rows, /*left=*/1);
   return kExitSuccess;
 }
 

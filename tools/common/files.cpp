@@ -26,18 +26,20 @@ std::vector<std::string> files_in(const std::string& folder, const std::string& 
 }
 
 std::string read_file(const std::string& file) {
-  constexpr std::size_t kMaxBytes = std::size_t{1} << 30U;
+  constexpr std::size_t kMaxBytes = 1024 * kMebibyte;
   std::error_code ignored;
   const auto status = fs::status(file, ignored);
   if (fs::exists(status) && !fs::is_regular_file(status))
     throw InvalidInput(file + ": not a regular file");
   std::ifstream in(file, std::ios::binary);
   std::string text;
-  for (std::array<char, 65536> chunk{}; in;
-       text.append(chunk.data(), static_cast<std::size_t>(in.gcount()))) {
+  std::array<char, 65536> chunk{};
+  while (in) {
     in.read(chunk.data(), chunk.size());
+    text.append(chunk.data(), static_cast<std::size_t>(in.gcount()));
     if (text.size() > kMaxBytes)
-      throw InvalidInput(file + ": has more than " + std::to_string(kMaxBytes >> 20U) + " MiB");
+      throw InvalidInput(file + ": has more than " + std::to_string(kMaxBytes / kMebibyte) +
+                         " MiB");
   }
   if (!in.eof() || in.bad()) throw InvalidInput(file + ": cannot be read");
   return text;

@@ -5,8 +5,13 @@
 namespace sidestep::common {
 
 std::string last_lines(const std::string& text, int n) {
-  for (std::size_t at = text.size(); at-- > 0;)
-    if (text[at] == '\n' && at + 1 < text.size() && --n == 0) return text.substr(at + 1);
+  int lines = 0;
+  for (std::size_t length = 1; length < text.size(); ++length) {
+    const std::size_t begin = text.size() - length;
+    if (text[begin - 1] != '\n') continue;
+    ++lines;
+    if (lines == n) return text.substr(begin);
+  }
   return text;
 }
 
@@ -31,7 +36,8 @@ std::string table(const std::vector<std::vector<std::string>>& rows, std::size_t
     std::string line;
     for (std::size_t i = 0; i < row.size(); ++i) {
       const std::string padding(widths[i] - row[i].size(), ' ');
-      line += (i == 0 ? "" : "  ") + (i < left ? row[i] + padding : padding + row[i]);
+      if (i > 0) line += "  ";
+      line += i < left ? row[i] + padding : padding + row[i];
     }
     line.erase(line.find_last_not_of(' ') + 1);
     all += line + "\n";

@@ -103,14 +103,16 @@ void LineAdapter::start() {
   // An adapter that answers too many lines would shift all answers. Two topics reveal that.
   // The calls are as plain as possible, so that a crash of the port comes later, as a finding.
   const Script greeting{
-      false, {SetRoute{"T", {{"a", 4}}}, Select{"T"}, SetRoute{"U", {{"b", 4}}}, Select{"U"}}};
+      .send_latency_fault_enable = false,
+      .calls = {SetRoute{"T", {{"a", 4}}}, Select{"T"}, SetRoute{"U", {{"b", 4}}}, Select{"U"}}};
   std::future<void> notice;
   std::promise<void> started;  // its destructor ends the wait
   notice = std::async(std::launch::async, [this, done = started.get_future()] {
     if (done.wait_for(kSlowStart) == std::future_status::timeout && options_.on_slow_start)
       options_.on_slow_start();
   });
-  const Answers answers = exchange(lines_of(greeting), 2, options_.start_timeout).answers;
+  const Answers answers =
+      exchange(lines_of(greeting), /*selections=*/2, options_.start_timeout).answers;
   const std::optional<model::Queue> last = queue_of(answers.back());
   if (last && last->broker == "b" && queue_of(answers.front())->broker == "a") return;
   throw AdapterError("the adapter got these lines:\n" + lines_of(greeting) +
@@ -143,8 +145,9 @@ LineAdapter::Transcript LineAdapter::exchange(const std::string& lines, std::siz
 
 std::string LineAdapter::next_answer(milliseconds timeout) {
   const auto deadline = std::chrono::steady_clock::now() + timeout;
-  for (milliseconds left = timeout; left.count() > 0;
-       left = std::chrono::ceil<milliseconds>(deadline - std::chrono::steady_clock::now())) {
+  while (true) {
+    const auto left = std::chrono::ceil<milliseconds>(deadline - std::chrono::steady_clock::now());
+    if (left.count() <= 0) break;
     const common::ProcessReply reply = process_->receive(left);
     if (reply.kind == common::ProcessReply::Kind::silent) break;
     has_hung_ = false;
@@ -173,13 +176,15 @@ void LineAdapter::require_manual_clock(const IsolationRule& rule) {
   };
 
   // A slow machine may need more than the time that is left of the isolation. Then we leave more.
-  for (Millis left = 50; left < std::min<Millis>(rule.after_failure, 4000); left *= 4) {
+  constexpr Millis kLeastLeft = 50, kMostLeft = 4000, kGrowth = 4, kMargin = 10;
+  for (Millis left = kLeastLeft; left < std::min(rule.after_failure, kMostLeft); left *= kGrowth) {
     if (!process_) start();
-    const Script almost_over{true,
-                             {SetRoute{"T", {{"a", 1}, {"b", 1}}}, Update{"a", 0, true},
-                              Wait{rule.after_failure - left}}};
+    const Script almost_over{.send_latency_fault_enable = true,
+                             .calls = {SetRoute{"T", {{"a", 1}, {"b", 1}}},
+                                       Update{.broker = "a", .latency = 0, .failed = true},
+                                       Wait{rule.after_failure - left}}};
     if (!avoids_a(lines_of(almost_over) + selections)) continue;
-    std::this_thread::sleep_for(milliseconds(left + 10));
+    std::this_thread::sleep_for(milliseconds(left + kMargin));
     if (!process_ || avoids_a(selections)) return;
     throw AdapterError(
         "an isolation has ended without a line `wait`. With --clock, the port's clock must stand "

@@ -28,7 +28,8 @@ bool avoids_a(const Runner& runner, std::vector<Call> calls, std::int32_t queues
   const std::vector<std::string> queues = queues_of(route);
   calls.insert(calls.begin(), SetRoute{"T", route});
   calls.insert(calls.end(), kSelectionsPerQueue * queues.size(), Select{"T"});
-  const std::optional<Answers> answers = runner({true, calls});
+  const std::optional<Answers> answers =
+      runner({.send_latency_fault_enable = true, .calls = calls});
   const auto is_known = [&](const std::string& answer) {
     return std::ranges::count(queues, answer) > 0;
   };
@@ -36,6 +37,7 @@ bool avoids_a(const Runner& runner, std::vector<Call> calls, std::int32_t queues
   return std::ranges::count(*answers, "a/0") == 0;
 }
 
+/// Infers a port's latency tables from the brokers that it avoids. Throws NoTables.
 class Measurement {
  public:
   Measurement(const Runner& runner, const IsolationRule& expected, bool has_clock)
@@ -54,7 +56,8 @@ class Measurement {
       below = latency;
       isolation_below = isolation;
     }
-    measured_.after_failure = isolation_after({"a", 0, true}, expected_.after_failure);
+    measured_.after_failure =
+        isolation_after({.broker = "a", .latency = 0, .failed = true}, expected_.after_failure);
     // A port that ignores failures, or all latencies, has a bug and not other tables.
     if (measured_.levels.empty()) measured_.levels = expected_.levels;
     if (measured_.after_failure == 0) measured_.after_failure = expected_.after_failure;
@@ -76,7 +79,10 @@ class Measurement {
     Millis isolated = 0, available = kMaxWait;
     while (available - isolated > 1) {
       const Millis middle = (isolated + available) / 2;
-      (lasts_beyond(middle) ? isolated : available) = middle;
+      if (lasts_beyond(middle))
+        isolated = middle;
+      else
+        available = middle;
     }
     return available;
   }
@@ -118,13 +124,19 @@ IsolationRule parse_tables(const std::string& text, model::Behaviour release) {
           tables_as_text(isolation_rule_of(release)));
     }
     const Millis isolation = std::stoll(parts[2]);
-    const bool is_new = parts[1] == "failure"
-                            ? !std::exchange(after_failure, isolation)
-                            : rule.levels.emplace(std::stoll(parts[1]), isolation).second;
-    if (!is_new) throw InvalidInput("--tables: " + parts[1].str() + " occurs twice");
-    if (parts[1] != "failure" && std::stoll(parts[1]) < rule.levels.rbegin()->first)
+    if (parts[1] == "failure") {
+      if (after_failure) throw InvalidInput("--tables: failure occurs twice");
+      after_failure = isolation;
+      continue;
+    }
+    const Millis latency = std::stoll(parts[1]);
+    if (rule.levels.contains(latency))
+      throw InvalidInput("--tables: " + parts[1].str() + " occurs twice");
+    rule.levels[latency] = isolation;
+    const Millis highest = rule.levels.rbegin()->first;
+    if (latency < highest)
       throw InvalidInput("--tables: the latencies must ascend, but " + parts[1].str() +
-                         " follows " + std::to_string(rule.levels.rbegin()->first));
+                         " follows " + std::to_string(highest));
   }
   rule.after_failure = after_failure.value_or(rule.after_latency(latency_of_a_failure(release)));
   return rule;
@@ -147,7 +159,8 @@ IsolationRule measure_tables(const Runner& runner, const IsolationRule& expected
 
 bool isolates_forever(const Runner& runner) {
   try {
-    return !avoids_a(runner, {}) && avoids_a(runner, {Update{"a", 0, true}, Wait{kMaxWait}});
+    return !avoids_a(runner, {}) &&
+           avoids_a(runner, {Update{.broker = "a", .latency = 0, .failed = true}, Wait{kMaxWait}});
   } catch (const NoTables&) {
     return false;
   }
@@ -159,7 +172,9 @@ bool never_isolates(const Runner& runner) {
     // message while b has failed, the port isolates the wrong broker.
     for (const std::int32_t queues_of_b : {1, 7})
       for (const Update& update :
-           {Update{"a", kMaxLatency}, Update{"a", 0, true, false}, Update{"b", 0, true, false}})
+           {Update{"a", kMaxLatency},
+            Update{.broker = "a", .latency = 0, .failed = true, .reachable = false},
+            Update{.broker = "b", .latency = 0, .failed = true, .reachable = false}})
         if (avoids_a(runner, {update}, queues_of_b)) return false;
     return true;
   } catch (const NoTables&) {

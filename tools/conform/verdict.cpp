@@ -54,7 +54,7 @@ class ConformanceRun {
     if (options_.runs_corpus) {
       for (const CorpusFile& file : corpus_files())
         judged.corpus += examine(scenario_of(file.input(), verdict_.rule, options_.has_clock),
-                                 "an input of the corpus", 1);
+                                 "an input of the corpus", /*runs=*/1);
     }
     examine_random_scenarios();
     verdict_.failed_exit = adapter_.finish();
@@ -71,7 +71,8 @@ class ConformanceRun {
  private:
   std::vector<NamedScenario> saved_scenarios() {
     std::vector<NamedScenario> scenarios;
-    for (const auto& [file, text] : options_.saved) try {
+    for (const auto& [file, text] : options_.saved) {
+      try {
         const Script script = script_of(text);
         const auto is_wait = [](const Call& call) { return std::holds_alternative<Wait>(call); };
         if (!options_.has_clock && std::ranges::any_of(script.calls, is_wait))
@@ -81,6 +82,7 @@ class ConformanceRun {
       } catch (const InputError& error) {
         throw InvalidInput(file + ": " + error.what());
       }
+    }
     return scenarios;
   }
 
@@ -95,7 +97,7 @@ class ConformanceRun {
     verdict_.other_tables = first_difference(measured, options_.rule, options_.has_clock);
     if (!verdict_.other_tables) return;
     verdict_.rule = measured;
-    if (options_.has_clock && !first_difference(measured, other_rule(), true))
+    if (options_.has_clock && !first_difference(measured, other_rule(), /*has_clock=*/true))
       verdict_.better_rule = other_name();
   }
 
@@ -120,7 +122,8 @@ class ConformanceRun {
       support::SeededRandom random(options_.seed, k);
       verdict_.judged.random +=
           examine(random_scenario(random, verdict_.rule, options_.has_clock),
-                  "scenario " + std::to_string(k) + " of seed " + std::to_string(options_.seed), 1);
+                  "scenario " + std::to_string(k) + " of seed " + std::to_string(options_.seed),
+                  /*runs=*/1);
       if (options_.progress) options_.progress(done + 1);
     }
   }
@@ -160,7 +163,7 @@ class ConformanceRun {
       for (const GuaranteeViolation& violation : violations) {
         if (violation.guarantee != Guarantee::answers)
           record_violation(scenario, script, violation, source);
-        else if (!has_finding(Guarantee::answers, false))
+        else if (!has_finding(Guarantee::answers, /*is_inherited=*/false))
           record_failure(scenario, {script, *answers, violation}, has_hung, source);
       }
       if (!queue_of(answers->back())) break;
@@ -173,7 +176,7 @@ class ConformanceRun {
   void record_violation(const Scenario& scenario, const Script& script,
                         const GuaranteeViolation& violation, const std::string& source) {
     const Guarantee guarantee = violation.guarantee;
-    if (has_finding(guarantee, false)) return;
+    if (has_finding(guarantee, /*is_inherited=*/false)) return;
     const model::Behaviour java = options_.release.behaviour;
     const bool inherited = is_inherited(java, verdict_.rule, script, violation);
     if (has_finding(guarantee, inherited)) return;
@@ -187,7 +190,8 @@ class ConformanceRun {
       return;
     }
     drop_finding(guarantee);
-    verdict_.findings.push_back({search.shrink(scenario, *again), inherited, source});
+    verdict_.findings.push_back(
+        {.evidence = search.shrink(scenario, *again), .is_inherited = inherited, .source = source});
   }
 
   void drop_finding(Guarantee guarantee) {
@@ -197,7 +201,9 @@ class ConformanceRun {
 
   void report_each_bug_once() {
     for (const auto& [cause, consequence] : kConsequences) {
-      if (!has_finding(cause, false) || !has_finding(consequence, false)) continue;
+      if (!has_finding(cause, /*is_inherited=*/false) ||
+          !has_finding(consequence, /*is_inherited=*/false))
+        continue;
       drop_finding(consequence);
       verdict_.consequences[consequence] = cause;
     }
@@ -231,7 +237,7 @@ class ConformanceRun {
       confirmed->violation.why +=
           "\nA new process did not fail in this scenario, so earlier scenarios may be the cause.";
     }
-    verdict_.findings.push_back({*confirmed, false, source});
+    verdict_.findings.push_back({.evidence = *confirmed, .is_inherited = false, .source = source});
     is_impatient_ = has_hung;
     most_failures_ = adapter_.failures() + kMaxFailuresAfterAFinding;
   }
@@ -241,7 +247,7 @@ class ConformanceRun {
   const Runner runner_ = [this](const Script& script) { return run_script(script); };
   Verdict verdict_;
   std::size_t most_failures_ = kMaxFailuresToShrink + kMaxFailuresAfterAFinding;
-  bool is_impatient_ = false;
+  bool is_impatient_ = false;  ///< whether kShortTimeout applies
 };
 
 }  // namespace

@@ -161,7 +161,7 @@ std::string VerdictReport::text() const {
   std::vector<std::vector<std::string>> rows{{"guarantee", "verdict"}};
   for (const GuaranteeText& one : kGuarantees)
     rows.push_back({std::string(one.name), result_of(one.guarantee)});
-  text += common::table(rows, 2) + "\n";
+  text += common::table(rows, /*left=*/2) + "\n";
   if (std::ranges::count(verdict_.findings, false, &PortFinding::is_inherited) > 0)
     text += "own: a bug in the port, which the reference rule does not have\n";
   if (std::ranges::count(verdict_.findings, true, &PortFinding::is_inherited) > 0)
@@ -193,7 +193,10 @@ std::vector<std::string> VerdictReport::save(const std::string& folder) const {
 void VerdictReport::write_junit(const std::string& suite, const std::string& file) const {
   std::vector<common::JUnitTest> tests;
   const auto record_failure = [&](common::JUnitTest& test, const std::string& reason) {
-    (known_.contains(test.name) ? test.skipped : test.failure) = reason;
+    if (known_.contains(test.name))
+      test.skipped = reason;
+    else
+      test.failure = reason;
   };
   for (const GuaranteeText& one : kGuarantees) {
     common::JUnitTest& test = tests.emplace_back(common::JUnitTest{suite, std::string(one.name)});

@@ -112,7 +112,9 @@ class Stepper {
 
   testing::IsolationRule isolation_rule() const {
     testing::IsolationRule rule{
-        {}, strategy_.compute_not_available_duration(kErrorLatency).count(), kIsModern};
+        .levels = {},
+        .after_failure = strategy_.compute_not_available_duration(kErrorLatency).count(),
+        .is_modern = kIsModern};
     for (const milliseconds latency : strategy_.latency_max())
       rule.levels[latency.count()] = strategy_.compute_not_available_duration(latency).count();
     return rule;
@@ -125,7 +127,8 @@ class Stepper {
   testing::Answers answers_;
 };
 
-std::variant<Stepper<Classic>, Stepper<Modern>> stepper(std::in_place_index<0>, true);
+std::variant<Stepper<Classic>, Stepper<Modern>> stepper(std::in_place_index<0>,
+                                                        /*send_latency_fault_enable=*/true);
 
 }  // namespace
 

@@ -79,9 +79,13 @@ protocol::Command Broker::store(const protocol::Command& request) {
   protocol::SendResponse response;
   response.queue_id = message->queue_id;
   std::int64_t& offset = offsets_[{message->topic, message->queue_id}];
-  response.queue_offset = std::exchange(offset, offset + static_cast<std::int64_t>(messages));
-  for (std::size_t i = 0; i < messages; ++i)
-    response.message_id.append(i == 0 ? "" : ",").append(name_ + "-" + std::to_string(count_++));
+  response.queue_offset = offset;
+  offset += static_cast<std::int64_t>(messages);
+  for (std::size_t i = 0; i < messages; ++i) {
+    if (i > 0) response.message_id += ",";
+    response.message_id += name_ + "-" + std::to_string(count_);
+    ++count_;
+  }
   response.region = "DefaultRegion";
   if (message->properties.find("TIMER_DEL") != std::string::npos)  // timed delivery
     response.recall_handle = "recall " + read_properties(message->properties)->at("UNIQ_KEY");

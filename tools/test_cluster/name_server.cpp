@@ -37,12 +37,17 @@ protocol::Command respond_as_name_server(const protocol::Command& request,
 
 RouteData make_route(const std::vector<std::pair<std::string, Address>>& brokers,
                      std::int32_t queues) {
+  constexpr std::int32_t kReadAndWrite = 6;
+  constexpr int kMasterId = 0;
   RouteData route;
   route.queue_datas.emplace();
   route.broker_datas.emplace();
   for (const auto& [name, address] : brokers) {
-    route.queue_datas->push_back({name, queues, queues, 6, 0});
-    route.broker_datas->push_back({name, {{{0, producer::text(address)}}}});
+    route.queue_datas->push_back({.broker_name = name,
+                                  .read_queue_nums = queues,
+                                  .write_queue_nums = queues,
+                                  .perm = kReadAndWrite});
+    route.broker_datas->push_back({name, {{{kMasterId, producer::text(address)}}}});
   }
   return route;
 }

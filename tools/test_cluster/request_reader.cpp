@@ -85,13 +85,13 @@ SendRequest send_request(const Command& command) {
   SendRequest request{.group = ext.optional_text(names.group).value_or(""),
                       .topic = ext.text(names.topic)};
   request.default_topic = ext.optional_text(names.default_topic).value_or("");
-  request.default_queue_nums = ext.integer<std::int32_t>(names.default_queue_nums, 0);
+  request.default_queue_nums = ext.integer<std::int32_t>(names.default_queue_nums, /*absent=*/0);
   request.queue_id = ext.integer<std::int32_t>(names.queue_id);
-  request.sys_flag = ext.integer<std::int32_t>(names.sys_flag, 0);
-  request.born = ext.integer<std::int64_t>(names.born, 0);
-  request.flag = ext.integer<std::int32_t>(names.flag, 0);
+  request.sys_flag = ext.integer<std::int32_t>(names.sys_flag, /*absent=*/0);
+  request.born = ext.integer<std::int64_t>(names.born, /*absent=*/0);
+  request.flag = ext.integer<std::int32_t>(names.flag, /*absent=*/0);
   request.properties = ext.optional_text(names.properties).value_or("");
-  request.reconsume_times = ext.integer<std::int32_t>(names.reconsume_times, 0);
+  request.reconsume_times = ext.integer<std::int32_t>(names.reconsume_times, /*absent=*/0);
   request.unit_mode = ext.boolean(names.unit_mode);
   request.batch = ext.boolean(names.batch);
   request.broker_name = ext.optional_text(names.broker_name);
@@ -147,7 +147,8 @@ std::string inflated(std::string_view body, std::size_t limit) {
   stream.next_in = reinterpret_cast<const Bytef*>(body.data());
   stream.avail_in = static_cast<uInt>(body.size());
   std::string out;
-  for (int status = Z_OK; status != Z_STREAM_END;) {
+  int status = Z_OK;
+  while (status != Z_STREAM_END) {
     if (stream.total_out == out.size()) out.resize(std::max(kInitialBufferSize, 2 * out.size()));
     stream.next_out = reinterpret_cast<Bytef*>(out.data()) + stream.total_out;
     stream.avail_out = static_cast<uInt>(out.size() - stream.total_out);
@@ -193,7 +194,8 @@ Result<RouteRequest> read_route_request(const Command& command) {
 Result<std::vector<BatchMessage>> read_batch(std::string_view body) {
   std::vector<BatchMessage> messages;
   try {
-    for (ByteReader reader(body); !reader.empty();) messages.push_back(read_message(reader));
+    ByteReader reader(body);
+    while (!reader.empty()) messages.push_back(read_message(reader));
   } catch (ErrorException& failure) {
     failure.error.part = "messages[" + std::to_string(messages.size()) + "]." + failure.error.part;
     return std::move(failure.error);

@@ -28,8 +28,10 @@ struct Series {
   /// Consumes the answers to this series.
   bool is_met(Answers::const_iterator& answer) const {
     std::multiset<std::string> selected;
-    for (std::size_t i = 0; i < turns * turn.size(); ++i, ++answer)
+    for (std::size_t i = 0; i < turns * turn.size(); ++i) {
       if (counts(turn[i % turn.size()])) selected.insert(*answer);
+      ++answer;
+    }
     return expected.is_met_by(std::move(selected));
   }
 };
@@ -77,6 +79,7 @@ std::string requirement_of(Guarantee guarantee) {
   return "GU-" + std::to_string(static_cast<int>(guarantee) + 1);
 }
 
+/// Derives from the guarantees which queues these rounds may select, and how often.
 Series series_for(const Cluster& cluster, const Rounds& rounds) {
   const Select select{rounds.topics.front(), rounds.last};
   const std::vector<Broker>& route = cluster.route(select.topic);
@@ -127,7 +130,8 @@ class SelectionCase {
       } else if (const auto* select = std::get_if<Select>(call)) {
         add(series_for(cluster, {{select->topic}, select->last}));
       } else {
-        cluster.apply(script_.calls.emplace_back(*call));
+        script_.calls.push_back(*call);
+        cluster.apply(*call);
         steps_.push_back(std::visit([](const auto& one) { return step_of(one); }, *call));
       }
     }
@@ -198,13 +202,15 @@ bool fits_the_file(const Scenario& scenario) {
 json::object selection_vectors(const std::string& rule_name) {
   const model::Behaviour release = java_release(rule_name).behaviour;
   const IsolationRule rule = isolation_rule_of(release);
-  std::vector<NamedScenario> scenarios = fixed_scenarios(rule, true);
+  std::vector<NamedScenario> scenarios = fixed_scenarios(rule, /*has_clock=*/true);
   std::erase_if(scenarios, [](const auto& named) { return !fits_the_file(named.scenario); });
   support::SeededRandom random(1, 0);
-  for (std::size_t number = 1; number <= kRandomScenarios;) {
-    const Scenario scenario = random_scenario(random, rule, true);
-    if (fits_the_file(scenario) && is_simple(scenario))
-      scenarios.push_back({"random scenario " + std::to_string(number++), scenario});
+  std::size_t number = 1;
+  while (number <= kRandomScenarios) {
+    const Scenario scenario = random_scenario(random, rule, /*has_clock=*/true);
+    if (!fits_the_file(scenario) || !is_simple(scenario)) continue;
+    scenarios.push_back({"random scenario " + std::to_string(number), scenario});
+    ++number;
   }
   std::map<model::Behaviour, Runner> java;  // all releases whose ports run this file
   for (const JavaRelease& other : java_releases())

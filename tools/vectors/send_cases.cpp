@@ -6,10 +6,15 @@ namespace {
 using Cases = std::vector<SendCase>;
 using NamedOutcomes = std::vector<std::pair<std::string, ScriptedOutcome>>;
 
-const ScriptedOutcome kOk{"stored", 0, 5}, kNotFlushed{"stored", 10, 600},
-    kRefused{"connect_failed"}, kUnavailable{"error_code", 14, 30}, kNotRetried{"error_code", 3};
+const ScriptedOutcome kOk{.kind = "stored", .latency = 5};
+const ScriptedOutcome kNotFlushed{.kind = "stored", .code = 10, .latency = 600};
+const ScriptedOutcome kRefused{"connect_failed"};
+const ScriptedOutcome kUnavailable{.kind = "error_code", .code = 14, .latency = 30};
+const ScriptedOutcome kNotRetried{"error_code", 3};
 
-ScriptedOutcome timed_out(model::Millis latency) { return {"timed_out", 0, latency}; }
+ScriptedOutcome timed_out(model::Millis latency) {
+  return {.kind = "timed_out", .latency = latency};
+}
 
 const NamedOutcomes kStoreStatuses{{"SUCCESS", kOk},
                                    {"FLUSH_DISK_TIMEOUT", kNotFlushed},
@@ -57,8 +62,10 @@ Cases each_outcome() {
   }
   for (const auto& [name, failure] : kFailures) {
     const std::string retry = failure.kind == "invalid_response" ? "SL-29" : "SL-30";
-    cases.push_back(
-        {name + " at the first broker", {retry, "SL-21", "SL-50"}, {failure, kOk}, {}, true});
+    cases.push_back({.name = name + " at the first broker",
+                     .requirements = {retry, "SL-21", "SL-50"},
+                     .outcomes = {failure, kOk},
+                     .expects_all_arguments = true});
     cases.push_back({name + " at every broker", {retry, "SL-20", "SL-32"}, {failure}});
     cases.push_back({name + " after two other failures",
                      {retry, "SL-32"},
@@ -95,20 +102,26 @@ Cases latest_errors() {
 Cases retries() {
   return {
       {"no retries are allowed", {"SL-20"}, {kUnavailable}, {.retries = 0}},
-      {"a client error without retries", {"SL-50"}, {{"client_error"}}, {.retries = 0}, true},
-      {"each retry updates with its own flags",
-       {"SL-50"},
-       {kRefused, kUnavailable, timed_out(700)},
-       {},
-       true},
-      {"SYSTEM_BUSY updates like any error code",
-       {"SL-50"},
-       {{"error_code", 2}},
-       {.retries = 0},
-       true},
+      {.name = "a client error without retries",
+       .requirements = {"SL-50"},
+       .outcomes = {{"client_error"}},
+       .options = {.retries = 0},
+       .expects_all_arguments = true},
+      {.name = "each retry updates with its own flags",
+       .requirements = {"SL-50"},
+       .outcomes = {kRefused, kUnavailable, timed_out(700)},
+       .expects_all_arguments = true},
+      {.name = "SYSTEM_BUSY updates like any error code",
+       .requirements = {"SL-50"},
+       .outcomes = {{"error_code", 2}},
+       .options = {.retries = 0},
+       .expects_all_arguments = true},
       {"one retry is allowed", {"SL-20"}, {kRefused}, {.retries = 1}},
       {"there are more retries than brokers", {"SL-20"}, {kRefused}, {.retries = 4}},
-      {"there are 17 retries", {"SL-20"}, {{"connect_failed", 0, 1}}, {.retries = 17}},
+      {"there are 17 retries",
+       {"SL-20"},
+       {{.kind = "connect_failed", .latency = 1}},
+       {.retries = 17}},
       {"a code that is not retried ends a retry", {"SL-30"}, {kUnavailable, kNotRetried, kOk}},
       {"a store status ends a retry by default", {"SL-36"}, {kRefused, kNotFlushed, kOk}},
       {"a store status without retries",
@@ -125,7 +138,7 @@ Cases retries() {
        {.retry_not_ok = true}},
       {"a broker without an address does not end the send",
        {"SL-30"},
-       {{"client_error", 0, 0}, kOk}},
+       {{.kind = "client_error", .latency = 0}, kOk}},
       {"the last attempt succeeds", {"SL-20", "SL-50"}, {kRefused, kUnavailable, kOk}},
       {.name = "the only broker is tried again",
        .requirements = {"SL-20"},
@@ -148,32 +161,38 @@ Cases retries() {
 
 Cases time_limits() {
   return {
-      {"a response takes no time", {"SL-50"}, {{"stored", 0, 0}}},
-      {"a response after the timeout still counts", {"SL-21"}, {{"stored", 0, 3001}}},
+      {"a response takes no time", {"SL-50"}, {{.kind = "stored", .latency = 0}}},
+      {"a response after the timeout still counts",
+       {"SL-21"},
+       {{.kind = "stored", .latency = 3001}}},
       {"a longer timeout", {"SL-21"}, {timed_out(4000), kRefused, kOk}, {.timeout = 10000}},
       {"a shorter timeout", {"SL-21"}, {timed_out(30), kOk}, {.timeout = 50}},
       {"a timeout of two minutes",
        {"SL-21", "SL-50"},
        {timed_out(70000), kOk},
        {.timeout = 120000}},
-      {"1 ms is left for a retry", {"SL-21"}, {timed_out(2999), {"stored", 0, 1}}},
-      {"0 ms are left for a retry", {"SL-21", "SL-22"}, {timed_out(3000), {"stored", 0, 0}}},
+      {"1 ms is left for a retry", {"SL-21"}, {timed_out(2999), {.kind = "stored", .latency = 1}}},
+      {"0 ms are left for a retry",
+       {"SL-21", "SL-22"},
+       {timed_out(3000), {.kind = "stored", .latency = 0}}},
       {"the first attempt exceeds the timeout", {"SL-21", "SL-22"}, {timed_out(3001), kOk}},
       {"two attempts together exceed the timeout",
        {"SL-21", "SL-22"},
-       {timed_out(1500), {"error_code", 14, 1501}, kOk}},
+       {timed_out(1500), {.kind = "error_code", .code = 14, .latency = 1501}, kOk}},
       {"the last attempt exceeds the timeout", {"SL-32"}, {kRefused, kRefused, timed_out(3001)}},
       {"the last attempt uses all the time left", {"SL-32"}, {kRefused, kRefused, timed_out(2600)}},
       {"the last attempt gets an error code after the timeout",
        {"SL-32"},
-       {kRefused, kRefused, {"error_code", 14, 3001}}},
+       {kRefused, kRefused, {.kind = "error_code", .code = 14, .latency = 3001}}},
       {"a code that is not retried comes after the timeout",
        {"SL-30"},
-       {{"error_code", 3, 3001}, kOk}},
-      {"a failed connect exceeds the timeout", {"SL-22"}, {{"connect_failed", 0, 3001}, kOk}},
+       {{.kind = "error_code", .code = 3, .latency = 3001}, kOk}},
+      {"a failed connect exceeds the timeout",
+       {"SL-22"},
+       {{.kind = "connect_failed", .latency = 3001}, kOk}},
       {"a store status to be retried comes after the timeout",
        {"SL-22", "SL-36"},
-       {{"stored", 10, 3001}, kOk},
+       {{.kind = "stored", .code = 10, .latency = 3001}, kOk},
        {.retry_not_ok = true}},
       {"the timeout passes after a store status",
        {"SL-22", "SL-36"},
@@ -235,14 +254,18 @@ Cases limits_per_request() {
 
 Cases single_attempts() {
   Cases cases{
-      {"oneway: the request is written", {"SL-50"}, {{"written"}}, {.oneway = true}, true},
+      {.name = "oneway: the request is written",
+       .requirements = {"SL-50"},
+       .outcomes = {{"written"}},
+       .options = {.oneway = true},
+       .expects_all_arguments = true},
       {"oneway: a failed connect", {"SL-20", "SL-32"}, {kRefused}, {.oneway = true}},
       {"oneway: a client error", {"SL-20", "SL-32"}, {{"client_error"}}, {.oneway = true}},
-      {"oneway: a failed request",
-       {"SL-20", "SL-50"},
-       {{"request_failed"}},
-       {.oneway = true},
-       true},
+      {.name = "oneway: a failed request",
+       .requirements = {"SL-20", "SL-50"},
+       .outcomes = {{"request_failed"}},
+       .options = {.oneway = true},
+       .expects_all_arguments = true},
       {"oneway: a timeout", {"SL-20", "SL-32"}, {timed_out(700)}, {.oneway = true}},
       {"oneway: an interruption", {"SL-30"}, {{"interrupted"}}, {.oneway = true}},
       {"oneway: other options",

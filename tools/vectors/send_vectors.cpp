@@ -50,8 +50,10 @@ class RecordedSend {
     for (std::int32_t i = 0; i < test.brokers; ++i) route[broker(i)] = 1;
     model::Topic topic(route);
     // A shared timeout works as in modern, and its cases avoid the other differences.
-    model::Strategy strategy{
-        test.shares_timeout ? model::modern : rule, false, [&] { return test.brokers - 1; }, {}};
+    model::Strategy strategy{test.shares_timeout ? model::modern : rule,
+                             /*send_latency_fault_enable=*/false,
+                             [&] { return test.brokers - 1; },
+                             {}};
     strategy.on_select = std::bind_front(&RecordedSend::record_select, this);
     strategy.on_update = std::bind_front(&RecordedSend::record_update, this);
 
@@ -92,9 +94,9 @@ class RecordedSend {
 
   json::object options() const {
     const model::SendParameters& given = test_.options;
-    json::object all{{"mode", given.oneway  ? "oneway"
-                              : given.queue ? "named"
-                                            : "sync"},
+    const char* mode = given.queue ? "named" : "sync";
+    if (given.oneway) mode = "oneway";
+    json::object all{{"mode", mode},
                      {"sendMsgTimeout", given.timeout},
                      {"retryTimesWhenSendFailed", given.retries},
                      {"retryAnotherBrokerWhenNotStoreOK", given.retry_not_ok}};

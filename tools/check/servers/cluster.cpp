@@ -43,8 +43,10 @@ void Cluster::make_writable(const std::string& topic) {
 void Cluster::record_change(const std::string& server) {
   const std::vector<RouteEntry>& route = routes_[kTopic];
   const auto entry = std::ranges::find(route, server, &RouteEntry::broker);
-  record_.changes.push_back({record_.now(), server, state(server),
-                             entry == route.end() ? std::nullopt : std::optional(*entry)});
+  record_.changes.push_back({.at = record_.now(),
+                             .server = server,
+                             .state = state(server),
+                             .entry = entry == route.end() ? std::nullopt : std::optional(*entry)});
 }
 
 std::vector<MessageQueue> Cluster::writable(const std::string& topic) const {

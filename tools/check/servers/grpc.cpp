@@ -32,8 +32,8 @@ std::string field(pb::Tag number, std::int64_t value) {
 
 std::vector<std::string> all_fields(const std::string& message, pb::Tag number) {
   std::vector<std::string> found;
-  for (protozero::pbf_reader reader(message);
-       reader.next(number, protozero::pbf_wire_type::length_delimited);)
+  protozero::pbf_reader reader(message);
+  while (reader.next(number, protozero::pbf_wire_type::length_delimited))
     found.push_back(reader.get_bytes());
   return found;
 }
@@ -108,7 +108,7 @@ std::string settings_response(const std::string& settings) {
       field(pb::ExponentialBackoff::max, field(pb::Duration::seconds, 1));
   protozero::pbf_writer(backoff).add_float(pb::ExponentialBackoff::multiplier, 2);
   const std::string publishing = field_at(settings, {pb::Settings::publishing}) +
-                                 field(pb::Publishing::max_body_size, 4 << 20) +
+                                 field(pb::Publishing::max_body_size, 4 * common::kMebibyte) +
                                  field(pb::Publishing::validate_message_type, 1);
   std::string own =
       field(pb::Settings::client_type, number_at(settings, pb::Settings::client_type));
@@ -162,10 +162,10 @@ class Grpc final : public Protocol {
         requests.emplace_back(id, std::move(*request));
     for (const auto& [id, request] : requests)
       if (!is_closed_ && streams_.contains(id)) call(id, streams_[id].method, request);
-    for (auto& [id, stream] :
-         streams_)  // a client waits for the end of its telemetry when it shuts down
+    // A client waits for the end of its telemetry when it shuts down.
+    for (auto& [id, stream] : streams_)
       if (stream.method == "Telemetry" && stream.has_request_ended && !stream.is_complete)
-        resume_stream(id, stream, true);
+        resume_stream(id, stream, /*is_last=*/true);
     flush();
   }
 
@@ -176,6 +176,7 @@ class Grpc final : public Protocol {
     bool has_headers = false, is_complete = false;  ///< of the response
   };
 
+  /// Removes the first message from `input`, if it is complete.
   static std::optional<std::string> take_message(std::string& input) {
     if (input.size() < kPrefix) return std::nullopt;
     std::size_t size = 0;
@@ -195,7 +196,7 @@ class Grpc final : public Protocol {
     if (method == "SendMessage") return store(id, request);
     if (method != "Telemetry") return respond(id, status(kOk));  // heartbeats
     for (const std::string& settings : all_fields(request, pb::TelemetryCommand::settings))
-      respond(id, settings_response(settings), false);
+      respond(id, settings_response(settings), /*is_last=*/false);
   }
 
   void serve_route_query(std::int32_t id, const std::string& request) {
@@ -254,7 +255,7 @@ class Grpc final : public Protocol {
   void resume_stream(std::int32_t id, Stream& stream, bool is_last) {
     stream.is_complete = is_last;
     const std::array headers{header(":status", "200"), header("content-type", "application/grpc")};
-    const nghttp2_data_provider provider{{}, provide};
+    const nghttp2_data_provider provider{.source = {}, .read_callback = provide};
     if (std::exchange(stream.has_headers, true))
       nghttp2_session_resume_data(session_.get(), id);
     else
@@ -264,8 +265,11 @@ class Grpc final : public Protocol {
   void flush() {
     std::string all;
     const std::uint8_t* bytes = nullptr;
-    for (ssize_t size = 0; (size = nghttp2_session_mem_send(session_.get(), &bytes)) > 0;)
+    while (true) {
+      const ssize_t size = nghttp2_session_mem_send(session_.get(), &bytes);
+      if (size <= 0) break;
       all.append(bytes, bytes + size);
+    }
     link_.write(all);
   }
 
@@ -300,6 +304,7 @@ class Grpc final : public Protocol {
     return 0;
   }
 
+  /// Gives nghttp2 the next part of a response, and after the last one gRPC's trailer.
   static ssize_t provide(nghttp2_session* session, std::int32_t id, std::uint8_t* into,
                          std::size_t room, std::uint32_t* flags, nghttp2_data_source*, void* self) {
     Stream& stream = stream_of(self, id);

@@ -50,7 +50,9 @@ std::vector<Arrival> messages_of(const protocol::SendRequest& send) {
 
 std::int32_t permission_of(Role role) {
   constexpr std::int32_t kRead = 4, kWrite = 2;
-  return role == Role::read_only ? kRead : role == Role::write_only ? kWrite : kRead | kWrite;
+  if (role == Role::read_only) return kRead;
+  if (role == Role::write_only) return kWrite;
+  return kRead | kWrite;
 }
 
 /// The three statuses of a message that is stored, but not safe yet, in turn.
@@ -93,16 +95,19 @@ class Remoting final : public Protocol {
   std::optional<RouteData> route_of(const std::string& topic) {
     const std::vector<RouteEntry>* entries = context_.cluster.query_route(topic);
     if (entries == nullptr) return std::nullopt;
-    RouteData route = test_cluster::make_route({}, 0);
+    constexpr int kMasterId = 0, kSlaveId = 1;
+    RouteData route = test_cluster::make_route(/*brokers=*/{}, /*queues=*/0);
     for (const RouteEntry& entry : *entries) {
-      route.queue_datas->push_back({entry.broker, entry.read_queues.value_or(entry.queues),
-                                    entry.queues, permission_of(entry.role), 0});
+      route.queue_datas->push_back({.broker_name = entry.broker,
+                                    .read_queue_nums = entry.read_queues.value_or(entry.queues),
+                                    .write_queue_nums = entry.queues,
+                                    .perm = permission_of(entry.role)});
       const std::string master = text(context_.cluster.addresses.at(entry.broker));
       const std::string slave = text(context_.cluster.addresses.at(slave_of(entry.broker)));
       if (entry.role == Role::slave)
-        route.broker_datas->push_back({entry.broker, {{{1, slave}}}});
+        route.broker_datas->push_back({entry.broker, {{{kSlaveId, slave}}}});
       else
-        route.broker_datas->push_back({entry.broker, {{{0, master}, {1, slave}}}});
+        route.broker_datas->push_back({entry.broker, {{{kMasterId, master}, {kSlaveId, slave}}}});
     }
     return route;
   }

@@ -29,13 +29,16 @@ constexpr bool kIsLinux = false;
 constexpr int kVipOffset = 2;  ///< clients with the VIP channel send to a lower port
 /// If the servers share a host, each run has a block of ports.
 constexpr int kFirstBlock = 20000, kBlocks = 99, kPortsOfBlock = 128, kPortsOfServer = 4;
+/// Otherwise a run has a /24 network, whose hosts all use one port of this range.
+constexpr int kFirstPort = 12000, kPorts = 8000, kHostsOfNetwork = 254;
+constexpr int kMaxAddressTries = 1000;
 
 /// The kernel discards each packet for this socket, and so acknowledges none. A socket that listens
 /// ignores connects. Unlike a firewall, such a filter needs no root.
 void discard_packets([[maybe_unused]] int socket) {
 #ifdef __linux__
-  sock_filter discard{BPF_RET | BPF_K, 0, 0, 0};
-  const sock_fprog program{1, &discard};
+  sock_filter discard{.code = BPF_RET | BPF_K, .jt = 0, .jf = 0, .k = 0};
+  const sock_fprog program{.len = 1, .filter = &discard};
   if (::setsockopt(socket, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program) != 0)
     throw boost::system::system_error(errno, boost::system::system_category(),
                                       "a test server cannot discard packets");
@@ -90,7 +93,7 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
     if (is_dropped_ || is_closing_ || !is_open()) return;
     queued_ += bytes;
     if (queued_.size() > protocol::kFrameLimit) return abort();  // the client does not read
-    if (writing_.empty()) write_next(1);
+    if (writing_.empty()) write_next(/*piece=*/1);
   }
 
   /// Closes only the server's direction, and so learns whether the client closes its socket, too.
@@ -179,7 +182,7 @@ Sockets::Sockets(asio::io_context& io, Cluster& cluster, bool has_host_names)
       }
       return;
     } catch (const boost::system::system_error& error) {
-      if (error.code() != asio::error::address_in_use || tries == 1000) throw;
+      if (error.code() != asio::error::address_in_use || tries == kMaxAddressTries) throw;
       for (const std::string& server : servers) close(server);
     }
   }
@@ -194,13 +197,14 @@ void Sockets::choose_addresses() {
     port_lock_ = {io_, asio::ip::udp::endpoint(asio::ip::address_v4::loopback(), port_)};
   } else {
     network_ = "127." + std::to_string(1 + random() % 254) + "." + std::to_string(random() % 256);
-    port_ = static_cast<std::uint16_t>(12000 + random() % 8000);
+    port_ = static_cast<std::uint16_t>(kFirstPort + random() % kPorts);
   }
 }
 
 producer::Address Sockets::next_address() {
-  if (!shares_host_) return {network_ + "." + std::to_string(1 + hosts_++ % 254), port_};
-  const int offset = hosts_++ * kPortsOfServer % kPortsOfBlock + kVipOffset;
+  const int index = hosts_++;
+  if (!shares_host_) return {network_ + "." + std::to_string(1 + index % kHostsOfNetwork), port_};
+  const int offset = index * kPortsOfServer % kPortsOfBlock + kVipOffset;
   return {has_host_names_ ? kHostName : "127.0.0.1", static_cast<std::uint16_t>(port_ + offset)};
 }
 
@@ -219,7 +223,9 @@ void Sockets::listen_at(const std::string& server, const asio::ip::address& host
   const int main_port = cluster_.addresses.at(server).port;
   for (const int port : {main_port, main_port - kVipOffset}) {
     const tcp::endpoint endpoint(host, static_cast<std::uint16_t>(port));
-    accept(server, acceptors_[server].emplace_back(std::make_shared<tcp::acceptor>(io_, endpoint)));
+    const auto acceptor = std::make_shared<tcp::acceptor>(io_, endpoint);
+    acceptors_[server].push_back(acceptor);
+    accept(server, acceptor);
   }
 }
 
@@ -233,10 +239,10 @@ void Sockets::accept(const std::string& server, const Acceptor& acceptor) {
                                         "a test server cannot accept a connection; lower --jobs");
     ++accepted_;
     connections_[server].remove_if([](const auto& connection) { return !connection->is_open(); });
-    connections_[server]
-        .emplace_back(
-            std::make_shared<Connection>(std::move(socket), ServerContext{cluster_, server}))
-        ->resume_stream();
+    const auto connection =
+        std::make_shared<Connection>(std::move(socket), ServerContext{cluster_, server});
+    connections_[server].push_back(connection);
+    connection->resume_stream();
     accept(server, acceptor);
   });
 }

@@ -18,6 +18,7 @@ auto owned(T* object, void (*free)(T*)) {
   return std::unique_ptr<T, void (*)(T*)>(object, free);
 }
 
+/// The callback for ALPN. A gRPC client gives up unless the server selects h2.
 int choose_http2(SSL*, const unsigned char** chosen, unsigned char* size,
                  const unsigned char* offered, unsigned offered_size, void*) {
   static constexpr std::array<unsigned char, 3> kHttp2{2, 'h', '2'};
@@ -26,7 +27,10 @@ int choose_http2(SSL*, const unsigned char** chosen, unsigned char* size,
   return found == OPENSSL_NPN_NEGOTIATED ? SSL_TLSEXT_ERR_OK : SSL_TLSEXT_ERR_NOACK;
 }
 
+/// A server context with a new key and a self-signed certificate for localhost.
 auto make_context() {
+  constexpr long kX509Version3 = 2;
+  constexpr long kHour = 3600, kMonth = kHour * 24 * 30;  // in seconds
   const auto generator = owned(EVP_PKEY_CTX_new_id(EVP_PKEY_RSA, nullptr), EVP_PKEY_CTX_free);
   EVP_PKEY* generated = nullptr;
   EVP_PKEY_keygen_init(generator.get());
@@ -34,13 +38,14 @@ auto make_context() {
   const auto key = owned(generated, EVP_PKEY_free);
   const auto certificate = owned(X509_new(), X509_free);
   X509* const signed_by_itself = certificate.get();
-  X509_set_version(signed_by_itself, 2);
+  X509_set_version(signed_by_itself, kX509Version3);
   ASN1_INTEGER_set(X509_get_serialNumber(signed_by_itself), 1);
-  X509_gmtime_adj(X509_getm_notBefore(signed_by_itself), -3600);
-  X509_gmtime_adj(X509_getm_notAfter(signed_by_itself), 30L * 86400);
+  X509_gmtime_adj(X509_getm_notBefore(signed_by_itself), -kHour);
+  X509_gmtime_adj(X509_getm_notAfter(signed_by_itself), kMonth);
   X509_NAME* const name = X509_get_subject_name(signed_by_itself);
   X509_NAME_add_entry_by_txt(name, "CN", MBSTRING_ASC,
-                             reinterpret_cast<const unsigned char*>("localhost"), -1, -1, 0);
+                             reinterpret_cast<const unsigned char*>("localhost"), /*len=*/-1,
+                             /*loc=*/-1, /*set=*/0);
   X509_set_issuer_name(signed_by_itself, name);
   X509_set_pubkey(signed_by_itself, key.get());
   X509_sign(signed_by_itself, key.get(), EVP_sha256());
@@ -66,8 +71,10 @@ class Tls final : public Protocol, Link {
     std::string plain;
     std::array<char, 16384> chunk{};
     int size = 0;
-    while ((size = SSL_read(ssl_.get(), chunk.data(), chunk.size())) > 0)
-      plain.append(chunk.data(), static_cast<std::size_t>(size));
+    do {
+      size = SSL_read(ssl_.get(), chunk.data(), chunk.size());
+      if (size > 0) plain.append(chunk.data(), static_cast<std::size_t>(size));
+    } while (size > 0);
     const bool has_ended = SSL_get_error(ssl_.get(), size) != SSL_ERROR_WANT_READ;
     flush();
     if (!plain.empty() && !inner_) inner_ = detect_protocol(plain.front(), *this, server_);

@@ -41,15 +41,18 @@ namespace bp = boost::process;
 
 namespace {
 
+/// The limit of the system can be a billion, too many to visit. `check` asks for this many.
+constexpr long kMaxDescriptors = 8192;
+
 /// Restores the default signals in the child, and makes the child end with this program. The child
 /// inherits no socket: it would keep the port of a killed broker open.
 struct ChildSetup : bp::extend::handler {
   const BlockedSignals& blocked;
-  const long descriptors = std::min(::sysconf(_SC_OPEN_MAX), 8192L);
+  const long descriptors = std::min(::sysconf(_SC_OPEN_MAX), kMaxDescriptors);
   explicit ChildSetup(const BlockedSignals& signals) : blocked(signals) {}
   template <class Executor>
   void on_exec_setup(Executor&) const {
-    for (int descriptor = 3; descriptor < descriptors; ++descriptor)
+    for (int descriptor = STDERR_FILENO + 1; descriptor < descriptors; ++descriptor)
       ::fcntl(descriptor, F_SETFD, FD_CLOEXEC);
     ::signal(SIGPIPE, SIG_DFL);
     blocked.in_child();

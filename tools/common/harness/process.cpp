@@ -7,6 +7,7 @@
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/write.hpp>
 
+#include "common/files.h"
 #include "common/harness/child.h"
 #include "common/harness/usage.h"
 
@@ -20,6 +21,8 @@ namespace {
 
 constexpr std::size_t kStderrTailBytes = 131072;  ///< enough for the 1024 frames of a Java trace
 constexpr milliseconds kMemoryCheckInterval{100};
+constexpr milliseconds kExitPollInterval{5};
+constexpr milliseconds kExitAfterClose{1000};  ///< for a process that has closed a pipe
 
 }  // namespace
 
@@ -60,7 +63,7 @@ struct Process::State {
   }
 
   std::string describe_memory_limit() const {
-    return "used more than " + std::to_string(limits.memory >> 20U) + " MiB of memory";
+    return "used more than " + std::to_string(limits.memory / kMebibyte) + " MiB of memory";
   }
 
   void read_err() {
@@ -132,7 +135,7 @@ struct Process::State {
     const auto deadline = std::chrono::steady_clock::now() + grace;
     while (!child.status()) {
       if (std::chrono::steady_clock::now() >= deadline) return false;
-      run_until(std::chrono::steady_clock::now() + milliseconds(5), [] { return false; });
+      run_until(std::chrono::steady_clock::now() + kExitPollInterval, [] { return false; });
     }
     return true;
   }
@@ -189,7 +192,7 @@ ProcessReply Process::receive(milliseconds limit) {
     reply = {ProcessReply::Kind::too_long,
              "wrote a line of more than " + std::to_string(state.limits.line) + " bytes"};
   else if (in_time)
-    reply = {ProcessReply::Kind::exited, state.describe_exit(milliseconds(1000))};
+    reply = {ProcessReply::Kind::exited, state.describe_exit(kExitAfterClose)};
   else
     reply = {ProcessReply::Kind::silent,
              "did not respond within " + std::to_string(limit.count()) + " ms"};
