@@ -42,7 +42,7 @@ REST = {"do": "wait", "ms": 2000}  # the start of a process may have waited for 
 # switches | case | requirement and grade | a part of the figures | option
 # The bugs that take longest come first. Those with a star show within seconds.
 BUGS = """
-# [DL-5, DL-6, DL-7, DL-17, DL-18, DL-24, DL-28, DL-29] Changes of routes and name servers, and recovery
+# [DL-5, DL-6, DL-7, DL-17, DL-18, DL-24, DL-28, DL-29] Routes, name servers and recovery
 stops-refreshing-an-idle-topic | name-server-down | DL-7 broken | to IdleTopic still use the old
 drops-an-idle-topic-for-ever | turns-read-only | DL-29 broken | to IdleTopic still fail
 refreshes-only-the-first-topic | new-broker | DL-7 broken | broker c gets nothing
