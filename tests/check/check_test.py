@@ -100,7 +100,7 @@ only-the-first-queue-of-each-broker | healthy | DL-12 weak | 3 of 12 queues are 
 always-the-first-queue | healthy | DL-12 weak | 1 of 12 queues are used
 *one-cursor-for-all-topics | healthy | DL-12 weak | 6 of 12 queues are used
 counter-sticks | healthy | DL-12 weak | of 12 queues are used, the fullest gets 9
-*negative-position-after-the-overflow | healthy | DL-21 broken | of 288 sends fail
+negative-position-after-the-overflow | healthy | DL-21 broken | of 288 sends fail
 room-for-twenty-four-queues | many-queues | DL-12 weak | 24 of 40 queues are used
 next-queue-replaces-an-isolated-broker | fair-shares | DL-12 weak | 8 of 8 queues are used
 *every-process-starts-at-the-first-queue | first-queue | DL-10 weak | processes start at 1 queue

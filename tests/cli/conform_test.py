@@ -207,6 +207,7 @@ class InputVectors(Ports):
                 self.assertFalse(self.passes([bug], "input_test.py", file, "Fallback"), bug)
 
 
+@long
 class SendVectors(Ports):
     def passes_send_vectors(self, *changes):
         return self.passes(changes, "send_test.py", "modern_send.json")
@@ -354,6 +355,7 @@ class Findings(Ports):
             r"    (2 times: )?retry after \S+ in T -> .*\n    \^ the retry stays on \S+, and ",
         )
 
+    @long
     def test_an_inherited_finding_fails_only_on_request(self):
         code, out = self.conform(CLASSIC + CLASSIC_RETRY, "--clock", rule="classic")
         self.assertEqual((code, findings(out)), (0, []), out)
@@ -404,6 +406,7 @@ class Findings(Ports):
         self.assertIn("moves-on", findings(self.conform(by_prefix, "--part=vectors")[1]))
         self.assertFalse(self.passes_selection_vectors(by_prefix))
 
+    @long
     def test_the_corpus_alone_finds_a_shortened_isolation(self):
         shortens = [
             (
