@@ -149,6 +149,7 @@ class Producer {
                                 .mode = core::Mode::async,
                                 .options = options.copy()});
   }
+  /// The same with the default options.
   template <IsToken Token>
   auto async_send_batch(std::vector<Message> messages, Token&& token) {
     return async_send_batch(std::move(messages), {}, std::forward<Token>(token));
@@ -161,6 +162,7 @@ class Producer {
                                 .mode = core::Mode::oneway,
                                 .options = options.copy()});
   }
+  /// The same with the default options.
   template <IsMessage M = MessageRef, IsToken Token>
   auto async_send_oneway(M&& message, Token&& token) {
     return async_send_oneway(std::forward<M>(message), {}, std::forward<Token>(token));
@@ -177,6 +179,7 @@ class Producer {
   auto async_shutdown(SaturatedDuration limit = kMaxDuration, Token&& token = {}) {
     return initiate<Token>(token, &Producer::begin_shutdown, Duration(limit));
   }
+  /// The same without a limit.
   template <IsToken Token>
   auto async_shutdown(Token&& token) {
     return async_shutdown(kMaxDuration, std::forward<Token>(token));
