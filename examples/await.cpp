@@ -48,23 +48,25 @@ awaitable<bool> greet(Producer& producer, std::string topic) {
   co_return is_confirmed&& unsent.empty();
 }
 
-int main(int argc, char** argv) try {
-  if (argc != 3) {
-    std::cerr << "usage: await NAME_SERVER TOPIC\n";
-    return 2;
+int main(int argc, char** argv) {
+  try {
+    if (argc != 3) {
+      std::cerr << "usage: await NAME_SERVER TOPIC\n";
+      return 2;
+    }
+    asio::io_context context;
+    Producer producer(context, {.name_servers = argv[1]});
+    producer.start();
+    int status = 1;
+    asio::co_spawn(context, greet(producer, argv[2]), [&](std::exception_ptr thrown, bool ok) {
+      if (thrown) std::rethrow_exception(thrown);  // asio::detached would discard it
+      status = ok ? 0 : 1;
+      producer.async_shutdown(asio::detached);  // lets run() return
+    });
+    context.run();
+    return status;
+  } catch (const std::exception& error) {
+    std::cerr << error.what() << "\n";
+    return 1;
   }
-  asio::io_context context;
-  Producer producer(context, {.name_servers = argv[1]});
-  producer.start();
-  int status = 1;
-  asio::co_spawn(context, greet(producer, argv[2]), [&](std::exception_ptr thrown, bool ok) {
-    if (thrown) std::rethrow_exception(thrown);  // asio::detached would discard it
-    status = ok ? 0 : 1;
-    producer.async_shutdown(asio::detached);  // lets run() return
-  });
-  context.run();
-  return status;
-} catch (const std::exception& error) {
-  std::cerr << error.what() << "\n";
-  return 1;
 }

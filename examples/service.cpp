@@ -118,32 +118,34 @@ awaitable<void> export_metrics(const Producer& producer, std::string path) {
   }
 }
 
-int main(int argc, char** argv) try {
-  if (argc != 4) {
-    std::cerr << "usage: service NAME_SERVER TOPIC METRICS_FILE\n";
-    return 2;
+int main(int argc, char** argv) {
+  try {
+    if (argc != 4) {
+      std::cerr << "usage: service NAME_SERVER TOPIC METRICS_FILE\n";
+      return 2;
+    }
+    asio::io_context context;  // before the producer, whose sends complete on it
+    Producer producer(settings_for(argv[1]));
+    producer.start();
+    asio::posix::stream_descriptor input(context, STDIN_FILENO);
+    asio::signal_set signals(context, SIGINT, SIGTERM);
+    signals.async_wait([&](boost::system::error_code, int) {
+      producer.async_shutdown(20s, asio::detached);  // a pending send has this time to end
+      input.close();
+    });
+    int exit_code = 1;
+    asio::co_spawn(context, export_metrics(producer, argv[3]), asio::detached);
+    asio::co_spawn(context, send_lines(producer, argv[2], input),
+                   [&](const std::exception_ptr& error, bool all_stored) {
+                     if (error) std::rethrow_exception(error);
+                     exit_code = all_stored ? 0 : 1;
+                     context.stop();
+                   });
+    context.run();
+    write_metrics(producer, argv[3]);
+    return exit_code;
+  } catch (const std::exception& error) {
+    std::cerr << error.what() << "\n";
+    return 1;
   }
-  asio::io_context context;  // before the producer, whose sends complete on it
-  Producer producer(settings_for(argv[1]));
-  producer.start();
-  asio::posix::stream_descriptor input(context, STDIN_FILENO);
-  asio::signal_set signals(context, SIGINT, SIGTERM);
-  signals.async_wait([&](boost::system::error_code, int) {
-    producer.async_shutdown(20s, asio::detached);  // a pending send has this time to end
-    input.close();
-  });
-  int exit_code = 1;
-  asio::co_spawn(context, export_metrics(producer, argv[3]), asio::detached);
-  asio::co_spawn(context, send_lines(producer, argv[2], input),
-                 [&](const std::exception_ptr& error, bool all_stored) {
-                   if (error) std::rethrow_exception(error);
-                   exit_code = all_stored ? 0 : 1;
-                   context.stop();
-                 });
-  context.run();
-  write_metrics(producer, argv[3]);
-  return exit_code;
-} catch (const std::exception& error) {
-  std::cerr << error.what() << "\n";
-  return 1;
 }

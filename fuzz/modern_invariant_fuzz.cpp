@@ -14,7 +14,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   FaultTable table(1);
   TopicPublishInfo topic{{Queue{0, 0}}};
   ThreadLocalIndex counter;
-  model::Strategy oracle{model::modern, true, {}, {}};
+  model::Strategy oracle{.behaviour = model::modern, .send_latency_fault_enable = true};
   Millis& now = oracle.now;
   trace("broker 0 has 1 queue");
 
@@ -32,13 +32,15 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
       trace("the time is ", now, " ms");
     } else if (kind % 4 == 2) {
       const Millis latency = choose(x, {0, 549, 550, 1799, 1800, 3000, 5000, 15000});
-      const bool failed = (y & 1) != 0, reachable = (y & 2) == 0;
+      const bool failed = (y & 1) != 0;
+      const bool reachable = (y & 2) == 0;
       trace("broker ", broker, failed ? " fails" : " responds", " after ", latency, " ms",
             reachable ? "" : ", unreachable");
       table = update_fault_item(config, table, {broker, latency, failed, reachable}, now);
       oracle.update(std::to_string(broker), latency, failed, reachable);
     } else {
-      const bool is_retry = (y & 1) != 0, resets = (y & 2) != 0;
+      const bool is_retry = (y & 1) != 0;
+      const bool resets = (y & 2) != 0;
       const SelectRequest request{is_retry ? broker : kNoBroker, resets, x, now};
       if (is_retry) trace("a retry follows an attempt at broker ", broker);
       if (resets) trace("the counter is reset to ", request.random_number);

@@ -35,10 +35,12 @@ Scenario scenario_of(InputRecord start, InputRecord options, InputReader bytes) 
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   InputReader bytes(data, size);
-  const InputRecord start = bytes.next(), options = bytes.next();
+  const InputRecord start = bytes.next();
+  const InputRecord options = bytes.next();
   const Scenario scenario = scenario_of(start, options, bytes);
   // A fuzzer finds more with many short runs than with a few long ones. So only one run in four is
-  // long: `return_` needs 30 messages after a fault, and a narrow counter needs hundreds.
+  // long: `recovered_broker_gets_share` needs 30 messages after a fault, and a narrow counter needs
+  // hundreds.
   const ScenarioLimits limits{.events = options.x >= 192 ? 2000U : 64U, .queues = 68};
   const bool runs_twice = options.y == 255;  // for the property that compares two runs
   History history{settings_of(scenario), {}};

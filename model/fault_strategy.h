@@ -77,9 +77,9 @@ struct Strategy {
   Behaviour behaviour;
   bool send_latency_fault_enable;
   /// The first value of a counter, or the random number of a reset.
-  std::function<std::int32_t()> random;
+  std::function<std::int32_t()> random{};
   /// Stands for Java's shuffle: the broker with the lower tie-breaker comes first.
-  std::function<std::uint32_t(const std::string& broker)> tie_breaker;
+  std::function<std::uint32_t(const std::string& broker)> tie_breaker{};
 
   Millis now = 0;
   Thread thread = 0;
@@ -107,12 +107,12 @@ struct Strategy {
       item = {latency, duration > 0 ? std::max(item.until, now + duration) : item.until, reachable};
   }
 
-  /// [FT-8]
+  /// [FT-8] A broker without a fault item counts as reachable.
   bool is_reachable(const std::string& broker) const {
     return !items.contains(broker) || items.at(broker).reachable;
   }
 
-  /// [FT-9]
+  /// [FT-9] A broker is available from the very moment at which its isolation ends.
   bool is_available(const std::string& broker) const {
     if (behaviour == v5_1_4 && !is_reachable(broker)) return false;
     return !items.contains(broker) || now >= items.at(broker).until;
@@ -122,62 +122,76 @@ struct Strategy {
     std::vector<std::string> brokers;
     for (const auto& [broker, item] : items)
       if (item.reachable) brokers.push_back(broker);
-    if (brokers.empty()) return std::nullopt;  // [FT-20]
+    // [FT-20] Only a broker with a fault item can be picked.
+    if (brokers.empty()) return std::nullopt;
     std::ranges::stable_sort(brokers, {}, tie_breaker);
-    if (behaviour >= v5_1_4) return brokers[0];  // [FT-25]
+    // [FT-25] The newer releases only shuffle.
+    if (behaviour >= v5_1_4) return brokers[0];
 
-    std::ranges::stable_sort(brokers, {}, [&](const std::string& broker) {  // [FT-21]
+    // [FT-21] Available brokers come first, then fast ones, then those that are back soon.
+    std::ranges::stable_sort(brokers, {}, [&](const std::string& broker) {
       return std::tuple(!is_available(broker), items[broker].latency, items[broker].until);
     });
     const std::size_t half = brokers.size() / 2;
-    return brokers[half == 0 ? 0 : step(which_item_worst[thread]) % half];  // [FT-23]
+    // [FT-23] The brokers of the better half take turns.
+    return brokers[half == 0 ? 0 : step(which_item_worst[thread]) % half];
   }
 
   /// MQFaultStrategy.selectOneMessageQueue. The topic must have a queue. `last` is the broker of
   /// the previous attempt, or empty. `reset` is Java's resetIndex.
   Queue select(Topic& topic, const std::string& last, bool reset) {
     if (on_select) on_select(last, reset);
-    const std::optional<Queue> queue = !send_latency_fault_enable ? select_in_turn(topic, last)
-                                       : behaviour < v5_1_4       ? select_classic(topic, last)
-                                                            : select_modern(topic, last, reset);
+    std::optional<Queue> queue;
+    if (!send_latency_fault_enable)
+      queue = select_in_turn(topic, last);
+    else if (behaviour < v5_1_4)
+      queue = select_classic(topic, last);
+    else
+      queue = select_modern(topic, last, reset);
     return queue ? *queue : next_queue(topic);
   }
 
  private:
   using Filter = std::function<bool(const std::string& broker)>;
 
-  /// [SE-5]
+  /// [SE-5] While isolation is off, a selection avoids only the last broker.
   std::optional<Queue> select_in_turn(Topic& topic, const std::string& last) {
     const Filter is_other = [&](auto& broker) { return broker != last; };
     return behaviour == v4_0_0 ? look_ahead(topic, is_other) : walk(topic, is_other);
   }
 
-  /// [SE-18] [SE-20]
+  /// [SE-18] [SE-20] Prefers another available broker, and then another reachable one.
   std::optional<Queue> select_modern(Topic& topic, const std::string& last, bool reset) {
-    if (reset) topic.send_which_queue[thread] = (random() & INT32_MAX) % INT32_MAX;  // [IX-8]
+    // [IX-8] A reset continues from a random index.
+    if (reset) topic.send_which_queue[thread] = (random() & INT32_MAX) % INT32_MAX;
     const auto queue = walk(topic, [&](auto& b) { return b != last && is_available(b); });
     return queue ? queue : walk(topic, [&](auto& b) { return b != last && is_reachable(b); });
   }
 
   std::optional<Queue> select_classic(Topic& topic, const std::string& last) {
-    const Filter fits = [&](auto& broker) {  // [SE-8]
+    // [SE-8] The releases differ in what a retry makes of the last broker.
+    const Filter fits = [&](auto& broker) {
       if (behaviour == v4_0_0 && !last.empty() && broker != last) return false;
       if (behaviour == v5_1_1 && broker == last) return false;
       return is_available(broker);
     };
     if (const auto queue = look_ahead(topic, fits)) return queue;
 
-    const std::optional<std::string> picked = pick_one_at_least();  // [SE-11]
-    if (!picked) return std::nullopt;                               // [SE-16]
+    // [SE-11] No queue fits, so the fault table decides.
+    const std::optional<std::string> picked = pick_one_at_least();
+    // [SE-16] With an empty table, the next queue in turn is taken.
+    if (!picked) return std::nullopt;
     const std::int32_t write_queues = topic.route.contains(*picked) ? topic.route[*picked] : 0;
     if (write_queues == 0) {
-      items.erase(*picked);  // [SE-15]
+      // [SE-15] The broker is not in this topic, and loses its item for all topics.
+      items.erase(*picked);
       return std::nullopt;
     }
     Queue& entry = next_queue(topic);
     const auto index = static_cast<std::int32_t>(step(topic.send_which_queue[thread]));
     const Queue queue{*picked, index % write_queues};
-    if (behaviour != v4_9_8) entry = queue;  // [SE-12]
+    // [SE-12] Java changes the list's own object, so the list loses a queue.
+    if (behaviour != v4_9_8) entry = queue;
     return queue;
   }
 
@@ -192,14 +206,15 @@ struct Strategy {
   std::optional<Queue> look_ahead(Topic& topic, const Filter& fits) {
     const std::size_t index = step(topic.send_which_queue[thread]);
     for (std::size_t i = 0; i < topic.queues.size(); ++i) {
-      const auto wrapped = static_cast<std::int32_t>(index + i);  // [IX-1]
+      // [IX-1] Java's int wraps around.
+      const auto wrapped = static_cast<std::int32_t>(index + i);
       const Queue& queue = topic.queues[abs_or_zero(wrapped) % topic.queues.size()];
       if (fits(queue.broker)) return queue;
     }
     return std::nullopt;
   }
 
-  /// [SE-3]
+  /// [SE-3] Plain round robin.
   Queue& next_queue(Topic& topic) {
     return topic.queues[step(topic.send_which_queue[thread]) % topic.queues.size()];
   }

@@ -90,7 +90,8 @@ inline rc::Seq<Attempt> pairs_of_brokers(const Attempt& attempt) {
   std::vector<Attempt> pairs;
   for (Broker first : cluster.brokers) {
     for (Broker second : cluster.brokers) {
-      first.queues = second.queues = 1;
+      first.queues = 1;
+      second.queues = 1;
       pairs.push_back({{{first, second}, cluster.now}, {.now = cluster.now}});
     }
   }
@@ -113,8 +114,10 @@ inline rc::Gen<Attempt> any_attempt(const rc::Gen<std::int32_t>& number = any_in
 struct ModernState {
   explicit ModernState(const Cluster& cluster) : topic{cluster.queues()}, counter{cluster.counter} {
     for (const Broker& broker : cluster.brokers) {
-      const modern::FaultItem item{true, broker.latency, cluster.now + broker.isolation_left,
-                                   !broker.unreachable};
+      const modern::FaultItem item{.present = true,
+                                   .current_latency = broker.latency,
+                                   .start_timestamp = cluster.now + broker.isolation_left,
+                                   .reachable = !broker.unreachable};
       table.push_back(broker.has_item ? item : modern::FaultItem{});
     }
   }
@@ -137,7 +140,9 @@ struct ClassicState {
   explicit ClassicState(const Cluster& cluster)
       : topic{cluster.queues(), {}}, counters{{cluster.counter}, {cluster.counter}} {
     for (const Broker& broker : cluster.brokers) {
-      const classic::FaultItem item{true, broker.latency, cluster.now + broker.isolation_left};
+      const classic::FaultItem item{.present = true,
+                                    .current_latency = broker.latency,
+                                    .start_timestamp = cluster.now + broker.isolation_left};
       table.push_back(broker.has_item ? item : classic::FaultItem{});
       topic.write_queue_nums.push_back(broker.queues);
     }

@@ -26,7 +26,8 @@ BOTH_RULES_PROP(updates_isolate_as_the_tables_say) {
   model::LatencyTable levels = model::default_table(rule);
   if (*any_flag("custom table")) {
     levels = *any_latency_table();
-    config.latency_max = config.not_available_duration = {};
+    config.latency_max.clear();
+    config.not_available_duration.clear();
     for (const auto& [threshold, duration] : levels) {
       config.latency_max.push_back(threshold);
       config.not_available_duration.push_back(duration);
@@ -50,7 +51,7 @@ BOTH_RULES_PROP(higher_latency_never_isolates_for_less) {
             compute_not_available_duration(config, high));
 }
 
-// [FT-6] [FT-7]
+// [FT-6] [FT-7] Each broker has its own fault item.
 BOTH_RULES_PROP(update_changes_no_other_broker) {
   const Cluster cluster = *any_cluster();
   const BrokerId broker = *any_broker(cluster);
@@ -61,7 +62,7 @@ BOTH_RULES_PROP(update_changes_no_other_broker) {
   RC_ASSERT(remove(updated, broker) == remove(table, broker));
 }
 
-// [FT-5]
+// [FT-5] Without sendLatencyFaultEnable, even a failure leaves no trace.
 BOTH_RULES_PROP(update_is_ignored_while_switched_off) {
   const Cluster cluster = *any_cluster();
   const BrokerId broker = *any_broker(cluster);
@@ -72,7 +73,7 @@ BOTH_RULES_PROP(update_is_ignored_while_switched_off) {
             table);
 }
 
-// [FT-7]
+// [FT-7] A fast response to an older attempt must not end a new isolation.
 RC_GTEST_PROP(Modern, update_never_shortens_an_isolation, ()) {
   const Cluster cluster = *any_cluster();
   const BrokerId broker = *any_broker(cluster);
@@ -110,7 +111,7 @@ RC_GTEST_PROP(Classic, selections_only_remove_items, ()) {
 
 // ---- pickOneAtLeast ----
 
-// [FT-21] [FT-23]
+// [FT-21] [FT-23] The order is by availability, then latency, then the end of the isolation.
 RC_GTEST_PROP(Classic, picks_from_the_better_half, ()) {
   const Cluster cluster = *any_cluster(any_int());
   const auto items = std::ranges::count_if(cluster.brokers, &Broker::has_item);
@@ -128,7 +129,7 @@ RC_GTEST_PROP(Classic, picks_from_the_better_half, ()) {
             std::max<std::ptrdiff_t>(1, items / 2));
 }
 
-// [FT-25]
+// [FT-25] The tie-breakers stand for Java's shuffle, and latency plays no part.
 RC_GTEST_PROP(Modern, picks_the_first_reachable_broker, ()) {
   const Cluster cluster = *any_cluster();
   const auto order =

@@ -10,7 +10,8 @@ namespace {
 /// What a route says about one broker.
 struct RouteEntry {
   std::string broker;
-  int queues, perm;
+  int queues;
+  int perm;
   bool has_master;
 };
 
@@ -38,7 +39,7 @@ RouteData route_with(const std::vector<RouteEntry>& entries) {
   return route;
 }
 
-// [QL-9] [QL-10] [QL-11] [QL-13]
+// [QL-9] [QL-10] [QL-11] [QL-13] The usual route, of a topic that is neither ordered nor static.
 RC_GTEST_PROP(Route, lists_the_writable_queues_of_masters_by_name, ()) {
   const std::vector<RouteEntry> entries = *any_entries();
   std::vector<MessageQueue> expected;
@@ -51,7 +52,7 @@ RC_GTEST_PROP(Route, lists_the_writable_queues_of_masters_by_name, ()) {
   RC_ASSERT(std::get<PublishInfo>(to_publish_info(route_with(entries))).list.queues == expected);
 }
 
-// [QL-1] [QL-2]
+// [QL-1] [QL-2] orderTopicConf takes precedence over the brokers' queue data.
 RC_GTEST_PROP(Route, order_configuration_alone_defines_the_list, ()) {
   const std::vector<RouteEntry> entries = *any_entries();
   RC_PRE(!entries.empty());
@@ -66,7 +67,7 @@ RC_GTEST_PROP(Route, order_configuration_alone_defines_the_list, ()) {
   RC_ASSERT(std::get<PublishInfo>(to_publish_info(route)).list.queues == expected);
 }
 
-// [QL-6] [QL-7] [QL-16]
+// [QL-6] [QL-7] [QL-16] Several brokers may claim a queue, and the highest epoch wins.
 RC_GTEST_PROP(Route, a_static_queue_belongs_to_its_newest_entry, ()) {
   RouteData route;
   route.topic_queue_mapping.emplace();
@@ -95,18 +96,19 @@ RC_GTEST_PROP(Route, a_static_queue_belongs_to_its_newest_entry, ()) {
   RC_ASSERT(list.owners == expected.owners);
 }
 
-// [RT-5]
+// [RT-5] A topic that does not exist yet borrows the route of the default topic.
 RC_GTEST_PROP(Route, a_template_offers_at_most_its_read_queues, ()) {
-  const std::int32_t reads = *between(0, 8).as("reads"), writes = *between(0, 8).as("writes");
+  const std::int32_t reads = *between(0, 8).as("reads");
+  const std::int32_t writes = *between(0, 8).as("writes");
   const std::int32_t wanted = *between(1, 8).as("defaultTopicQueueNums");
-  RouteData route = route_with({{"a", writes, 7, true}});
+  RouteData route = route_with({{.broker = "a", .queues = writes, .perm = 7, .has_master = true}});
   route.queue_datas->front().read_queue_nums = reads;
 
   const auto converted = to_publish_info(from_template(route, wanted));
   RC_ASSERT(std::ssize(std::get<PublishInfo>(converted).list.queues) == std::min(reads, wanted));
 }
 
-// [QL-14]
+// [QL-14] The limit applies to the whole list, not to each broker.
 RC_GTEST_PROP(Route, the_limit_counts_all_brokers, ()) {
   // A list at the limit takes milliseconds, so most cases are above it, and fail at broker b.
   const std::int32_t first = *between(1, 1000).as("queues of a");

@@ -154,8 +154,10 @@ RC_GTEST_PROP(Modern, equal_shares_during_an_isolation, ()) {
   const std::vector<Queue> queues = cluster.queues();
   const auto attempts = *between<std::size_t>(1, 3 * queues.size()).as("attempts");
   const auto any_position = between<std::size_t>(0, queues.size() - 1).as("position");
-  const std::size_t p = *any_position, q = *any_position;
-  const BrokerId a = queues[p].broker, b = queues[q].broker;
+  const std::size_t p = *any_position;
+  const std::size_t q = *any_position;
+  const BrokerId a = queues[p].broker;
+  const BrokerId b = queues[q].broker;
   RC_PRE(a == b || (!cluster[a].is_isolated() && !cluster[b].is_isolated()));
 
   const std::vector<int> shares = shares_of(ModernState(cluster), attempts, cluster.now);
@@ -180,7 +182,7 @@ BOTH_RULES_PROP(first_attempts_take_turns) {
   RC_ASSERT(shares_of(state, n, cluster.now) == std::vector(n, 1));
 }
 
-// [SE-7] [SE-17]
+// [SE-7] [SE-17] While nobody is isolated, the selection is plain round robin.
 BOTH_RULES_PROP(available_brokers_take_turns) {
   const Cluster cluster = *any_cluster();
   const Millis longest =
@@ -192,7 +194,7 @@ BOTH_RULES_PROP(available_brokers_take_turns) {
     RC_ASSERT(state.select({.now = cluster.now + longest}).position == (cluster.counter + k) % n);
 }
 
-// [IX-8] [SE-20]
+// [IX-8] [SE-20] After a reset, the old value of the counter does not matter.
 RC_GTEST_PROP(Modern, reset_continues_from_the_random_number, ()) {
   auto [cluster, request] = *any_attempt(any_int());
   RC_PRE(request.reset_index);

@@ -12,7 +12,8 @@ using core::java::SendLoop;
 struct Script {
   Millis timeout;
   int retries;
-  bool oneway, retry_not_ok;
+  bool oneway;
+  bool retry_not_ok;
   Millis limit_per_request;  ///< only `modern` has it
   std::vector<Reply> replies;
 
@@ -61,7 +62,9 @@ Trace run_send(ModernState state, const Script& script, Millis now) {
   auto& [config, table, topic, counter] = state;
   modern::Send send{script.start(now), counter, script.limit_per_request};
   std::vector<SendLoop> attempts;
-  while (has_attempt(send = next_attempt(config, send, table, topic, {counter.value, now}))) {
+  while (true) {
+    send = next_attempt(config, send, table, topic, {counter.value, now});
+    if (!has_attempt(send)) break;
     RC_ASSERT(attempts.size() < kTooManyAttempts);
     const auto [what, code, latency] = script.reply_to(attempts.emplace_back(send.progress));
     now += latency;
@@ -84,7 +87,7 @@ Trace run_send(ClassicState state, const Script& script, Millis now) {
   return {attempts, send.progress};
 }
 
-// [SL-20]
+// [SL-20] A send has 1 + retries attempts, and a oneway send has one.
 BOTH_RULES_PROP(send_ends_within_its_attempts) {
   const Cluster cluster = *any_cluster();
   const Script script = *any_script();
@@ -93,7 +96,7 @@ BOTH_RULES_PROP(send_ends_within_its_attempts) {
   RC_ASSERT(std::ssize(trace.attempts) <= (script.oneway ? 1 : 1 + script.retries));
 }
 
-// [SL-30] [SL-31] [SL-32]
+// [SL-30] [SL-31] [SL-32] A retryable error ends a send only when its budget is spent.
 BOTH_RULES_PROP(send_uses_its_retries) {
   const Cluster cluster = *any_cluster();
   const Script script = *any_script();
@@ -116,7 +119,7 @@ BOTH_RULES_PROP(stored_requires_a_store_status) {
   RC_ASSERT((end.outcome == SendOutcome::stored) == std::ranges::any_of(attempts, is_confirmed));
 }
 
-// [SL-21] [SL-22]
+// [SL-21] [SL-22] All attempts share one timeout.
 RC_GTEST_PROP(Modern, attempts_end_within_the_timeout, ()) {
   const Cluster cluster = *any_cluster();
   const Script script = *any_script();

@@ -8,7 +8,7 @@
 namespace sidestep::proptests {
 namespace {
 
-// [VA-3] [VA-4] [VA-5]
+// [VA-3] [VA-4] [VA-5] The lengths lie on both sides of each limit.
 RC_GTEST_PROP(Validation, accepts_exactly_the_legal_topics, ()) {
   const auto length = *one_of<std::size_t>({1, 0, 2, 127, 128}).as("length");
   const auto position = *between<std::size_t>(0, 127).as("position");
@@ -23,7 +23,7 @@ RC_GTEST_PROP(Validation, accepts_exactly_the_legal_topics, ()) {
   }
 }
 
-// [VA-1] [VA-7] [VA-8] [VA-11] [VA-12]
+// [VA-1] [VA-7] [VA-8] [VA-11] [VA-12] The order of the checks decides which error is reported.
 RC_GTEST_PROP(Validation, names_the_first_wrong_part, ()) {
   const auto topic = *one_of<std::string>({"orders", "", "TBW102", "SELF_TEST_TOPIC"}).as("topic");
   const auto limit = *one_of<std::int64_t>({1, 1024, 4194304, 1LL << 32}).as("limit");

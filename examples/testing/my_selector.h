@@ -23,7 +23,11 @@ class MySelector : public sidestep::testing::Selector {
   void update(const std::string& broker, std::chrono::milliseconds latency, bool isolation,
               bool reachable, sidestep::Time now) override {
     if (!enabled_) return;
-    const sidestep::Time end = now + (isolation || latency >= 2s ? 8s : latency >= 500ms ? 1s : 0s);
+    sidestep::Time end = now;
+    if (isolation || latency >= 2s)
+      end += 8s;
+    else if (latency >= 500ms)
+      end += 1s;
     Health& health = brokers_[broker];
     health.isolated_until = has_bug_ ? end : std::max(health.isolated_until, end);
     health.reachable = reachable;

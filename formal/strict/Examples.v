@@ -56,11 +56,12 @@ Example failed_broker_is_isolated :
   forbids isolated_broker_is_never_chosen (attempt_at a) (a_fails ++ [begins 2 100]).
 Proof. now vm_compute. Qed.
 
-Example failed_broker_is_avoided : forbids avoidance (attempt_at a) (a_fails ++ [begins 2 1000]).
+Example failed_broker_is_avoided :
+  forbids unhealthy_broker_is_avoided (attempt_at a) (a_fails ++ [begins 2 1000]).
 Proof. now vm_compute. Qed.
 
 Example avoided_broker_returns :
-  forbids return_ (attempt_at b)
+  forbids recovered_broker_gets_share (attempt_at b)
     (a_fails ++ flat_map (fun i => stored (Z.of_nat i) 100 5) (seq 2 29) ++ [begins 31 30000]).
 Proof. now vm_compute. Qed.
 

@@ -55,7 +55,7 @@ Definition moves_on m := let chosen := Queue.broker (queue m) in
 
 Record selection_properties m : Prop := {
   keeps_isolation : isolated_broker_is_never_chosen m = true;
-  keeps_gaps : avoidance m = true;
+  keeps_gaps : unhealthy_broker_is_avoided m = true;
   keeps_short_gap : failed_broker_is_skipped m = true;
   keeps_to_list : chosen_queue_exists m = true;
   keeps_single_share : no_double_share m = true;
@@ -63,7 +63,8 @@ Record selection_properties m : Prop := {
 
 Lemma without_choice m : chooses m = false -> selection_properties m.
 Proof.
-  intros None. split; unfold isolated_broker_is_never_chosen, avoidance, failed_broker_is_skipped,
+  intros None. split; unfold isolated_broker_is_never_chosen, unhealthy_broker_is_avoided,
+    failed_broker_is_skipped,
     chosen_queue_exists, no_double_share; now rewrite None.
 Qed.
 
@@ -194,7 +195,7 @@ Proof.
     destruct (last _); try discriminate; destruct (before _); cbn in *; lia.
 Qed.
 
-(* A broker that is not isolated has had the gap that `avoidance` demands. *)
+(* A broker that is not isolated has had the gap that `unhealthy_broker_is_avoided` demands. *)
 Lemma has_gaps b slot : is_slot slot -> is_isolated b = false ->
   if_working m (broker_in rotation slot) (fun delay => has_gap_against m delay (known b)) = true.
 Proof.

@@ -42,12 +42,12 @@ Proof. by_induction SelectionProperties.keeps_isolation. Qed.
 (* Property 2. While the list has a broker that is known to work, a failed or much slower broker
    gets a first attempt only after a gap. The gap since its latest attempt is at least 500 ms for a
    failed broker, and three times its latency, up to 30 s, for a slow one. *)
-Theorem avoidance : always Properties.avoidance.
+Theorem unhealthy_broker_is_avoided : always Properties.unhealthy_broker_is_avoided.
 Proof. by_induction SelectionProperties.keeps_gaps. Qed.
 
 (* Property 3. A broker has its share while it confirms within the tolerance. After 30 s and 30
    selections without an attempt, any broker gets one in the next round. *)
-Theorem return_ : always Properties.return_.
+Theorem recovered_broker_gets_share : always Properties.recovered_broker_gets_share.
 Proof. apply Histories.is_kept. intros m Kept. exact (Histories.of_shares m Kept _). Qed.
 
 (* Property 4. While a send that names no queue has a route, time, attempts, an untried broker and

@@ -36,11 +36,14 @@ bool passes_with_scenario(const fs::path& file) {
 
 }  // namespace
 
-int main(int argc, char** argv) try {
-  if (argc != 2) throw std::runtime_error("give one input, or a folder of inputs");
-  const fs::path path = argv[1];
-  return (fs::is_directory(path) ? all_pass(path) : passes_with_scenario(path)) ? 0 : 1;
-} catch (const std::exception& error) {
-  std::cerr << error.what() << "\n";
-  return 2;
+int main(int argc, char** argv) {
+  try {
+    if (argc != 2) throw std::runtime_error("give one input, or a folder of inputs");
+    const fs::path path = argv[1];
+    const bool has_passed = fs::is_directory(path) ? all_pass(path) : passes_with_scenario(path);
+    return has_passed ? 0 : 1;
+  } catch (const std::exception& error) {
+    std::cerr << error.what() << "\n";
+    return 2;
+  }
 }

@@ -45,8 +45,11 @@ RunResult run_in_child(const std::string& input) {
   close(ends[1]);
   RunResult result;
   std::array<char, 4096> text{};
-  for (ssize_t size = 0; (size = read(ends[0], text.data(), text.size())) > 0;)
+  while (true) {
+    const ssize_t size = read(ends[0], text.data(), text.size());
+    if (size <= 0) break;
     result.lines += std::count(text.begin(), text.begin() + size, '\n');
+  }
   close(ends[0]);
   waitpid(child, &result.status, 0);
   return result;
@@ -102,10 +105,13 @@ class Shrinker {
 
 }  // namespace
 
-int main(int argc, char** argv) try {
-  if (argc != 2) throw std::runtime_error("give one input");
-  return std::cout << Shrinker(read_input(argv[1])).run() << std::flush ? 0 : 1;
-} catch (const std::exception& error) {
-  std::cerr << error.what() << "\n";
-  return 2;
+int main(int argc, char** argv) {
+  try {
+    if (argc != 2) throw std::runtime_error("give one input");
+    std::cout << Shrinker(read_input(argv[1])).run() << std::flush;
+    return std::cout ? 0 : 1;
+  } catch (const std::exception& error) {
+    std::cerr << error.what() << "\n";
+    return 2;
+  }
 }

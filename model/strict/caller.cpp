@@ -6,12 +6,16 @@ namespace sidestep::model::strict {
 
 namespace {
 
+constexpr std::int64_t kJitterReserve = 100;   ///< a wait that leaves no more time gets no jitter
+constexpr std::int64_t kJitterWhileOpen = 80;  ///< the range of the jitter beside an open attempt
+constexpr std::int64_t kRouteWatchInterval = 500;
+
 /// [ST-54] Keeps sends that have failed together from returning together.
 std::int64_t jitter_of(const Producer& producer, const Send& send, std::int64_t limit) {
   if (!send.begin.jitter || !send.begin.retry_until_timeout) return 0;
   if (!producer.backs_off(send) || send.waits_for_route()) return 0;
-  if (producer.remaining(send) - limit <= 100) return 0;
-  const std::int64_t values = send.has_open_attempt() ? 80 : limit / 2 + 1;
+  if (producer.remaining(send) - limit <= kJitterReserve) return 0;
+  const std::int64_t values = send.has_open_attempt() ? kJitterWhileOpen : limit / 2 + 1;
   return (producer.settings.random_number % values + values) % values;
 }
 
@@ -30,10 +34,10 @@ std::optional<Action> wait_for_queues(Producer& producer, const Send& send,
   const Begin& options = send.begin;
   if (!options.follows_route || !options.queries_routes || !options.retry_until_timeout) return {};
   if (!producer.topics[options.topic].list.queues.empty() || send.has_open_attempt()) return {};
-  if ((send.named() && !options.key) || producer.remaining(send) < 10) return {};
+  if ((send.named() && !options.key) || producer.remaining(send) < kMinRemaining) return {};
   if (failure == RouteQueryFailure::unknown_topic && send.made() == 0) return {};
   return RouteQuery{send.phase == SendPhase::looking_up_template,
-                    send.started + options.timeout - 9 - producer.now};
+                    send.started + options.timeout - (kMinRemaining - 1) - producer.now};
 }
 
 Action adjust(const Producer& producer, std::int32_t slot, Action action) {
@@ -42,7 +46,8 @@ Action adjust(const Producer& producer, std::int32_t slot, Action action) {
   auto* const waiting = std::get_if<Waiting>(&action);
   const std::int64_t jitter = waiting ? jitter_of(producer, send, waiting->limit) : 0;
   const auto watch_route = [](auto& one) {  // [ST-56] a hung master may be replaced
-    if constexpr (requires { one.limit; }) one.limit = std::min<std::int64_t>(one.limit, 500);
+    if constexpr (requires { one.limit; })
+      one.limit = std::min<std::int64_t>(one.limit, kRouteWatchInterval);
     if constexpr (requires { one.refresh; }) one.refresh = true;
   };
   if (send.begin.follows_route && send.was_overdue && send.has_open_attempt())

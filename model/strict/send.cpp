@@ -186,7 +186,8 @@ Action next(Producer& producer, Send& send) {
   if (open != nullptr) {
     const Millis wait = producer.since(open->waits_since);
     if (wait < open->hedging_delay) return wait_for(producer, send, open->hedging_delay - wait);
-    if (!std::exchange(send.was_overdue, true)) send.wants_refresh = true;
+    if (!send.was_overdue) send.wants_refresh = true;
+    send.was_overdue = true;
     if (!may_start(producer, send) || send.named())
       return wait_for(producer, send, producer.remaining(send));
   }

@@ -186,7 +186,9 @@ TEST(Checker, AcceptsOnlyKnownFailuresAndReturnsStaleOnes) {
 }
 
 TEST(Checker, RoundRobinExpectsNoIsolation) {
-  const SelectorFactory never_isolates = [](bool) { return kFactory(false); };
+  const SelectorFactory never_isolates = [](bool) {
+    return kFactory(/*send_latency_fault_enable=*/false);
+  };
   EXPECT_NO_THROW(Checker(never_isolates, {.rule = "round-robin"}).replay_corpus());
   EXPECT_THROW(Checker(never_isolates).replay_corpus(), Violation);
   EXPECT_NE(violated_with({.rule = "round-robin"}), "none");

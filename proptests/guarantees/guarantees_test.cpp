@@ -1,5 +1,5 @@
 // The seven guarantees on the public classes, and which Java release breaks which guarantee.
-// [GU-1, GU-2, GU-3, GU-4, GU-5, GU-6, GU-7]
+// [GU-1, GU-2, GU-3, GU-4, GU-5, GU-6, GU-7] The judge checks them all in each scenario.
 #include <gtest/gtest.h>  // before RapidCheck, which refers to it
 #include <rapidcheck/gtest.h>
 
@@ -16,7 +16,7 @@ void check_random_scenario(model::Behaviour rule) {
   const auto bytes = *rc::gen::noShrink(rc::gen::container<std::vector<std::uint8_t>>(any_byte));
   const auto seed = *rc::gen::noShrink(rc::gen::arbitrary<std::uint32_t>());
   const Scenario scenario =
-      scenario_of({bytes.data(), bytes.size()}, isolation_rule_of(rule), true);
+      scenario_of({bytes.data(), bytes.size()}, isolation_rule_of(rule), /*has_clock=*/true);
   // The judge shrinks the scenario itself, so RapidCheck need not shrink the bytes.
   if (const auto broken = broken_guarantee(rule, public_runner(rule, seed), scenario))
     RC_FAIL(*broken);
@@ -28,7 +28,8 @@ RC_GTEST_PROP(Guarantees, classic_keeps_its_part, ()) { check_random_scenario(mo
 TEST(Guarantees, HoldInTheFixedScenarios) {
   for (const model::Behaviour rule : {model::classic, model::modern}) {
     const Runner runner = public_runner(rule, 1);
-    for (const auto& [name, scenario] : fixed_scenarios(isolation_rule_of(rule), true))
+    for (const auto& [name, scenario] :
+         fixed_scenarios(isolation_rule_of(rule), /*has_clock=*/true))
       for (int start = 0; start < 20; ++start)
         ASSERT_EQ(broken_guarantee(rule, runner, scenario).value_or(""), "") << name;
   }
@@ -39,9 +40,9 @@ TEST(Guarantees, HoldInTheFixedScenarios) {
 std::string broken_by(const char* name) {
   const model::Behaviour release = java_release(name).behaviour;
   const IsolationRule rule = isolation_rule_of(release);
-  std::vector<NamedScenario> scenarios = fixed_scenarios(rule, true);
+  std::vector<NamedScenario> scenarios = fixed_scenarios(rule, /*has_clock=*/true);
   for (support::SeededRandom random(1, 0); scenarios.size() < 120;)
-    scenarios.push_back({"", random_scenario(random, rule, true)});
+    scenarios.push_back({"", random_scenario(random, rule, /*has_clock=*/true)});
 
   std::set<Guarantee> broken;
   const Runner runner = java_runner(release, rule);
@@ -69,7 +70,7 @@ RC_GTEST_PROP(Guarantees, a_release_has_no_own_finding, ()) {
   const model::Behaviour release =
       random.of({model::v4_0_0, model::v4_8_0, model::v4_9_8, model::v5_1_1, model::v5_1_4});
   const IsolationRule rule = isolation_rule_of(release);
-  const Script script = script_of(random_scenario(random, rule, true)).value();
+  const Script script = script_of(random_scenario(random, rule, /*has_clock=*/true)).value();
   for (const GuaranteeViolation& violation :
        judge(rule, script, *java_runner(release, rule)(script))) {
     RC_LOG() << "behaviour " << int{release} << ": " << violation.why << "\n";
@@ -100,7 +101,7 @@ TEST(Guarantees, TheLinesOfAScriptCanBeReadAgain) {
   const IsolationRule rule = isolation_rule_of(model::modern);
   support::SeededRandom random(1, 0);
   for (int k = 0; k < 100; ++k) {
-    const Script script = script_of(random_scenario(random, rule, true)).value();
+    const Script script = script_of(random_scenario(random, rule, /*has_clock=*/true)).value();
     ASSERT_TRUE(script_of(lines_of(script)) == script) << lines_of(script);
   }
 }

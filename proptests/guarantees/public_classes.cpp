@@ -89,7 +89,7 @@ std::optional<Answers> run_on(const Script& script, support::Random& random) {
 /// Whether no selection up to the violation may have reached a defect of `classic`.
 bool is_kept_by_classic(const Script& script, const GuaranteeViolation& violation) {
   if (violation.guarantee <= Guarantee::exists || !script.send_latency_fault_enable) return true;
-  Cluster cluster(isolation_rule_of(model::classic), true);
+  Cluster cluster(isolation_rule_of(model::classic), /*send_latency_fault_enable=*/true);
   for (const Call& call : std::span(script.calls).first(violation.call + 1)) {
     cluster.apply(call);
     const auto* select = std::get_if<Select>(&call);

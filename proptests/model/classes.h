@@ -67,7 +67,8 @@ struct Classes {
     using Ms = std::chrono::milliseconds;
     support::SeededRandom random(static_cast<std::uint32_t>(caller.number), 0);
     const std::string& broker = random.of(kBrokers);
-    const Duration bad = bad_duration(random), good = Ms(20000);
+    const Duration bad = bad_duration(random);
+    const Duration good = Ms(20000);
     const Duration bad_latency = bad == Duration(-1) ? bad - std::chrono::years(100) : bad;
     const auto select_in = [&](const Route& route) {
       TopicPublishInfo other(strategy, route);
@@ -78,10 +79,12 @@ struct Classes {
         thread().send ? &*thread().send : nullptr, thread().attempts, now, bad);
     calls.insert(
         calls.end(),
-        {{"update", "broker_name", [&] { strategy.update_fault_item("", good, true, now); }},
+        {{"update", "broker_name",
+          [&] { strategy.update_fault_item("", good, /*isolation=*/true, now); }},
          {"update", "current_latency",
-          [&] { strategy.update_fault_item(broker, bad_latency, true, now); }},
-         {"update", "now", [&] { strategy.update_fault_item(broker, good, true, Time(bad)); }},
+          [&] { strategy.update_fault_item(broker, bad_latency, /*isolation=*/true, now); }},
+         {"update", "now",
+          [&] { strategy.update_fault_item(broker, good, /*isolation=*/true, Time(bad)); }},
          {"update", "not_available_duration",
           [&] { table.update_fault_item(broker, good, bad, now); }},
          {"is_available", "now", [&] { table.is_available(broker, Time(bad)); }},

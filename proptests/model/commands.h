@@ -90,7 +90,8 @@ struct SetTables {
   }
   void apply(ModelProducer& model) const { model.strategy.table = table; }
   void run(auto& classes) const {
-    std::vector<Ms> latencies, durations;
+    std::vector<Ms> latencies;
+    std::vector<Ms> durations;
     for (const auto& [latency, duration] : table) {
       latencies.emplace_back(latency);
       durations.emplace_back(duration);
@@ -103,7 +104,8 @@ struct SetTables {
 struct Update {
   std::string broker;
   Millis latency;
-  bool failed, reachable;
+  bool failed;
+  bool reachable;
 
   Update(Random& random, const ModelProducer& model)
       : broker(random_broker(random, model)),
@@ -120,7 +122,8 @@ struct Update {
     if (reachable)
       classes.strategy.update_fault_item(broker, Ms(latency), failed, classes.now);
     else if constexpr (std::same_as<Rule, Modern>)
-      classes.strategy.update_fault_item(broker, Ms(latency), failed, false, classes.now);
+      classes.strategy.update_fault_item(broker, Ms(latency), failed, /*reachable=*/false,
+                                         classes.now);
   }
   std::string show() const {
     return text("update ", broker, ": ", latency, " ms", failed ? ", failed" : "",
@@ -165,7 +168,7 @@ struct Select {
                                                        classes.key());
     };
     if constexpr (std::same_as<Rule, Modern>)
-      if (reset) return select(last, true);
+      if (reset) return select(last, /*reset_index=*/true);
     return last.empty() ? select() : select(last);
   }
   std::string show() const {
@@ -182,7 +185,7 @@ struct SelectInTurn {
   MessageQueue apply(ModelProducer& model) const {
     model::Strategy switched_off = model.strategy;
     switched_off.send_latency_fault_enable = false;
-    return public_queue(switched_off.select(model.topic(), last, false));
+    return public_queue(switched_off.select(model.topic(), last, /*reset=*/false));
   }
   MessageQueue run(auto& classes) const {
     return classes.topic().select_one_message_queue(last, classes.key());

@@ -3,7 +3,9 @@
 namespace sidestep::proptests {
 
 ModelProducer::ModelProducer(model::Behaviour behaviour, std::int32_t first_number)
-    : strategy{behaviour, true, {}, tie_breaker_of},
+    : strategy{.behaviour = behaviour,
+               .send_latency_fault_enable = true,
+               .tie_breaker = tie_breaker_of},
       versions{model::Topic(Route{}), model::Topic(Route{})},
       current{0, 1} {
   for (model::Thread thread = 0; thread < model::Thread{kThreads}; ++thread)
@@ -34,7 +36,8 @@ Step ModelProducer::timer() {
   const OpenSend& open = sends.at(caller.thread);
   if (strategy.now < open.deadline()) return open.waiting();
   const std::int32_t number = open.send.attempt.number;
-  Step step = report(AttemptOutcome::timed_out, 0);  // [SL-25]
+  // [SL-25] An attempt that reaches its deadline counts as timed out.
+  Step step = report(AttemptOutcome::timed_out, 0);
   step.abandoned = number;
   return step;
 }

@@ -21,7 +21,8 @@ inline MessageQueue public_queue(const model::Queue& queue) { return {queue.brok
 
 /// Which thread runs a command, and on which topic.
 struct Caller {
-  std::size_t thread = 0, topic = 0;
+  std::size_t thread = 0;
+  std::size_t topic = 0;
   std::int32_t number = 0;  ///< each random number that the command draws
 };
 

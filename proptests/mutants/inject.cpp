@@ -39,7 +39,8 @@ std::string member(const boost::json::value& mutant, std::string_view name) {
 
 /// Returns false unless the file has the mutant's text exactly once.
 bool add_switch(ChangedFile& file, const boost::json::value& mutant) {
-  const std::string old = member(mutant, "old"), before = member(mutant, "preceded_by");
+  const std::string old = member(mutant, "old");
+  const std::string before = member(mutant, "preceded_by");
   const std::string wanted = before + old + member(mutant, "followed_by");
   const std::size_t found = file.text.find(wanted);
   if (found == std::string::npos || found != file.text.rfind(wanted)) return false;
@@ -79,7 +80,8 @@ void inject(const std::string& list, const std::string& source, const std::strin
   }
 
   for (const auto& [path, file] : files) {
-    const std::string copy = (target / path).string(), text = with_switches(file);
+    const std::string copy = (target / path).string();
+    const std::string text = with_switches(file);
     fs::create_directories(target / path.parent_path());
     // An unchanged copy keeps its date, and needs no new build.
     if (!fs::exists(copy) || common::read_file(copy) != text) common::write_file(copy, text);

@@ -26,7 +26,8 @@ constexpr ScenarioLimits kComparedLimits{
 constexpr ScenarioLimits kSearchLimits{.proved_caller_only = true};
 
 struct Mutant {
-  std::string name, property;
+  std::string name;
+  std::string property;
 };
 
 std::vector<Mutant> read_mutants() {
@@ -90,18 +91,20 @@ void catch_mutants() {
 
 }  // namespace
 
-int main(int argc, char** argv) try {
-  const std::string_view option = argc > 1 ? argv[1] : "";
-  if (argc == 1)
-    catch_mutants();
-  else if (argc == 2 && option == "--verdicts")
-    print_all_verdicts();
-  else if (argc == 3 && (option == "--explain" || option == "--history"))
-    print_counterexample(argv[2], option == "--explain");
-  else
-    throw std::runtime_error(
-        "usage: sidestep_mutants [--explain NAME | --history NAME | --verdicts]");
-} catch (const std::exception& error) {
-  std::cerr << error.what() << "\n";
-  return 1;
+int main(int argc, char** argv) {
+  try {
+    const std::string_view option = argc > 1 ? argv[1] : "";
+    if (argc == 1)
+      catch_mutants();
+    else if (argc == 2 && option == "--verdicts")
+      print_all_verdicts();
+    else if (argc == 3 && (option == "--explain" || option == "--history"))
+      print_counterexample(argv[2], option == "--explain");
+    else
+      throw std::runtime_error(
+          "usage: sidestep_mutants [--explain NAME | --history NAME | --verdicts]");
+  } catch (const std::exception& error) {
+    std::cerr << error.what() << "\n";
+    return 1;
+  }
 }

@@ -1,6 +1,7 @@
 #include "proptests/producer/prediction.h"
 
 #include "model/key.h"
+#include "model/strict/codes.h"
 
 namespace sidestep::proptests {
 
@@ -10,7 +11,9 @@ namespace {
 
 constexpr Millis kNeverArrives = core::kTimeEnd;
 
-bool is_go_away(const Reply& reply) { return reply.what == broker_error && reply.code == 1500; }
+bool is_go_away(const Reply& reply) {
+  return reply.what == broker_error && reply.code == model::strict::kGoAway;
+}
 bool ends_connection(const Reply& reply) {
   return reply.what == closed_reused || is_go_away(reply);
 }
@@ -34,8 +37,12 @@ Prediction Predictor::predict(const producer::Call& call, Millis now,
   down_ = down;
   for (const std::string& broker : down) connected_.erase(broker);
   prediction_ = {};
-  java_.now = strict_.now = now;
-  rule_ == RuleName::strict ? run_strict() : run_java();
+  java_.now = now;
+  strict_.now = now;
+  if (rule_ == RuleName::strict)
+    run_strict();
+  else
+    run_java();
   prediction_.may_be_stored &= !prediction_.is_ok;
   return prediction_;
 }
@@ -101,7 +108,8 @@ void Predictor::run_java() {
       return Reply{timed_out};
     };
     Reply reply = exchange();
-    if (rule_ == RuleName::modern && is_go_away(reply)) {  // [SL-61]
+    // [SL-61] Java's transport repeats the request once, within the same attempt.
+    if (rule_ == RuleName::modern && is_go_away(reply)) {
       reply = exchange();
       if (is_go_away(reply)) reply = {send_failed};
     }
@@ -112,7 +120,7 @@ void Predictor::run_java() {
 
 // ---- strict ----
 
-/// [PR-70] [PR-71]
+/// [PR-70] [PR-71] The options with which the producer starts a send of strict.
 events::Begin Predictor::strict_options() const {
   events::Begin begin{.topic = "T",
                       .oneway = is_oneway(),

@@ -11,7 +11,8 @@ struct Prediction {
   std::deque<Reply> replies;  ///< that the brokers must give to the requests
   std::vector<WireRequest> requests;
   Millis end = 0;
-  bool is_ok = false, may_be_stored = false;
+  bool is_ok = false;
+  bool may_be_stored = false;
 };
 
 /// The model of one producer.

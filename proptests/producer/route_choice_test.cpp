@@ -15,8 +15,8 @@ TopicRoute any_route() {
   for (const std::string broker : {"a", "b", "c"}) {
     const int machine = *between(0, 2).as("master");
     if (machine > 0) route.masters[broker] = {broker + std::to_string(machine), 1};
-    for (int id = 0, queues = *between(0, 2).as("queues"); id < queues; ++id)
-      route.list.queues.push_back({broker, id});
+    const int queues = *between(0, 2).as("queues");
+    for (int id = 0; id < queues; ++id) route.list.queues.push_back({broker, id});
   }
   return route;
 }
@@ -36,6 +36,12 @@ struct Query {
       return master != route.masters.end() && failing.contains(master->second) == are_failing;
     });
   }
+  std::ptrdiff_t working_queues(const TopicRoute& route) const {
+    return count(route, /*are_failing=*/false);
+  }
+  std::ptrdiff_t failing_queues(const TopicRoute& route) const {
+    return count(route, /*are_failing=*/true);
+  }
   const TopicRoute& choice() const { return choose_route(offers, current, failing); }
 
   TopicRoute current = any_route();
@@ -46,15 +52,15 @@ struct Query {
 RC_GTEST_PROP(RouteChoice, no_offer_has_more_working_queues, ()) {
   const Query query;
   for (const TopicRoute& offer : query.offers)
-    RC_ASSERT(query.count(offer, false) <= query.count(query.choice(), false));
+    RC_ASSERT(query.working_queues(offer) <= query.working_queues(query.choice()));
 }
 
 RC_GTEST_PROP(RouteChoice, a_failing_master_is_dropped_if_that_costs_nothing, ()) {
   const Query query;
   const TopicRoute& chosen = query.choice();
-  RC_PRE(query.count(chosen, false) > 0);
+  RC_PRE(query.working_queues(chosen) > 0);
   for (const TopicRoute& offer : query.offers) {
-    if (query.count(offer, false) == query.count(chosen, false))
+    if (query.working_queues(offer) == query.working_queues(chosen))
       RC_ASSERT(chosen.list.queues.size() <= offer.list.queues.size());
   }
 }
@@ -62,7 +68,7 @@ RC_GTEST_PROP(RouteChoice, a_failing_master_is_dropped_if_that_costs_nothing, ()
 RC_GTEST_PROP(RouteChoice, a_failing_master_is_better_than_none, ()) {
   const Query query;
   const auto has_master = [&](const TopicRoute& route) {
-    return query.count(route, false) + query.count(route, true) > 0;
+    return query.working_queues(route) + query.failing_queues(route) > 0;
   };
   RC_PRE(std::ranges::any_of(query.offers, has_master));
   RC_ASSERT(has_master(query.choice()));
@@ -78,7 +84,7 @@ RC_GTEST_PROP(RouteChoice, the_order_of_the_responses_does_not_matter, ()) {
 RC_GTEST_PROP(RouteChoice, the_route_does_not_flap_while_its_masters_work, ()) {
   Query query;
   query.current = TopicRoute(query.choice());
-  RC_PRE(query.count(query.current, true) == 0);
+  RC_PRE(query.failing_queues(query.current) == 0);
   RC_ASSERT(query.choice() == query.current);
 }
 

@@ -80,8 +80,12 @@ struct Wire : test::SimCluster {
 
   /// These brokers close their connections and refuse new ones. All others work.
   void set_down(const std::set<std::string>& names) {
-    for (const auto& broker : brokers)
-      names.contains(broker->name()) ? broker->stop() : broker->start();
+    for (const auto& broker : brokers) {
+      if (names.contains(broker->name()))
+        broker->stop();
+      else
+        broker->start();
+    }
   }
 
   Route route;
@@ -94,7 +98,8 @@ struct Wire : test::SimCluster {
 
  private:
   test::Reaction on_send(const std::string& broker, const protocol::Command& command) {
-    Reply reply = reply_of ? reply_of(broker) : script.empty() ? Reply{} : script.front();
+    Reply reply = script.empty() ? Reply{} : script.front();
+    if (reply_of) reply = reply_of(broker);
     if (!script.empty()) script.pop_front();
     if (command.oneway) reply = {};
     const protocol::SendRequest request = *test_cluster::read_send_request(command);

@@ -16,7 +16,7 @@ std::set<std::string> any_brokers_down(const Route& route) {
   return down;
 }
 
-// [PR-1] [PR-31] [PR-56] [PR-59] [PR-70]
+// [PR-1] [PR-31] [PR-56] [PR-59] [PR-70] The producer adds no request, and omits none.
 void requests_are_the_models_attempts(RuleName rule) {
   Wire wire(*between<std::size_t>(1, 4).as("brokers"), *between(1, 3).as("queues"));
   const bool isolates = *one_of<bool>({true, true, false}).as("isolates");
@@ -73,7 +73,8 @@ RC_GTEST_PROP(Wire, isolated_broker_is_never_chosen, ()) {
 
   wire.reply_of = [&replies](const std::string& broker) { return replies.at(broker); };
   wire.start(rule == RuleName::strict ? producer::Settings{}
-                                      : producer::Settings{.rule = producer::ModernRule{true}});
+                                      : producer::Settings{.rule = producer::ModernRule{
+                                                               .send_latency_fault_enable = true}});
   for (int i = 0, sends = *between(1, 50).as("sends"); i < sends; ++i) {
     wire.producer->async_send({.topic = "T", .body = std::to_string(i)}, test::kIgnoreResult);
     wire.environment.run_for(*between<Millis>(0, 30).as("gap"));
@@ -89,7 +90,7 @@ RC_GTEST_PROP(Wire, isolated_broker_is_never_chosen, ()) {
   }
 }
 
-// [PR-23] [PR-31] [PR-48] [PR-71]
+// [PR-23] [PR-31] [PR-48] [PR-71] Concurrent sends are judged by what the brokers have seen.
 RC_GTEST_PROP(Wire, overlapping_sends_end_once_and_truthfully, ()) {
   struct Send {
     producer::Call call;

@@ -62,14 +62,14 @@ void run_with_caller_options(Check check) {
   }
 }
 
-// [ST-54] [ST-55] [ST-56] [ST-57]
+// [ST-54] [ST-55] [ST-56] [ST-57] These options are outside the proofs.
 RC_GTEST_PROP(StrictModel, AgreesWithTheCallerOptions, ()) {
   run_with_caller_options([](const Event&, const Action& action, const Action& expected) {
     RC_ASSERT(describe(action) == describe(expected));
   });
 }
 
-// [ST-57]
+// [ST-57] Otherwise one message could be stored in two queues.
 RC_GTEST_PROP(StrictModel, key_stays_once_its_message_may_be_stored, ()) {
   struct KeyedSend {
     MessageQueue queue{};

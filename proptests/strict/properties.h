@@ -38,11 +38,10 @@ namespace properties {
 Finding isolated_broker_is_never_chosen(const Transition& m);
 /// 2. While another broker works, a broker that has failed has a gap of 0.5 s between first
 /// attempts, and a much worse one 2 s. The gap of a slow broker grows with its delay.
-Finding avoidance(const Transition& m);
+Finding unhealthy_broker_is_avoided(const Transition& m);
 /// 3. A broker without an attempt for 30 s and 30 selections, or one that responds within the
 /// tolerance, gets its share.
-Finding return_(
-    const Transition& m);  // NOLINT(readability-identifier-naming): `return` is a keyword
+Finding recovered_broker_gets_share(const Transition& m);
 /// 4. A send does not give up, go back or keep waiting while it can try another broker. A retry
 /// prefers a broker whose last response was good. Transition::may_return() is the exception.
 Finding tries_every_broker(const Transition& m);
@@ -110,8 +109,8 @@ struct Property {
 /// The properties of one run.
 inline constexpr std::array<Property, 22> kProperties{
     {{1, "isolated_broker_is_never_chosen", properties::isolated_broker_is_never_chosen},
-     {2, "avoidance", properties::avoidance},
-     {3, "return_", properties::return_},
+     {2, "unhealthy_broker_is_avoided", properties::unhealthy_broker_is_avoided},
+     {3, "recovered_broker_gets_share", properties::recovered_broker_gets_share},
      {4, "tries_every_broker", properties::tries_every_broker},
      {5, "equal_shares", properties::equal_shares},
      {6, "outlier_keeps_share", properties::outlier_keeps_share},

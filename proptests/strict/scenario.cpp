@@ -336,7 +336,8 @@ class Environment {
 
   const Subject& subject_;
   ScenarioLimits limits_;
-  std::size_t events_left_ = limits_.events, brokers_;
+  std::size_t events_left_ = limits_.events;
+  std::size_t brokers_;
   Millis now_ = 0;
   std::array<Topic, 2> topics_{{{"T"}, {"U"}}};
   bool uses_second_topic_ = false;

@@ -32,15 +32,24 @@ struct ScenarioStep {
     kinds,
   };
   Kind kind = send;
-  std::uint8_t who = 0, what = 0, when = 0;
+  std::uint8_t who = 0;
+  std::uint8_t what = 0;
+  std::uint8_t when = 0;
 };
 
 /// No table has more entries.
 inline constexpr std::uint8_t kChoices = 32;
 
 struct Scenario {
-  std::uint8_t brokers = 0, queues = 0, delay = 0, tolerance = 0;  ///< choices for the start
-  bool blocking = false, queries_routes = false;                   ///< the caller's SendParameters
+  // Choices for the start.
+  std::uint8_t brokers = 0;
+  std::uint8_t queues = 0;
+  std::uint8_t delay = 0;
+  std::uint8_t tolerance = 0;
+
+  // The caller's SendParameters.
+  bool blocking = false;
+  bool queries_routes = false;
   bool starts_at_unix_time = false;  ///< so that times need more than 32 bits
   bool starts_async = false;         ///< the mode of the sends, until a step changes it
   std::vector<ScenarioStep> steps{};

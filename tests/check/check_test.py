@@ -42,7 +42,7 @@ REST = {"do": "wait", "ms": 2000}  # the start of a process may have waited for 
 # switches | case | requirement and grade | a part of the figures | option
 # The bugs that take longest come first. Each requirement has at least one bug with a star.
 BUGS = """
-# [DL-5, DL-6, DL-7, DL-17, DL-18, DL-24, DL-28, DL-29]
+# [DL-5, DL-6, DL-7, DL-17, DL-18, DL-24, DL-28, DL-29] Routes and name servers.
 stops-refreshing-an-idle-topic | name-server-down | DL-7 broken | to IdleTopic still use the old
 drops-an-idle-topic-for-ever | turns-read-only | DL-29 broken | to IdleTopic still fail
 refreshes-only-the-first-topic | new-broker | DL-7 broken | broker c gets nothing
@@ -68,7 +68,7 @@ waits-for-a-frozen-name-server | name-server-frozen | DL-13 weak | of the throug
 leaves-only-a-name-server-that-refuses | two-name-servers | DL-24 weak | 8 of 8 sends fail
 failed-sends-keep-their-permit | outage | DL-29 broken | still fail 65 s after the fault
 
-# [DL-13, DL-22, DL-23]
+# [DL-13, DL-22, DL-23] Avoiding a broker, and returning to it.
 *never-avoids-a-slow-broker | one-slow | DL-13 weak | of the throughput is lost
 never-avoids-a-broker | one-grey | DL-13 weak | of the throughput is lost
 hedges-when-all-are-slow | all-slow | DL-23 weak | 6 of 6 messages are stored twice
@@ -77,7 +77,7 @@ impatient-with-slow-brokers | all-slow | DL-23 weak | 6 of 6 sends fail
 *unresponsive-broker-uses-up-the-time | one-frozen | DL-22 weak | 1 of 30 sends fail
 unresponsive-broker-uses-up-the-time async | one-grey | DL-22 weak | of 12 sends fail
 
-# [DL-2, DL-3, DL-4]
+# [DL-2, DL-3, DL-4] Retries and failover.
 isolated-brokers-are-no-last-resort | rolling-restart | DL-2 weak | of 48 sends fail
 *never-retries | one-killed | DL-4 broken | of 24 sends fail
 retry-takes-the-next-queue | one-killed | DL-4 broken | of 24 sends fail
@@ -92,7 +92,7 @@ no-retry-after-busy | one-busy | DL-3 weak | of 120 sends fail
 retries-only-refused-connections | one-unavailable | DL-3 weak | of 120 sends fail
 retries-only-refused-connections | one-resets | DL-3 weak | of 48 sends fail
 
-# [DL-1, DL-10, DL-12, DL-21, DL-26, DL-27]
+# [DL-1, DL-10, DL-12, DL-21, DL-26, DL-27] The first sends, and the choice of a queue.
 *concurrent-first-sends-find-no-route | healthy | DL-26 broken | of 24 sends fail
 concurrent-first-sends-find-no-route | only-broker-blips | DL-26 weak | of 12 first sends fail
 *takes-no-host-names | host-names | DL-27 weak | fails each of its first 6 sends
@@ -110,7 +110,7 @@ retry-keeps-the-queue-id | fair-shares | DL-1 broken | a queue that no route off
 sends-to-a-slave | not-writable | DL-1 broken | 1 of 109 sends go to a queue that no
 takes-any-address-of-a-broker | pieces | DL-1 broken | a queue that no route offers
 
-# [DL-9]
+# [DL-9] Messages with a key.
 key-is-ignored | keys | DL-9 broken | leave their key's queue
 key-is-hashed-with-a-seed-of-the-process | keys | DL-9 broken | leave their key's queue
 negative-hash-of-a-key | keys | DL-9 broken | of 24 sends fail
@@ -120,7 +120,7 @@ order-of-the-route-decides-about-a-key | keys | DL-9 weak | if the route has ano
 *retry-ignores-the-key | keys-one-killed | DL-9 broken | leave their key's queue
 *absolute-value-of-the-smallest-hash | rare-keys | DL-9 weak | 24 of 24 sends fail
 
-# [DL-14, DL-19, DL-20, DL-25, DL-30]
+# [DL-14, DL-19, DL-20, DL-25, DL-30] Needless requests, and the contents of messages.
 *asks-for-an-unknown-topic-in-a-loop | no-queue | DL-30 weak | 4 sends cause route queries
 retry-compresses-again | one-unavailable | DL-19 broken | arrive with another body
 *retry-appends-to-the-body | only-broker-blips | DL-19 broken | 1 of 74 messages arrive with another
@@ -135,7 +135,7 @@ reads-a-response-only-once | pieces | DL-14 broken | are sent again after an OK
 *stores-twice | response-lost | DL-14 broken | 49 of 49 messages are sent again after an OK
 three-copies-after-the-first-error | one-killed | DL-14 broken | are sent again after an OK
 
-# [DL-8, DL-11, DL-15]
+# [DL-8, DL-11, DL-15] Reported results, and retry storms.
 *empty-list-divides-by-zero | no-queue | DL-8 weak | 4 of 4 errors are unclear
 error-has-no-text | outage | DL-8 weak | 4 of 4 errors are unclear
 error-is-reported-as-stored | outage | DL-11 broken | 74 of 184 sends say ok, but no broker
@@ -145,7 +145,7 @@ stored-is-reported-as-error | response-lost | DL-11 broken | 1 of 49 sends fail,
 two-results | keys-one-killed | DL-11 broken | 1 of 96 sends have several results
 *retry-storm | outage | DL-15 broken | 74 of 184 sends make more than 30 attempts
 
-# [DL-16]
+# [DL-16] Clients that hang or crash.
 *empty-list-hangs | no-queue | DL-16 broken | prints no result within 15.0 s | --timeout=15000
 connects-without-a-timeout | one-gone | DL-16 broken | no result within 15.0 s | --timeout=15000
 hangs async | one-killed | DL-16 broken | prints no result within 15.0 s | --timeout=15000

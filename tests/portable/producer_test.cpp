@@ -23,7 +23,7 @@ struct Platform : testing::Test {
   Socket socket{context};
 };
 
-// [PR-69]
+// [PR-69] Otherwise a child process would keep the producer's connections open.
 TEST_F(Platform, ASocketIsNotInheritable) {
 #ifdef _WIN32
   const SOCKET handle = socket.native_handle();

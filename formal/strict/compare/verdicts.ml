@@ -23,8 +23,8 @@ let number word =
 let at_latest property transitions = property (List.hd transitions)
 let properties = [
   ("isolated_broker_is_never_chosen", at_latest isolated_broker_is_never_chosen);
-  ("avoidance", at_latest avoidance);
-  ("return_", at_latest return_);
+  ("unhealthy_broker_is_avoided", at_latest unhealthy_broker_is_avoided);
+  ("recovered_broker_gets_share", at_latest recovered_broker_gets_share);
   ("tries_every_broker", at_latest tries_every_broker);
   ("equal_shares", at_latest equal_shares);
   ("outlier_keeps_share", at_latest outlier_keeps_share);

@@ -44,8 +44,9 @@ bool flush_and_shutdown_wait_for_earlier_sends(const History& run) {
     Millis last_end = wait.called_at;
     for (std::size_t i = 0; i < wait.earlier_sends; ++i)
       last_end = std::max(last_end, run.sends[i].ended_at);
+    constexpr Millis kTimeToShutDown = 500;
     return wait.results == 1 && !wait.has_overtaken_a_send &&
-           wait.ended_at <= last_end + (wait.is_shutdown ? 500 : 0);
+           wait.ended_at <= last_end + (wait.is_shutdown ? kTimeToShutDown : 0);
   });
 }
 

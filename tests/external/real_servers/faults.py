@@ -89,7 +89,8 @@ def inject(run, servers, admin, fault):
     records = [load.stop() for load in loads]
     for load, record in zip(loads, records):
         load.wait_readable(admin)
-        tally = run.read(admin, load.topic, record, {}, max_copies=3)  # [PR-71]
+        # [PR-71] The first attempt and each of the two retries may store a copy.
+        tally = run.read(admin, load.topic, record, {}, max_copies=3)
         run.complain(where, tally.complaints)
         print(f"interop: {where}: {tally.stored} of {tally.sent} stored", file=sys.stderr)
     if not any(send.get("delayed") for record in records for send in record):
