@@ -1,8 +1,10 @@
 """Injects a bug in a copy of src/sidestep/core, and lets Coq show that a theorem is then false.
 
-So no repair of the proofs could let this bug pass. The scripts `refute.py` have the bugs.
+So no repair of the proofs could let this bug pass. The bugs are mutants of
+proptests/mutants/mutants.json, and the scripts `refute.py` have their counterexamples.
 """
 
+import json
 import pathlib
 import re
 import resource
@@ -13,17 +15,19 @@ from typing import NamedTuple
 
 COMMON = pathlib.Path(__file__).resolve().parent
 ROOT = COMMON.parents[1]
+MUTANTS = {
+    mutant["name"]: mutant
+    for mutant in json.loads((ROOT / "proptests/mutants/mutants.json").read_text())
+}
 # A wrong counterexample can compute without end. This limits processor time, which does not pass
 # while a busy machine runs other programs.
 MAX_PROCESSOR_SECONDS = 1800
 
 
 class Bug(NamedTuple):
-    statement: str
-    old: str  # a text that the header has once
-    new: str
+    mutant: str  # its name in MUTANTS
+    statement: str  # the theorem that it makes false
     proof: str  # leads from `Holds`, the statement, to a contradiction
-    header: str = ""  # by default classic.h or modern.h
 
 
 def one_send(what, code, contradiction):
@@ -42,67 +46,49 @@ def differs_in(part):
     return f"apply proj1, (f_equal ({part})) in H. vm_compute in H. discriminate H."
 
 
-def wrong_default(old, new):
+def wrong_default(mutant):
     proof = "vm_compute in Holds. decompose [and] Holds. discriminate."
-    return Bug("strategy_has_java_defaults", old, new, proof)
+    return Bug(mutant, "strategy_has_java_defaults", proof)
 
 
-def wrong_result(old, new, claim, arguments, part):
+def wrong_result(mutant, claim, arguments, part):
     """With these arguments, the two sides of a claim of StrategySpec.v differ in `part`."""
     proof = f"pose proof (f_equal ({part}) ({claim} Holds {arguments})) as H. now vm_compute in H."
-    return Bug("strategy_meets_specification", old, new, proof)
+    return Bug(mutant, "strategy_meets_specification", proof)
 
 
 # These bugs apply to both rules, whose send loops are built on java_send.h.
 SHARED_BUGS = [
-    wrong_default("send_latency_fault_enable = false", "send_latency_fault_enable = true"),
     Bug(
+        "java-reports-a-timeout-as-a-failed-connect",
         "send_meets_specification",
-        "return kClientTimeout;",
-        "return kClientConnectFailed;",
         one_send("timed_out", 0, differs_in("send_result")),
-        "java_send.h",
     ),
     Bug(
+        "java-wraps-the-error-of-a-named-queue",
         "named_queue_send_meets_specification",
-        "/*retryable=*/false",
-        "/*retryable=*/true",
         """destruct (Holds default_options Queue.default 0 0 AttemptOutcome.broker_error 1)
              as [H _].
            vm_compute in H. discriminate H.""",
-        "java_send.h",
     ),
+    Bug("java-three-retries-by-default", "send_has_java_defaults", "now vm_compute in Holds."),
     Bug(
-        "send_has_java_defaults",
-        "retry_times_when_send_failed = 2;",
-        "retry_times_when_send_failed = 3;",
-        "now vm_compute in Holds.",
-        "java_send.h",
-    ),
-    # A transport error ends the send as stored.
-    Bug(
+        "java-transport-error-counts-as-stored",
         "stored_requires_a_store_status",
-        "SendOutcome::client_error, error_code(what, code), /*is_final=*/false",
-        "SendOutcome::stored, kSuccess, /*is_final=*/true",
         one_send("timed_out", 0, "vm_compute in H. now destruct (H 0 eq_refl)."),
-        "java_send.h",
     ),
     Bug(
+        "java-loop-ends-one-attempt-late",
         "send_ends_within_its_attempts",
-        "times >= times_total(loop)",
-        "times > times_total(loop)",
         one_send("timed_out", 0, "vm_compute in H. now apply H."),
-        "java_send.h",
     ),
     Bug(
+        "java-attempt-count-overflows",
         "send_has_no_undefined_behaviour",
-        "loop.oneway ? 1 : std::int64_t{1} + loop.retry_times_when_send_failed",
-        "1 + loop.retry_times_when_send_failed",
         """destruct (Holds 2 (sample_send int_max) 0 sample_strategy 0 0 0 0)
              as [H _]; [now apply starts|exact sample_is_strategy|clear; easy..|].
            repeat (hnf in H; match type of H with _ /\\ _ => apply proj1 in H end).
            specialize (H eq_refl). vm_compute in H. now decompose [and] H.""",
-        "java_send.h",
     ),
 ]
 
@@ -150,6 +136,15 @@ def translate(folder, rule, header, old, new):
     return subprocess.run(command, capture_output=True, text=True)
 
 
+def translate_mutant(folder, rule, mutant):
+    """Runs the translator on a copy of the core that has this entry of MUTANTS."""
+    before = mutant.get("preceded_by", "")
+    after = mutant.get("followed_by", "")
+    old = before + mutant["old"] + after
+    new = f"{before}({mutant['new']}){after}"
+    return translate(folder, rule, mutant["file"].removeprefix("core/"), old, new)
+
+
 def is_refuted(folder, base, translation, wording, claim, proof):
     """Whether `proof` shows that `claim` is false for the result of translate().
 
@@ -169,7 +164,7 @@ def is_refuted(folder, base, translation, wording, claim, proof):
 
 
 def refute_all(folder, rule, wording, bugs):
-    """Injects each bug in the header of `rule`, classic or modern."""
+    """Refutes these bugs and the shared ones for `rule`, classic or modern."""
     prepare(folder, "Machine", "Logic")
     files = [
         ROOT / "formal" / rule / "Caller.v",
@@ -177,8 +172,10 @@ def refute_all(folder, rule, wording, bugs):
         COMMON / "JavaSpec.v",
         *(ROOT / "formal" / rule / name for name in ("StrategySpec.v", *wording)),
     ]
-    for statement, old, new, proof, header in bugs + SHARED_BUGS:
-        translation = translate(folder, rule, header or f"{rule}.h", old, new)
+    for name, statement, proof in bugs + SHARED_BUGS:
+        if name not in MUTANTS:
+            sys.exit(f"injection.py: proptests/mutants/mutants.json has no mutant {name}")
+        translation = translate_mutant(folder, rule, MUTANTS[name])
         if not is_refuted(folder, "Logic", translation, files, statement, proof):
-            sys.exit(f"injection.py: Coq does not show that `{new}` makes {statement} false")
-        print(f"{rule}: the bug `{new}` makes the theorem {statement} false", flush=True)
+            sys.exit(f"injection.py: Coq does not show that {name} makes {statement} false")
+        print(f"{rule}: the mutant {name} makes the theorem {statement} false", flush=True)
