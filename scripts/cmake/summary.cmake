@@ -10,7 +10,7 @@ function(sidestep_summarize part needs)
 endfunction()
 
 message(STATUS "sidestep ${PROJECT_VERSION}:")
-message(STATUS "  built:    the core, which is only headers")
+message(STATUS "  built:    the core and its classes, which are only headers")
 sidestep_summarize("the producer" "SIDESTEP_PRODUCER, Boost.JSON and zlib" SIDESTEP_PRODUCER)
 sidestep_summarize("TLS and access control" "the producer, SIDESTEP_TLS and OpenSSL"
   SIDESTEP_PRODUCER AND SIDESTEP_TLS)
