@@ -24,7 +24,6 @@ plugins:
 
 markdown_extensions:
   - tables
-  - md_in_html
   - toc: {permalink: true, slugify: !!python/object/apply:pymdownx.slugs.slugify {kwds: {case: lower}}}  # the anchors of GitHub
   - pymdownx.highlight
   - pymdownx.superfences:
@@ -45,34 +44,7 @@ nav:
       - docs/test-your-port.md
       - docs/test-in-cpp.md
       - docs/test-your-client.md
-  - API:  # scripts/site/api.py generates api/NAME.md from src/sidestep/NAME.h
-      - Core:
-          - api/fault_strategy.md
-          - api/java_strategy.md
-          - api/strict.md
-          - api/strategy_types.md
-          - api/send_types.md
-          - api/core/common/outcomes.md
-          - api/enum_names.md
-          - api/publish_info.md
-          - api/route_data.md
-          - api/validation.md
-          - api/thread_key.md
-          - api/version.md
-      - Producer:
-          - api/producer/producer.md
-          - api/producer/settings.md
-          - api/producer/message.md
-          - api/producer/message_ref.md
-          - api/producer/result.md
-          - api/producer/counters.md
-          - api/producer/durations.md
-          - api/producer/log.md
-          - api/producer/credentials.md
-          - api/producer/tls.md
-      - Testing:
-          - api/testing.md
-      - api/supporting-types.md
+  - API: api/index.html  # see scripts/site/Doxyfile
   - Specification:
       - spec/README.md
       - spec/vocabulary.md

@@ -3,21 +3,23 @@
 - Each Markdown file and picture has the same path in the site, except those of tests and .github.
 - A link to any other file leads to the repository. While that has no address, it leads to a
   copy of the file, or a listing of the folder, in source/. A link to a missing file is an error.
-- api.py generates the pages in api/.
+- Doxygen's output, which site.sh has built, becomes api/.
 - A line that ends with `<!-- form: NAME -->` becomes tools/playground/NAME.html.
 """
 
 import logging
 import os
+import pathlib
 import posixpath
 import re
 
 from mkdocs.structure.files import File, Files
 
 from scripts.lint import tree
-from scripts.site import api, sources
+from scripts.site import sources
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../.."))
+API = pathlib.Path(ROOT, "build/site/api")
 
 LOG = logging.getLogger("mkdocs.hooks")
 LINKED_SOURCES = set()
@@ -57,8 +59,8 @@ def on_files(files, config):
             *(file for file in files if file.src_dir != config.docs_dir),
             *(served(path) for path in tree.files(ROOT) if is_served(path)),
             *(
-                File.generated(config, path, content=text)
-                for path, text in api.pages(ROOT, config.nav).items()
+                File.generated(config, f"api/{file.relative_to(API)}", abs_src_path=str(file))
+                for file in API.rglob("*.*")
             ),
             *(
                 File.generated(config, path, abs_src_path=os.path.join(ROOT, source))

@@ -22,6 +22,16 @@ build_stepper() {
     -Wl,--strip-all,-z,stack-size=1048576,--max-memory=1073741824 "$module.o" -o "$module.wasm"
 }
 
+# Each warning of Doxygen is an error, unless allowed_warnings.txt has a pattern for it.
+build_api_reference() {
+  say "building the API reference"
+  rm -rf $SITE/api
+  doxygen scripts/site/Doxyfile
+  if grep -vEf <(grep '^[^#]' scripts/site/allowed_warnings.txt) $SITE/doxygen.log >&2; then
+    die "Doxygen has warnings, see above. Each public class and function needs a /// comment"
+  fi
+}
+
 cmd_site() {
   no_options site "$@"
   need venv fonts wasm doxygen
@@ -34,6 +44,7 @@ cmd_site() {
     cp scripts/site/requirements.txt $SITE/venv
   fi
   fetch_npm mermaid 11.4.1
+  build_api_reference
   build_stepper
   NO_MKDOCS_2_WARNING=1 $SITE/venv/bin/python -B -m mkdocs build --strict
   $SITE/venv/bin/python -B tests/external/browser/site_test.py $SITE/html "$REPORT/site"

@@ -5,7 +5,6 @@ site_test.py SITE SCREENSHOTS
 
 import functools
 import http.server
-import os
 import pathlib
 import re
 import shutil
@@ -23,7 +22,7 @@ LAPTOP = {"width": 1280, "height": 650}  # what a browser leaves of 768 lines
 PAGES = sorted(
     str(file.relative_to(SITE))
     for file in SITE.rglob("*.html")
-    if file.name != "404.html" and not file.is_relative_to(SITE / "source")
+    if file.name != "404.html" and file.relative_to(SITE).parts[0] not in ("source", "api")
 )
 SHOWN = (
     "index.html",
@@ -31,7 +30,6 @@ SHOWN = (
     "docs/rule.html",
     "docs/clients.html",
     "docs/test-your-client.html",
-    "api/producer/settings.html",
 )
 # The theme draws each diagram into a closed shadow tree, which a test cannot read.
 OPEN_SHADOWS = (
@@ -277,7 +275,6 @@ class Site(unittest.TestCase):
         tab = self.tab(DESKTOP)
         for query, page in {
             "pickOneAtLeast": "spec/classic.html",
-            "async_send_batch": "api/producer/producer.html",
             "隔离": "README.zh-CN.html",
         }.items():
             with self.subTest(query):
@@ -289,17 +286,37 @@ class Site(unittest.TestCase):
 
     def test_each_local_link_has_a_target(self):
         for page in set(SITE.rglob("*.html")) - {SITE / "404.html"}:
-            links = re.findall(r'<a href="(?!https?:|mailto:)([^"#?]+)', page.read_text("utf-8"))
+            links = re.findall(r'<a href="(?!https?:|mailto:|javascript:)([^"#?]+)', page.read_text("utf-8"))
             targets = {page.parent / urllib.parse.unquote(link) for link in links}
             self.assertEqual([path for path in targets if not path.exists()], [], page)
 
-    @unittest.skipIf(os.environ.get("SIDESTEP_REPOSITORY"), "the links lead to the repository")
+    def api_reference(self):
+        tab = self.tab(DESKTOP)
+        tab.goto(self.address)
+        tab.locator(".md-tabs").get_by_role("link", name="API").click()
+        return tab
+
+    def test_the_api_reference_shows_the_example_of_a_header(self):
+        tab = self.api_reference()
+        tab.get_by_role("link", name="fault_strategy.h").click()
+        expect(tab.locator(".fragment").first).to_contain_text("strategy.update_fault_item(")
+        tab.screenshot(path=SCREENSHOTS / "api.png", full_page=True)
+
     def test_the_api_reference_links_to_the_line_of_a_declaration(self):
-        tab = self.tab(PHONE)
-        self.show(tab, "api/testing.html")
-        tab.locator("#checker ~ p").get_by_role("link", name="Source").first.click()
-        expect(tab.locator(":target")).to_contain_text("class Checker {")
-        expect(tab.locator(":target")).to_be_in_viewport()
+        tab = self.api_reference()
+        tab.get_by_role("link", name="sidestep::testing::Checker").click()
+        tab.locator(".definition a").first.click()
+        line = tab.locator(".line:has(:target)")
+        expect(line).to_contain_text("class Checker {")
+        expect(line).to_be_in_viewport()
+
+    def test_the_api_reference_has_a_search(self):
+        tab = self.api_reference()
+        tab.locator("#MSearchField").press_sequentially("async_send_batch")
+        # Older releases of Doxygen show the results in a frame.
+        frames = tab.locator("iframe#MSearchResults")
+        results = frames.content_frame if frames.count() else tab
+        expect(results.get_by_role("link", name="async_send_batch").first).to_be_visible()
 
     def test_no_page_exists_twice(self):
         titles = [
