@@ -102,7 +102,8 @@ def main():
         reports.append(report_on(software, rule, 200 if args.what == "tour" else 5000))
         found = [findings(reports[-1], origin) for origin in ("own", "inherited")]
         print(LINE.format(software, rule, *found), flush=True)
-        differing += [software] if found != recorded else []
+        if found != recorded:
+            differing.append(software)
     if differing:
         sys.exit(f"{PAGE} has another verdict for {', '.join(differing)}; see {REPORT}")
     if args.what == "tour":

@@ -24,8 +24,8 @@ DESK = 1100
 # Writes what the browser has drawn into an element of its own.
 MEASURE = """<script>
 const box = (e) => {
-  const r = e.getBoundingClientRect();
-  return [r.left, r.top, r.right, r.bottom];
+  const { left, top, right, bottom } = e.getBoundingClientRect();
+  return { left, top, right, bottom };
 };
 const light = (colour) => {
   const part = (c) => (c /= 255) <= 0.03928 ? c / 12.92 : ((c + 0.055) / 1.055) ** 2.4;
@@ -102,15 +102,20 @@ def measured(page, width, *options):
 
 def inside(inner, outer):
     return (
-        inner[0] >= outer[0]
-        and inner[1] >= outer[1]
-        and inner[2] <= outer[2]
-        and inner[3] <= outer[3]
+        inner["left"] >= outer["left"]
+        and inner["top"] >= outer["top"]
+        and inner["right"] <= outer["right"]
+        and inner["bottom"] <= outer["bottom"]
     )
 
 
 def overlap(one, other):
-    return one[0] < other[2] and other[0] < one[2] and one[1] < other[3] and other[1] < one[3]
+    return (
+        one["left"] < other["right"]
+        and other["left"] < one["right"]
+        and one["top"] < other["bottom"]
+        and other["top"] < one["bottom"]
+    )
 
 
 def complaints(found):
@@ -135,9 +140,9 @@ def complaints(found):
         ]
         for shape in line["shapes"]:
             colours.setdefault(shape["style"], set()).add(shape["colour"])
-    if len(set.union(*colours.values())) != len(colours) or any(
-        len(same) != 1 for same in colours.values()
-    ):
+    each_style_has_one_colour = all(len(own) == 1 for own in colours.values())
+    all_colours = set.union(*colours.values())
+    if not each_style_has_one_colour or len(all_colours) != len(colours):
         wrong.append(f"the colours do not show the states: {colours}")
     return wrong
 
@@ -165,11 +170,7 @@ class Report(unittest.TestCase):
 
     def test_time_lines(self):
         """A client that never retries. Its errors and its log are markup."""
-        cases = [
-            word
-            for case in ("one-busy", "one-frozen", "rolling-restart", "keys")
-            for word in ("--only", case)
-        ]
+        cases = [f"--only={case}" for case in ("one-busy", "one-frozen", "rolling-restart", "keys")]
         found = self.expect_good(
             self.report(
                 *cases,
@@ -181,16 +182,11 @@ class Report(unittest.TestCase):
         self.assertIn("log: log <script>", found["text"])
         line = found["timeLines"]["one-busy"]
         [fault] = [shape["box"] for shape in line["shapes"] if shape["style"] == "fault"]
-        above = [label for label in line["labels"] if 0 < fault[1] - label["box"][1] < 20]
+        above = [label for label in line["labels"] if 0 < fault["top"] - label["box"]["top"] < 20]
         self.assertEqual([label["words"] for label in above], ["broker a: busy"])
-        refused, failed = (
-            [
-                shape
-                for shape in line["shapes"]
-                if shape["style"] == "bad" and overlap(shape["box"], fault) == at_a
-            ]
-            for at_a in (True, False)
-        )
+        bad = [shape for shape in line["shapes"] if shape["style"] == "bad"]
+        refused = [shape for shape in bad if overlap(shape["box"], fault)]
+        failed = [shape for shape in bad if not overlap(shape["box"], fault)]
         self.assertTrue(
             refused and failed,
             "broker a has a mark for the attempt, and the lane of the sends has one for the error",

@@ -86,16 +86,17 @@ class Site(unittest.TestCase):
         errors = []
         context.set_default_timeout(120_000)
         context.add_init_script(OPEN_SHADOWS)
-        context.on(
-            "request",
-            lambda request: (
-                request.url.startswith(self.address) or errors.append(f"asks for {request.url}")
-            ),
-        )
-        context.on(
-            "response",
-            lambda response: response.status < 400 or errors.append(f"misses {response.url}"),
-        )
+
+        def check_request(request):
+            if not request.url.startswith(self.address):
+                errors.append(f"asks for {request.url}")
+
+        def check_response(response):
+            if response.status >= http.HTTPStatus.BAD_REQUEST:
+                errors.append(f"misses {response.url}")
+
+        context.on("request", check_request)
+        context.on("response", check_response)
         context.on("weberror", lambda error: errors.append(str(error.error)))
         self.addCleanup(lambda: self.assertEqual(errors, []))
         self.addCleanup(context.close)

@@ -44,4 +44,6 @@ def check(release):
 
 
 if __name__ == "__main__":
-    sys.exit("\n".join(line for release in sys.argv[1:] for line in check(release)) or 0)
+    problems = [line for release in sys.argv[1:] for line in check(release)]
+    if problems:
+        sys.exit("\n".join(problems))

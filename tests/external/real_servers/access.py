@@ -28,11 +28,10 @@ class Case:
             return [f"{self.what}: expected '{self.says}', got: {output}"]
         if (code == 0) != (self.says == STORED):
             return [f"{self.what}: exit code {code}"]
-        return (
-            [f"{self.what}: the output shows the secret key"]
-            if self.keys[1] and self.keys[1] in output
-            else []
-        )
+        _, secret_key = self.keys
+        if secret_key and secret_key in output:
+            return [f"{self.what}: the output shows the secret key"]
+        return []
 
 
 def without_ca(protection):
@@ -41,13 +40,16 @@ def without_ca(protection):
     return options[:at] + options[at + 2 :]
 
 
-CASES = [
-    Case("the right keys and certificates", STORED),
+WRONG_KEYS = [
     Case("no keys", "set Settings::credentials", keys=("", "")),
     Case(
         "an unknown access key", "does not know the access key", keys=("somebody", guard.SECRET_KEY)
     ),
     Case("a wrong secret key", "check the secret key", keys=(guard.ACCESS_KEY, "wrong-secret")),
+]
+CASES = [
+    Case("the right keys and certificates", STORED),
+    *WRONG_KEYS,
     Case("no TLS", "if the server wants TLS, turn it on", options=lambda protection: []),
     Case("an authority that it does not trust", "set Tls::ca_file", options=without_ca),
     Case("a certificate for another host", "set Tls::server_name", host="localhost"),
@@ -67,12 +69,12 @@ CASES = [
     Case(
         "no certificate of its own",
         "set Tls::certificate_file",
-        options=lambda protection: protection.client()[:3],
+        options=lambda protection: ["--tls", "--ca", protection.file("ca.pem")],
     ),
 ]
 THROUGH_PROXY = [
     dataclasses.replace(case, what=f"{case.what}, through a proxy", options=lambda protection: [])
-    for case in CASES[1:4]
+    for case in WRONG_KEYS
 ]
 TO_SERVERS_WITHOUT_TLS = Case(
     "TLS, to servers without TLS", "if the server does not use TLS, turn it off"
@@ -104,7 +106,5 @@ def send(program, case, protection, port, topic):
         )
     except subprocess.TimeoutExpired as error:
         raise Failed(f"{case.what}: sidestep did not end in time") from error
-    return [
-        case.what,
-        "stored" if case.says == STORED else f"error: … {case.says} …",
-    ], case.complaints(done.returncode, done.stdout + done.stderr)
+    result = "stored" if case.says == STORED else f"error: … {case.says} …"
+    return [case.what, result], case.complaints(done.returncode, done.stdout + done.stderr)

@@ -1,12 +1,16 @@
 """Manages topics and reads messages through java/Admin, a process that responds to one command per
 line."""
 
+import itertools
 import json
 import os
+import subprocess
 import time
 
 from . import processes
 from .processes import Failed
+
+READ_WRITE = 6  # the permission of a topic
 
 
 class Admin:
@@ -16,8 +20,8 @@ class Admin:
         with open(os.path.join(home, "errors"), "w", encoding="utf-8") as errors:
             self.process = processes.start(
                 release.java(home, "sidestep.interop.Admin", name_server, heap="256m"),
-                -1,
-                stdin=-1,
+                subprocess.PIPE,
+                stdin=subprocess.PIPE,
                 stderr=errors,
                 text=True,
                 encoding="utf-8",
@@ -43,14 +47,14 @@ class Admin:
             raise Failed(f"{' '.join(map(str, words))}: {response['error']}")
         return response
 
-    def topic(self, brokers, name, queues=4, perm=6, message_type=""):
+    def topic(self, brokers, name, queues=4, perm=READ_WRITE, message_type=""):
         """Creates or changes a topic on these brokers, and waits until the name server has the new
         route."""
         for broker in brokers:
             self.ask("topic", broker.address, name, queues, perm, message_type)
         self.wait_route(brokers, name, queues, perm)
 
-    def wait_route(self, brokers, topic, queues=4, perm=6, timeout=60):
+    def wait_route(self, brokers, topic, queues=4, perm=READ_WRITE, timeout=60):
         """Waits until the name server has this route for the topic."""
         wanted = {broker.name: [queues, perm] for broker in brokers}
         until(
@@ -60,13 +64,13 @@ class Admin:
     def wait_registered(self, brokers, timeout=60):
         """Waits until the name server knows these brokers. A broker 5.x may lose its first
         registration and repeats it after 10 s; changing a topic makes it register at once."""
-        queues = [1]
+        queue_counts = itertools.cycle([2, 1])
 
         def registered():
             missing = [broker for broker in brokers if broker.name not in self.ask("brokers")]
-            queues[0] = 3 - queues[0]
+            queues = next(queue_counts)
             for broker in missing:
-                self.ask("topic", broker.address, "interop_register", queues[0], 6)
+                self.ask("topic", broker.address, "interop_register", queues, READ_WRITE)
             return not missing
 
         until(timeout, "registration of the brokers", registered)

@@ -99,8 +99,10 @@ def take_record(record, tally):
 
 
 def count(tally, send, copies):
-    tally.failed += send["outcome"] == "failed"
-    tally.stored += bool(copies)
+    if send["outcome"] == "failed":
+        tally.failed += 1
+    if copies:
+        tally.stored += 1
 
 
 def check_count(tally, send, copies, max_copies):
@@ -111,13 +113,15 @@ def check_count(tally, send, copies, max_copies):
         )
     if send["expected"] == "unknown" and len(copies) <= max_copies:
         return
-    expected = int(send["expected"] == "stored")
-    if (send["outcome"] != "failed") != expected:
+    should_be_stored = send["expected"] == "stored"
+    has_succeeded = send["outcome"] != "failed"
+    if has_succeeded != should_be_stored:
         tally.complain(
             f"{name}: {send['outcome']}, expected {send['expected']}:"
             f" {send.get('error', '')} {send.get('text', '')}"
         )
-    if not expected <= len(copies) <= expected * max_copies:
+    allowed_copies = range(1, max_copies + 1) if should_be_stored else [0]
+    if len(copies) not in allowed_copies:
         tally.complain(f"{name}: stored {len(copies)} times")
 
 

@@ -32,6 +32,7 @@ HEAD = """# Results with real servers
 [interoperability test](../tests/external/real_servers/README.md). Results listed for the first \
 release also hold for the later one, whose section shows only what is new or different."""
 VERSIONS = ["4.9.7", "5.4.0"]  # of the servers
+MAX_PRINTED = 20  # complaints of one part of the test
 READ_AGAIN = 15  # s to wait until all stored messages can be read, including delayed ones
 
 
@@ -198,10 +199,12 @@ class Run:
         return record, self.read(admin, topic, record, queues)
 
     def complain(self, where, complaints):
-        for line in complaints[:20]:
+        for line in complaints[:MAX_PRINTED]:
             print(f"  {where}: {line}", file=sys.stderr, flush=True)
-        if len(complaints) > 20:
-            print(f"  {where}: and {len(complaints) - 20} more", file=sys.stderr, flush=True)
+        if len(complaints) > MAX_PRINTED:
+            print(
+                f"  {where}: and {len(complaints) - MAX_PRINTED} more", file=sys.stderr, flush=True
+            )
         self.complaints += [f"{where}: {line}" for line in complaints]
 
     def read(self, admin, topic, record, keys, max_copies=1):

@@ -54,11 +54,9 @@ class Proxy(cluster.Server):
 def accounts(version, home):
     """Settings of a broker that asks for no keys itself, but stores the account that the proxy asks
     it for."""
-    return (
-        {}
-        if version.startswith("4.")
-        else {**guard.access_control(version, home), "authenticationEnabled": "false"}
-    )
+    if version.startswith("4."):
+        return {}
+    return {**guard.access_control(version, home), "authenticationEnabled": "false"}
 
 
 def complaints(record, kind):

@@ -10,6 +10,8 @@ from . import guard, processes
 from .admin import until
 
 BROKERS = ("broker-a", "broker-b")
+# The name server and a second server, then the fast, the main and the HA port of each broker.
+PORT_OFFSETS = (0, 2, 8, 10, 11, 18, 20, 21)
 START = 90  # s to wait for the start of a server; a busy machine is slow
 
 
@@ -52,10 +54,8 @@ class Server:
         deadline = time.monotonic() + START
         while self.started not in self.output():
             if self.process.poll() is not None or time.monotonic() > deadline:
-                raise processes.Failed(
-                    f"{self.name} did not"
-                    f" start:\n{self.output()}\n{processes.tail(os.path.join(self.home, 'log'))}"
-                )
+                log = processes.tail(os.path.join(self.home, "log"))
+                raise processes.Failed(f"{self.name} did not start:\n{self.output()}\n{log}")
             time.sleep(0.1)
 
     def output(self):
@@ -229,7 +229,7 @@ def free_ports(tries=50):
     ports that the kernel gives to clients."""
     for _ in range(tries):
         first = random.randrange(20000, 32000, 10)
-        if all(is_free(first + offset) for offset in (0, 2, 8, 10, 11, 18, 20, 21)):
+        if all(is_free(first + offset) for offset in PORT_OFFSETS):
             return first
     raise processes.Failed("no free ports from 20000 to 32000")
 

@@ -12,6 +12,7 @@ import zlib
 
 KEYS = ("ann", "bob", "eve")
 LINES = [f"{key} {number} pears" for number in range(5) for key in KEYS]
+METRICS_FILE = "service.prom"
 SENT = f"\nrocketmq_producer_sends_total {len(LINES) - 1}\n"
 PENDING = "\nrocketmq_producer_pending_sends 1\n"
 
@@ -28,8 +29,10 @@ def end_during_a_send(service, file, signal_brokers):
         time.sleep(0.5)  # the threads of a process do not stop at once
         print(LINES[-1], file=service.stdin, flush=True)
         deadline = time.monotonic() + 5
-        while not shows_the_last_send(metrics := file.read_text()) and time.monotonic() < deadline:
+        metrics = file.read_text()
+        while not shows_the_last_send(metrics) and time.monotonic() < deadline:
             time.sleep(0.01)
+            metrics = file.read_text()
         service.send_signal(signal.SIGTERM)  # its input is still open
         time.sleep(0.2)  # a service that does not wait cancels the send now
     finally:
@@ -43,7 +46,7 @@ def run(program, name_server, topic, signal_brokers, environment=None):
     with (
         tempfile.TemporaryDirectory() as folder,
         subprocess.Popen(
-            [program, name_server, topic, file := pathlib.Path(folder, "service.prom")],
+            [program, name_server, topic, pathlib.Path(folder, METRICS_FILE)],
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             stderr=subprocess.PIPE,
@@ -55,7 +58,7 @@ def run(program, name_server, topic, signal_brokers, environment=None):
         for line in LINES[:-1]:
             print(line, file=service.stdin, flush=True)
             printed.append(service.stdout.readline())
-        metrics = end_during_a_send(service, file, signal_brokers)
+        metrics = end_during_a_send(service, pathlib.Path(folder, METRICS_FILE), signal_brokers)
         code = service.wait(60)
         printed.append(service.stdout.readline())
         errors = service.stderr.read()
@@ -68,9 +71,9 @@ def run(program, name_server, topic, signal_brokers, environment=None):
         complaints.append(
             f"the metrics do not show {len(LINES) - 1} sends and a pending one:\n{metrics}"
         )
-    return complaints + (
-        [f"the service ended with exit code {code}:\n{errors}"] if code != 0 else []
-    )
+    if code != 0:
+        complaints.append(f"the service ended with exit code {code}:\n{errors}")
+    return complaints
 
 
 def compare(stored):
@@ -83,9 +86,8 @@ def compare(stored):
     complaints = []
     for key in KEYS:
         messages = list(found[key].values())
-        if [message["crc"] for message in messages] != [
-            zlib.crc32(line.encode()) for line in LINES if line.startswith(key)
-        ]:
+        sent = [zlib.crc32(line.encode()) for line in LINES if line.startswith(key)]
+        if [message["crc"] for message in messages] != sent:
             complaints.append(
                 f"the messages with the key {key} are incomplete or not in order: {messages}"
             )

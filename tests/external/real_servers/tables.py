@@ -7,9 +7,8 @@ def table(head, rows):
     def line(cells):
         return "| " + " | ".join(cell.ljust(width) for cell, width in zip(cells, widths)) + " |"
 
-    return "\n".join(
-        [line(head), "|" + "|".join("-" * (width + 2) for width in widths) + "|", *map(line, rows)]
-    )
+    rule = "|" + "|".join("-" * (width + 2) for width in widths) + "|"
+    return "\n".join([line(head), rule, *map(line, rows)])
 
 
 def of_kinds(record, tally):

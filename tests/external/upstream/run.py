@@ -21,6 +21,7 @@ PAGE = "docs/java-bugs.md"
 RELEASE = r"\d+\.\d+\.\d+"
 
 Report = collections.namedtuple("Report", "title test text fixed_in")
+Verdict = collections.namedtuple("Verdict", "text matches_page", defaults=[False])
 
 
 def numbers(release):
@@ -59,31 +60,22 @@ def run_tests(release, out):
 
 
 def judge(report, case, release):
-    """Returns the verdict, and whether the page agrees with it."""
+    """Compares a report with its test's element in Maven's results, which may be None."""
     if case is None or case.find("skipped") is not None:
-        return f"the test {report.test} did not run", False
+        return Verdict(f"the test {report.test} did not run")
     listed_as_fixed = report.fixed_in is not None and numbers(report.fixed_in) <= numbers(release)
     failures = case.findall("failure") + case.findall("error")
     if not failures:
-        return (
-            ("fixed in this release", True)
-            if listed_as_fixed
-            else (f'fixed in this release; change the line "Fixed in:" in {PAGE}', False)
-        )
+        if listed_as_fixed:
+            return Verdict("fixed in this release", matches_page=True)
+        return Verdict(f'fixed in this release; change the line "Fixed in:" in {PAGE}')
     for failure in failures:
-        if failure.tag == "error" or report.text not in failure.get("message", ""):
-            return (
-                (
-                    f"the test fails for another reason: {failure.get('type')}:"
-                    f" {failure.get('message')}"
-                ),
-                False,
-            )
-    return (
-        (f"still there, but {PAGE} says that {report.fixed_in} has fixed it", False)
-        if listed_as_fixed
-        else ("still there", True)
-    )
+        message = failure.get("message", "")
+        if failure.tag == "error" or report.text not in message:
+            return Verdict(f"the test fails for another reason: {failure.get('type')}: {message}")
+    if listed_as_fixed:
+        return Verdict(f"still there, but {PAGE} says that {report.fixed_in} has fixed it")
+    return Verdict("still there", matches_page=True)
 
 
 def main():
@@ -99,14 +91,15 @@ def main():
         parser.error(f"{release} is no version, such as {newest}")
     reports = read_reports()
     cases = run_tests(release, ROOT / "build" / "upstream" / release)
-    verdicts = [
-        (report.title, *judge(report, cases.pop(report.test, None), release)) for report in reports
-    ]
-    verdicts += [(test, f"this test has no report in {PAGE}", False) for test in cases]
+    verdicts = {}
+    for report in reports:
+        verdicts[report.title] = judge(report, cases.pop(report.test, None), release)
+    for test in cases:
+        verdicts[test] = Verdict(f"this test has no report in {PAGE}")
     print(f"RocketMQ {release}")
-    for title, verdict, _ in verdicts:
-        print(f"{title}: {verdict}")
-    sys.exit(0 if all(agrees for _, _, agrees in verdicts) else 1)
+    for title, verdict in verdicts.items():
+        print(f"{title}: {verdict.text}")
+    sys.exit(0 if all(verdict.matches_page for verdict in verdicts.values()) else 1)
 
 
 if __name__ == "__main__":
