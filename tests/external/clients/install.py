@@ -84,10 +84,7 @@ def cargo(_client, program, out):
 
 def maven(client, program, out):
     fetch(out / "jars", f"{client['package']}:{client['version']}")
-    code = program.read_text(encoding="utf-8").replace(
-        "org.apache.rocketmq", client.get("classes", "org.apache.rocketmq")
-    )
-    (out / program.name).write_text(code, encoding="utf-8")
+    shutil.copy(program, out)
     (out / "jars/program.jar").unlink(missing_ok=True)
     run(["javac", "-proc:none", "-d", "classes", "-cp", "jars/*", program.name], out)
     run(["jar", "cf", "jars/program.jar", "-C", "classes", "."], out)
@@ -136,7 +133,7 @@ def install(client):
     recipe = [client.get(key) for key in ("package", "version", "arguments")]
     stamp = "# " + hashlib.sha256(repr(recipe).encode() + program.read_bytes()).hexdigest()
     if not script.exists() or stamp not in script.read_text():
-        # rocketmq-holder does not create the folder of its log
+        # a client may not create the folder of its log
         (out / "home/logs/rocketmq").mkdir(parents=True, exist_ok=True)
         words = TOOLS[client["tool"]](client, program, out) + client.get("arguments", [])
         command = shlex.join(map(str, words))

@@ -1,13 +1,15 @@
 """Writes the text of docs/clients.md."""
 
 import collections
+import json
 import os
 import re
 
-from .confirm import CASES
-from .install import CLIENTS
+from .install import CLIENTS, ROOT
 from .real_cluster import VERSION
+from .rows import ALWAYS, SOMETIMES
 
+CASES = {case["id"]: case for case in json.loads((ROOT / "tools/check/cases.json").read_bytes())}
 # The kinds of fault, and their requirements. The last kind has all others.
 KINDS = {
     "a broker is killed": "DL-2 DL-4",
@@ -80,12 +82,24 @@ Clients use their default settings unless noted here. \
 
 {findings}
 
+## Results that vary
+
+All counts come from one run, and another run may give other counts. The following failures \
+occurred in some runs and not in others. We repeat a case only if it differs from the scorecard, \
+so there may be more.
+
+{varying}
+
 ## Reproduction on real servers
 
 Real servers confirmed {confirmed} failures. Another {others} could not be reproduced, and \
 this page omits {refuted} that they refuted. The cluster has a name server and three {version} \
 brokers, each inside a proxy in local mode. Faults are injected with [signals, a firewall, strace \
 and the admin protocol](../tests/external/clients/real_cluster.py).
+
+The judge of `sidestep check` also grades these runs, from the client's results, the commit logs \
+and the packets sent to each broker. A failure is confirmed if one of two runs violates the same \
+requirement, with the same grade and symptom.
 """
 
 
@@ -107,18 +121,23 @@ def brief(row):
 
 
 def harm(row):
-    share = re.match(r"(\d+)/(\d+)|−(\d+)", brief(row))
-    if not share:
-        size = 1
-    elif share[3]:
-        size = int(share[3]) / 100
+    """Orders failures from the mildest to the worst."""
+    if fraction := re.match(r"(\d+)/(\d+)", brief(row)):
+        share = int(fraction[1]) / int(fraction[2])
+    elif percent := re.match(r"−(\d+)", brief(row)):
+        share = int(percent[1]) / 100
     else:
-        size = int(share[1]) / int(share[2])
-    return row.grade == "broken", row.status == "confirmed", size
+        share = 1
+    return row.grade == "broken", row.frequency == ALWAYS, row.status == "confirmed", share
 
 
 def mark(row):
-    return "" if row.status == "confirmed" else " †"
+    text = " in some runs" if row.frequency == SOMETIMES else ""
+    return text if row.status == "confirmed" else text + " †"
+
+
+def full_figure(row):
+    return re.sub(", slowest.*", "", row.figure).replace("<", "&lt;") + mark(row)
 
 
 class Score:
@@ -151,13 +170,21 @@ class Score:
     def paragraph(self):
         """Empty if the client has its default settings, and nothing is broken."""
         broken = [
-            f"\n    - `{row.case}`: {re.sub(', slowest.*', '', row.figure)}{mark(row)}"
+            f"\n    - `{row.case}`: {full_figure(row)}"
             for row in self.failures
             if row.grade == "broken"
         ]
         settings = self.client.get("settings", "")
-        start = f"- **{self.client['title']}.** {settings}".strip()
-        return start + "".join(broken).replace("<", "&lt;") if settings or broken else ""
+        if not settings and not broken:
+            return ""
+        return f"- **{self.client['title']}.** {settings}".strip() + "".join(broken)
+
+    def varying_results(self):
+        return [
+            f"- {self.client['title']}, `{row.case}`: {full_figure(row)}"
+            for row in self.failures
+            if row.frequency == SOMETIMES
+        ]
 
 
 def page(rows):
@@ -176,5 +203,6 @@ def page(rows):
         refuted=statuses.pop("refuted", 0),
         others=statuses.total(),
         table="\n".join(f"| {' | '.join(line)} |" for line in table),
+        varying="\n".join(line for score in scores for line in score.varying_results()),
         findings="\n".join(filter(None, map(Score.paragraph, scores))),
     )

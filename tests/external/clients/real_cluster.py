@@ -20,7 +20,7 @@ import time
 import zlib
 
 from tests.external.real_servers import guard, processes, release as releases, servers
-from tests.external.real_servers.admin import until
+from tests.external.real_servers.admin import READ_WRITE, until
 from tests.external.real_servers.processes import Failed
 
 VERSION = "5.4.0"
@@ -38,14 +38,24 @@ NAME_SERVER = f"127.0.0.1:{NAME_SERVER_PORT}"
 ADMIN = "127.0.0.99"  # no rule of the firewall touches this address
 TIMEOUT = 90  # s; a busy machine is slow
 servers.START = 300
-TOPICS = ["TopicTest", "SecondTopic", "IdleTopic", "OrderedTopic"]
+MAIN_TOPIC = "TopicTest"
+KEY_TOPIC = "OrderedTopic"
+TOPICS = [MAIN_TOPIC, "SecondTopic", "IdleTopic", KEY_TOPIC]
+DEFAULT_QUEUES = 4
+DEFAULT_DELAY_MS = 700  # of a slow broker
+FOREVER_MS = 600000
+BRIEF_FAULT_TIME = 0.7  # s
+ETHERTYPE_IP = 0x0800
+IP_DESTINATION = slice(16, 20)
 BODY = re.compile(rb"msg-\d+")
 MESSAGE_ID = re.compile(rb"UNIQ_KEY\x01(\w+)")
 # a record of the commit log after its size: the queue id, the sys flag and the size of the body
 RECORD = struct.Struct(">8xI20xI44xI")
 COMPRESSED = 1
 # a stored message; its body is what a consumer gets
-Copy = collections.namedtuple("Copy", "broker queue body id")
+Copy = collections.namedtuple("Copy", "broker queue topic body id")
+# a broker in the route at the name server
+Listing = collections.namedtuple("Listing", "letter queues permission")
 
 # Request codes
 SEND = 10
@@ -55,19 +65,26 @@ UNREGISTER = 104
 ROUTE = 105
 CLUSTER = 106
 
+# HTTP/2: the types of frames, and their flags
+DATA = 0
+HEADERS = 1
+SETTINGS = 4
+END_STREAM = 1
+END_HEADERS = 4
+
 PROXY_OK = b"\x08\xa0\x9c\x01"  # the status 20000 in protobuf
 NORMAL = {
     "brokerRole": "ASYNC_MASTER",
     "enableSlaveActingMaster": "false",
     "asyncSendEnable": "true",
     "waitTimeMillsInSendQueue": 3000,
-    "syncFlushTimeout": 600000,
+    "syncFlushTimeout": FOREVER_MS,
     "maxMessageSize": 4 << 20,
 }
 PERMISSIONS = {"read_only": 4, "write_only": 2}
 SEND_THREADS = 4
 # What a send must meet after a change: a response code, or an exception.
-PROOF = {
+PROBE_RESULTS = {
     "healthy": 0,
     "slow": 0,
     "busy": 2,
@@ -97,6 +114,11 @@ def shell(command):
     return subprocess.run(command, shell=True, check=True, stdout=subprocess.PIPE, text=True).stdout
 
 
+def nft(commands):
+    """Changes the firewall in one transaction."""
+    subprocess.run(["nft", ";".join(commands)], check=True)
+
+
 def ask(address, code, body="", timeout=TIMEOUT, **fields):
     """One request in the remoting protocol. Returns the response code and the body."""
     host, port = address.split(":")
@@ -124,6 +146,61 @@ def ask(address, code, body="", timeout=TIMEOUT, **fields):
         )
 
 
+def grpc_probe():
+    """The bytes of a new HTTP/2 connection that sends one message."""
+
+    def with_length(content):
+        return bytes([len(content)]) + content
+
+    def field(number, content):
+        length_delimited = 2
+        return bytes([number << 3 | length_delimited]) + with_length(content)
+
+    def frame(kind, content, flags, stream):
+        return len(content).to_bytes(3, "big") + struct.pack(">BBI", kind, flags, stream) + content
+
+    topic = field(1, field(2, MAIN_TOPIC.encode()))
+    message_id = field(3, field(3, b"01"))
+    body = field(4, b"probe")
+    request = field(1, topic + message_id + body)
+    headers = {
+        b":method": b"POST",
+        b":scheme": b"http",
+        b":path": b"/apache.rocketmq.v2.MessagingService/SendMessage",
+        b":authority": b"proxy",
+        b"content-type": b"application/grpc",
+        b"te": b"trailers",
+        b"x-mq-client-id": b"probe",
+    }
+    literals = [b"\0" + with_length(name) + with_length(value) for name, value in headers.items()]
+    return (
+        b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
+        + frame(SETTINGS, b"", flags=0, stream=0)
+        + frame(HEADERS, b"".join(literals), flags=END_HEADERS, stream=1)
+        + frame(DATA, struct.pack(">xI", len(request)) + request, flags=END_STREAM, stream=1)
+    )
+
+
+def listing_of(entry):
+    """How the name server lists this entry of a case's route."""
+    permission = PERMISSIONS.get(entry.get("role"), READ_WRITE)
+    return Listing(entry["broker"], entry.get("queues", DEFAULT_QUEUES), permission)
+
+
+def writable_queues(entries):
+    return [
+        (entry["broker"], queue)
+        for entry in entries
+        if entry.get("role") not in ("read_only", "slave")
+        for queue in range(listing_of(entry).queues)
+    ]
+
+
+def is_traced(thread):
+    with open(f"/proc/{thread}/status", encoding="utf-8") as status:
+        return "TracerPid:\t0" not in status.read()
+
+
 class Broker(servers.Server):
     started = "startup successfully"
 
@@ -132,7 +209,7 @@ class Broker(servers.Server):
         # one broker from it.
         self.host = f"127.0.0.{number + 1}"
         self.uplink = f"127.0.1.{number + 1}"
-        self.grpc_port = 8081 + number
+        self.grpc_port = PROXY_PORT + number
         port = 10911 + 10 * number
         self.second_host = f"127.0.3.{number + 1}"  # the firewall leads from there to the broker
         own = {
@@ -141,7 +218,7 @@ class Broker(servers.Server):
             "brokerIP1": self.host,
             "brokerIP2": self.host,
             "bindAddress": self.host,
-            "namesrvAddr": f"{self.uplink}:9876",
+            "namesrvAddr": f"{self.uplink}:{NAME_SERVER_PORT}",
             "flushDiskType": "SYNC_FLUSH",
             "timerWheelEnable": "false",
             "brokerNotActiveTimeoutMillis": 120000,
@@ -182,17 +259,12 @@ class Broker(servers.Server):
         return ["-pm", "local", "-bc", self.settings, "-pc", f"{self.home}/proxy.json"]
 
     def configure(self, **settings):
-        if (
-            ask(
-                self.address,
-                SET_CONFIG,
-                "".join(f"{key}={value}\n" for key, value in settings.items()),
-            )[0]
-            != 0
-        ):
+        body = "".join(f"{key}={value}\n" for key, value in settings.items())
+        code, _ = ask(self.address, SET_CONFIG, body)
+        if code != 0:
             raise Failed(f"broker {self.name} refuses the settings {settings}")
 
-    def set_topic(self, topic, queues=4, perm=6, read_queues=None):
+    def set_topic(self, topic, queues=DEFAULT_QUEUES, perm=READ_WRITE, read_queues=None):
         ask(
             self.address,
             SET_TOPIC,
@@ -204,7 +276,7 @@ class Broker(servers.Server):
             order="false",
             topicFilterType="SINGLE_TAG",
             topicSysFlag=0,
-            attributes="+message.type=" + ("FIFO" if topic == "OrderedTopic" else "NORMAL"),
+            attributes="+message.type=" + ("FIFO" if topic == KEY_TOPIC else "NORMAL"),
         )
 
     def probe(self, timeout):
@@ -216,7 +288,7 @@ class Broker(servers.Server):
                 "probe",
                 timeout,
                 producerGroup="probe",
-                topic="TopicTest",
+                topic=MAIN_TOPIC,
                 defaultTopic="TBW102",
                 queueId=0,
                 defaultTopicQueueNums=4,
@@ -230,41 +302,10 @@ class Broker(servers.Server):
 
     def probe_proxy(self):
         """Raises Failed unless a gRPC send succeeds."""
-
-        def field(number, content):
-            return bytes([number << 3 | 2, len(content)]) + content
-
-        def frame(kind, flags, stream, content):
-            return (
-                struct.pack(">I", len(content))[1:]
-                + struct.pack(">BBI", kind, flags, stream)
-                + content
-            )
-
-        message = field(
-            1, field(1, field(2, b"TopicTest")) + field(3, field(3, b"01")) + field(4, b"probe")
-        )
-        headers = b"".join(
-            b"\0" + bytes([len(name)]) + name + bytes([len(value)]) + value
-            for name, value in [
-                (b":method", b"POST"),
-                (b":scheme", b"http"),
-                (b":path", b"/apache.rocketmq.v2.MessagingService/SendMessage"),
-                (b":authority", b"proxy"),
-                (b"content-type", b"application/grpc"),
-                (b"te", b"trailers"),
-                (b"x-mq-client-id", b"probe"),
-            ]
-        )
         with socket.create_connection(
             (self.host, self.grpc_port), TIMEOUT, (ADMIN, 0)
         ) as connection:
-            connection.sendall(
-                b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
-                + frame(4, 0, 0, b"")
-                + frame(1, 4, 1, headers)
-                + frame(0, 1, 1, struct.pack(">BI", 0, len(message)) + message)
-            )
+            connection.sendall(grpc_probe())
             responses = b""
             while PROXY_OK not in responses:
                 if not (more := connection.recv(1 << 16)):
@@ -289,17 +330,7 @@ class Broker(servers.Server):
                 f"inject={call}:{change}",
             ]
         )
-        until(
-            TIMEOUT,
-            "strace",
-            lambda: (
-                threads
-                and all(
-                    "TracerPid:\t0" not in processes.tail(f"/proc/{each}/status", 99)
-                    for each in threads
-                )
-            ),
-        )
+        until(TIMEOUT, "strace", lambda: threads and all(map(is_traced, threads)))
 
     def delay_disk(self, ms):
         """The broker confirms a message after it has called msync."""
@@ -318,8 +349,10 @@ class Broker(servers.Server):
                     # a client may have compressed the body, even twice, whatever the flag says
                     if name := BODY.match(decompressed(decompressed(body))):
                         seen = decompressed(body) if flags & COMPRESSED else body
-                        message_id = tuple(MESSAGE_ID.findall(rest))
-                        yield name[0].decode(), Copy(self.name, queue, seen, message_id)
+                        topic_size = rest[0]
+                        topic = rest[1 : 1 + topic_size].decode()
+                        message_id = b",".join(MESSAGE_ID.findall(rest)).decode()
+                        yield name[0].decode(), Copy(self.name, queue, topic, seen, message_id)
 
 
 class Cluster:
@@ -342,8 +375,11 @@ class Cluster:
             folder,
             "name-server",
             "org.apache.rocketmq.namesrv.NamesrvStartup",
-            9876,
-            lambda home: {**servers.name_server_settings(9876)(home), "bindAddress": "0.0.0.0"},
+            NAME_SERVER_PORT,
+            lambda home: {
+                **servers.name_server_settings(NAME_SERVER_PORT)(home),
+                "bindAddress": "0.0.0.0",
+            },
         )
         self.entry = Broker(release, folder, 0, "entry", "entry")
         # These names share a bucket of the name server's hash table. So routes name the brokers in
@@ -355,25 +391,26 @@ class Cluster:
         self.slave = Broker(release, folder, 4, "slave", "broker-aa")
         self.states = dict.fromkeys("abc", "healthy")
         self.rules = {}
-        self.routes = {}
-        self.order = "abc"  # of the brokers in the route
-        self.stored = {}
-        self.attempts = {}
+        self.routes = {}  # the writable queues of each topic, in the route's order
+        self.stored = {}  # by the name of the message
+        self.tried_brokers = {}  # likewise
+        self.fault_timer = None
         self.lock = threading.Lock()
         # a client may need a MAC address for its message ids
         shell("ip link set lo up; ip link add eth0 type veth")
         # A route gives all proxies the port of the entry, as if each had a machine of its own.
-        shell(
-            "nft 'add table ip t; add chain ip t fault { type filter hook input priority 0; };"
-            "add chain ip t ports { type nat hook output priority -100; };"
-            + "".join(
-                f"add rule ip t ports ip daddr {{ {each.host}, {each.second_host} }} tcp dport"
-                f" {PROXY_PORT} dnat to {each.host}:{each.grpc_port};"
-                f"add rule ip t ports ip daddr {each.second_host} dnat to {each.host};"
-                for each in (*self.brokers.values(), self.slave)
-            )
-            + "'"
-        )
+        commands = [
+            "add table ip t",
+            "add chain ip t fault { type filter hook input priority 0; }",
+            "add chain ip t ports { type nat hook output priority -100; }",
+        ]
+        for broker in *self.brokers.values(), self.slave:
+            to_proxy = f"ip daddr {{ {broker.host}, {broker.second_host} }} tcp dport {PROXY_PORT}"
+            commands += [
+                f"add rule ip t ports {to_proxy} dnat to {broker.host}:{broker.grpc_port}",
+                f"add rule ip t ports ip daddr {broker.second_host} dnat to {broker.host}",
+            ]
+        nft(commands)
         threading.Thread(target=self.watch_wire, daemon=True).start()
         self.start(self.name_server)
         self.start(self.entry, *self.brokers.values())
@@ -393,10 +430,11 @@ class Cluster:
         names = {
             socket.inet_aton(each.host): each.name for each in (*self.brokers.values(), self.slave)
         }
-        with socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM, socket.htons(0x0800)) as wire:
+        with socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM, socket.htons(ETHERTYPE_IP)) as wire:
             while packet := wire.recv(1 << 16):
-                for body in set(BODY.findall(packet)) if packet[16:20] in names else ():
-                    self.attempts.setdefault(body.decode(), []).append(names[packet[16:20]])
+                if broker := names.get(packet[IP_DESTINATION]):
+                    for name in BODY.findall(packet):
+                        self.tried_brokers.setdefault(name.decode(), set()).add(broker)
 
     def copies(self, name):
         """The stored copies of the message whose body begins with this name."""
@@ -409,33 +447,26 @@ class Cluster:
     def firewall(self, key, *rules):
         """Replaces the rules that have this key."""
         self.rules[key] = rules
-        shell(
-            f"nft 'flush chain ip t fault; add rule ip t fault ip saddr {ADMIN} accept; add"
-            f" rule ip t fault ip daddr {ADMIN} accept;"
-            + "".join(
-                f"add rule ip t fault {rule};" for each in self.rules.values() for rule in each
-            )
-            + "'"
-        )
+        all_rules = [f"ip saddr {ADMIN} accept", f"ip daddr {ADMIN} accept"]
+        for own in self.rules.values():
+            all_rules += own
+        nft(["flush chain ip t fault", *(f"add rule ip t fault {rule}" for rule in all_rules)])
 
     def listed(self, topic):
-        """The route at the name server: the letter, the number of queues and the permissions of
-        each broker."""
+        """The route at the name server."""
         code, body = ask(NAME_SERVER, ROUTE, topic=topic, acceptStandardJsonOnly="true")
-        return (
-            [
-                (each["brokerName"][-1], each["writeQueueNums"], each["perm"])
-                for each in json.loads(body)["queueDatas"]
-            ]
-            if code == 0
-            else []
-        )
+        if code != 0:
+            return []
+        return [
+            Listing(each["brokerName"][-1], each["writeQueueNums"], each["perm"])
+            for each in json.loads(body)["queueDatas"]
+        ]
 
-    def register(self, broker, topic="TopicTest"):
+    def register(self, broker, topic=MAIN_TOPIC):
         self.firewall(broker.uplink)
 
         def is_listed():
-            broker.configure(brokerPermission=6)  # makes the broker register at once
+            broker.configure(brokerPermission=READ_WRITE)  # makes the broker register at once
             return broker.address in ask(NAME_SERVER, ROUTE, topic=topic)[1]
 
         until(TIMEOUT, f"registration of {broker.name}", is_listed)
@@ -454,21 +485,17 @@ class Cluster:
     def set_route(self, entries, topics):
         """A broker that leaves the route of the usual topics loses the name server, but still
         stores what it gets."""
-        wanted = [
-            (entry["broker"], entry.get("queues", 4), PERMISSIONS.get(entry.get("role"), 6))
-            for entry in entries
-        ]
+        wanted = [listing_of(entry) for entry in entries]
         if topics == TOPICS:
-            self.order = "".join(entry["broker"] for entry in entries)
-            stay = [
-                letter
-                for letter, *_ in self.listed(topics[0])
-                if letter in [each[0] for each in wanted]
-            ]
+            letters = [each.letter for each in wanted]
+            staying = [each.letter for each in self.listed(MAIN_TOPIC) if each.letter in letters]
+            if staying != letters[: len(staying)]:
+                staying = []  # only new registrations change the order
             for letter, broker in self.brokers.items():
-                if letter not in stay or stay != [each[0] for each in wanted[: len(stay)]]:
+                if letter not in staying:
                     self.unregister(broker)
-        for (letter, queues, perm), entry in zip(wanted, entries):
+        for entry in entries:
+            letter, queues, perm = listing_of(entry)
             for topic in topics:
                 self.brokers[letter].set_topic(topic, queues, perm, entry.get("read_queues"))
             self.register(self.brokers[letter], topics[-1])
@@ -484,17 +511,7 @@ class Cluster:
                 for topic in topics:
                     self.slave.set_topic(topic)
                 self.set_state([entry["broker"]], "killed")
-        self.routes.update(
-            dict.fromkeys(
-                topics,
-                {
-                    (letter, queue)
-                    for (letter, queues, perm), entry in zip(wanted, entries)
-                    for queue in range(queues)
-                    if entry.get("role") not in ("read_only", "slave")
-                },
-            )
-        )
+        self.routes |= dict.fromkeys(topics, writable_queues(entries))
         time.sleep(2)  # the proxy's cache
 
     def move(self, letters):
@@ -511,8 +528,8 @@ class Cluster:
             shell(f"ss -K -t dst {broker.host}")
 
             def is_listed(broker=broker):
-                broker.configure(brokerIP1=broker.second_host, brokerPermission=6)
-                return broker.second_host in ask(NAME_SERVER, ROUTE, topic=TOPICS[0])[1]
+                broker.configure(brokerIP1=broker.second_host, brokerPermission=READ_WRITE)
+                return broker.second_host in ask(NAME_SERVER, ROUTE, topic=MAIN_TOPIC)[1]
 
             until(TIMEOUT, f"the new address of {broker.name}", is_listed)
 
@@ -554,7 +571,7 @@ class Cluster:
             brokerId=0,
         )
 
-    def set_state(self, letters, state, delay=700, other_way=False):
+    def set_state(self, letters, state, delay=DEFAULT_DELAY_MS, other_way=False):
         """Raises Failed unless a send meets the new state. The `other_way` hides a kill from the
         name server, and lets the broker itself reset connections."""
         brokers = [self.brokers[letter] for letter in letters]
@@ -563,11 +580,10 @@ class Cluster:
         for broker in brokers:
             self.cause(broker, state, delay, other_way)
             self.states[broker.name] = state
-            if (
-                state in PROOF
-                and (met := broker.probe(0.5 if PROOF[state] is TimeoutError else TIMEOUT))
-                != PROOF[state]
-            ):
+            if state not in PROBE_RESULTS:
+                continue
+            met = broker.probe(timeout=0.5 if PROBE_RESULTS[state] is TimeoutError else TIMEOUT)
+            if met != PROBE_RESULTS[state]:
                 raise Failed(f"broker {broker.name} should be {state}, but a send meets {met}")
 
     def cause(self, broker, state, delay, other_way):
@@ -597,13 +613,13 @@ class Cluster:
             broker.signal(signal.SIGSTOP)
         elif state in ("grey", "slow"):
             # a send waits for one or two calls
-            broker.delay_disk(delay * 4 // 5 if state == "slow" else 600000)
+            broker.delay_disk(delay * 4 // 5 if state == "slow" else FOREVER_MS)
         elif state == "busy":
             # 200 is the default
             broker.configure(asyncSendEnable="false", waitTimeMillsInSendQueue=200)
-            broker.delay_disk(600000)
+            broker.delay_disk(FOREVER_MS)
             for _ in range(SEND_THREADS):
-                broker.probe(0.3)
+                broker.probe(timeout=0.3)
         elif state == "unavailable":
             broker.configure(**NORMAL | {"brokerRole": "SLAVE", "enableSlaveActingMaster": "true"})
         elif state == "resets" and other_way:
@@ -617,11 +633,8 @@ class Cluster:
                 broker.host, f"ip daddr {broker.host} tcp flags psh reject with tcp reset"
             )
         elif state == "dropped":
-            ports = ",".join(
-                re.findall(
-                    r":(\d+) +\S+:\d+", shell(f"ss -Htn state established dst {broker.host}")
-                )
-            )
+            connections = shell(f"ss -Htn state established dst {broker.host}")
+            ports = ",".join(re.findall(r":(\d+) +\S+:\d+", connections))
             self.firewall(
                 broker.host,
                 f"ip daddr {broker.host} tcp sport {{ {ports} }} drop",
@@ -630,7 +643,7 @@ class Cluster:
 
     def fault_once(self, letters, state):
         """Holds back the responses until the fault has ended, so that only the first attempt of a
-        send meets it. Returns the timer."""
+        send meets it."""
         hosts = [self.brokers[letter].host for letter in letters]
 
         def end():
@@ -643,11 +656,13 @@ class Cluster:
 
         self.set_state(letters, state)
         self.firewall("responses", *(f"ip saddr {host} tcp flags psh drop" for host in hosts))
-        timer = threading.Timer(0.7, end)
-        timer.start()
-        return timer
+        self.fault_timer = threading.Timer(BRIEF_FAULT_TIME, end)
+        self.fault_timer.start()
 
     def heal(self, later_topics):
+        """Ends all faults, and restores the usual route."""
+        if self.fault_timer:
+            self.fault_timer.join()
         if self.slave.process:
             self.slave.kill()
         for key in list(self.rules):

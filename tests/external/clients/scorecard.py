@@ -1,169 +1,178 @@
-"""Judges published clients with `sidestep check`, lets real servers confirm each new failure, and
-compares the grades with scorecard.tsv."""
+"""Judges published clients with `sidestep check`, and fails if a result differs from scorecard.tsv
+in every one of four runs. A row with the frequency "sometimes" may occur or not; delete it when you
+change the client's version or the case."""
 
 import argparse
-import collections
 import concurrent.futures
 import json
 import os
 import subprocess
 import sys
 
-from .confirm import confirm
-from .install import CLIENTS, HERE, OUT, ROOT, SIDESTEP, install
+from .confirm import Suspect, confirm
+from .install import CLIENTS, OUT, ROOT, SIDESTEP, install
 from .page import page
+from .rows import SOMETIMES, Row, changes, combine_runs, names_of, read_rows, updated, write_rows
 
-RECORD = HERE / "scorecard.tsv"
-# A violated requirement, or a case that is not judged. Good cases have no row.
-Row = collections.namedtuple(
-    "Row", "client case grade requirement figure status real_figure", defaults=[""] * 4
-)
 TOO_BUSY = "the machine was too busy to judge"
-REPLAYS = 3  # some faults of published clients show only by chance
+MAX_RUNS = 4  # of a case that differs from the scorecard
+MAX_ROUNDS = 2 * MAX_RUNS  # a busy machine may spoil some runs
 
 
 def check(client, cases=()):
-    """Runs these cases, or all, and returns their verdicts by id."""
-    out = OUT / client["name"]
+    """Runs these cases, or all, and returns their verdicts."""
+    report_file = OUT / client["name"] / "report.txt"
+    json_file = OUT / client["name"] / "newest.json"
     print(f"== {client['title']} {' '.join(cases)}", flush=True)
-    command = [SIDESTEP, "check", "--json", out / "newest.json"]
+    command = [SIDESTEP, "check", "--json", json_file]
     if client["language"] == "Java":  # more JVMs would hold each other up on a small machine
         command.append("--jobs=16")
     command += [*(f"--only={case}" for case in cases), "--", *install(client)]
-    (out / "newest.json").unlink(missing_ok=True)
-    with open(out / "report.txt", "a" if cases else "w", encoding="utf-8") as report:
+    json_file.unlink(missing_ok=True)
+    with open(report_file, "a" if cases else "w", encoding="utf-8") as report:
         subprocess.run(command, stdin=subprocess.DEVNULL, stdout=report, stderr=report, check=False)
-    if not (out / "newest.json").exists():
-        sys.exit(f"{client['name']} could not be judged, see {out / 'report.txt'}")
-    return {case["id"]: case for case in json.loads((out / "newest.json").read_bytes())["cases"]}
+    if not json_file.exists():
+        sys.exit(f"{client['name']} could not be judged, see {report_file}")
+    return json.loads(json_file.read_bytes())["cases"]
 
 
-def grades_of(rows):
-    """The grade of each client and case that is not good. A case has its worst row's grade."""
-    return {row[:2]: row.grade for row in sorted(rows, key=lambda row: row.grade == "broken")}
+class Measurement:
+    """All runs of one client."""
+
+    def __init__(self, client, recorded, reuse):
+        self.client = client
+        self.recorded = [row for row in recorded if row.client == client["name"]]
+        self.file = OUT / client["name"] / "verdicts.json"
+        self.verdicts = {}  # a list for each case
+        if reuse and self.file.exists():
+            self.verdicts = json.loads(self.file.read_bytes())
+
+    def complete(self):
+        if not self.verdicts:
+            self.run()
+        for _ in range(MAX_ROUNDS):
+            if cases := self.undecided_cases():
+                self.run(cases)
+        if cases := self.undecided_cases():
+            sys.exit(
+                f"The machine is too busy for {self.client['name']} in {', '.join(cases)}."
+                " Try again: ./dev slow clients --reuse"
+            )
+
+    def run(self, cases=()):
+        for verdict in check(self.client, cases):
+            verdicts = self.verdicts.setdefault(verdict["id"], [])
+            if verdict["figures"] != TOO_BUSY:
+                verdicts.append(verdict)
+        self.file.write_text(json.dumps(self.verdicts), encoding="utf-8")
+
+    def undecided_cases(self):
+        # Our own producer must not fail even by chance, so it gets no second run.
+        max_runs = 1 if self.client["title"].startswith("sidestep") else MAX_RUNS
+        changed = {row.case for row in changes(self.recorded, self.rows())}
+        return [
+            case
+            for case, verdicts in self.verdicts.items()
+            if not verdicts or (case in changed and len(verdicts) < max_runs)
+        ]
+
+    def rows(self):
+        rows = []
+        for verdicts in self.verdicts.values():
+            rows += combine_runs([self.rows_of(verdict) for verdict in verdicts])
+        return rows
+
+    def rows_of(self, verdict):
+        row = Row(self.client["name"], verdict["id"], verdict["grade"])
+        if row.grade == "not judged":
+            return [row]
+        return [
+            row._replace(grade=own["grade"], requirement=own["requirement"], figure=own["figure"])
+            for own in verdict["violations"]
+        ]
+
+    def suspects(self, failures):
+        """Groups the failures of this client by their case."""
+        own = [row for row in failures if row.client == self.client["name"]]
+        return [
+            Suspect(
+                command=install(self.client),
+                is_grpc=self.client.get("grpc", False),
+                case=self.verdicts[case][-1]["definition"],
+                failures=[row for row in own if row.case == case],
+            )
+            for case in sorted({row.case for row in own})
+        ]
 
 
-def judge(client, reuse, expected):
-    """Returns the client's rows. A case is run again if the machine was too busy, or if it has
-    another grade than in `expected`, which may be None."""
-    name = client["name"]
-    file = OUT / client["name"] / "result.json"
-    verdicts = json.loads(file.read_bytes()) if reuse and file.exists() else check(client)
-
-    def is_in_doubt(case):
-        if verdicts[case]["figures"] == TOO_BUSY:
-            return True
-        return expected is not None and verdicts[case]["grade"] != expected.get(
-            (name, case), "good"
-        )
-
-    for _ in range(REPLAYS):
-        if again := list(filter(is_in_doubt, verdicts)):
-            verdicts |= check(client, again)
-    file.write_text(json.dumps(verdicts), encoding="utf-8")
-    rows = []
-    for case, verdict in verdicts.items():
-        if verdict["figures"] == TOO_BUSY:
-            sys.exit(f"The machine is too busy for {case}. Try again: ./dev slow clients --reuse")
-        if verdict["grade"] == "not judged":
-            rows.append(Row(name, case, "not judged"))
-        for each in verdict["violations"]:
-            rows.append(Row(name, case, each["grade"], each["requirement"], each["figure"]))
-    return rows
-
-
-def definition_of(row):
-    """The case with the work that `sidestep check` has added to it."""
-    return json.loads((OUT / row.client / "result.json").read_bytes())[row.case]["definition"]
-
-
-def with_real_servers(rows, recorded, reuse):
-    """Adds the verdict of real servers to each failure. They run only what `recorded` lacks, or
-    has with another grade."""
-    failures = {row[:4] for row in rows}
-    known = {
-        (row.client, row.case, row.requirement): row[-2:] for row in recorded if row[:4] in failures
-    }
-    clients = {client["name"]: client for client in CLIENTS}
-    suspects = {}
-    for row in rows:
-        if not row.requirement or (row.client, row.case, row.requirement) in known:
-            continue
-        client = clients[row.client]
-        suspect = {
-            "client": row.client,
-            "case": row.case,
-            "definition": definition_of(row),
-            "figures": {},
-        }
-        suspect |= {"command": install(client), "grpc": client.get("grpc", False)}
-        suspects.setdefault(row[:2], suspect)["figures"][row.requirement] = row.figure
-    known |= confirm(list(suspects.values()), afresh=not reuse)
-    return [Row(*row[:5], *known.get((row.client, row.case, row.requirement), ())) for row in rows]
-
-
-def differences(recorded, rows):
-    old = grades_of(recorded)
-    new = grades_of(rows)
-    return [
-        f"{' '.join(key)} is {new.get(key, 'good')}, but was {old.get(key, 'good')}"
-        for key in sorted(old | new)
-        if old.get(key) != new.get(key)
-    ]
-
-
-def write(rows):
-    rows = sorted(Row(*(" ".join(field.split()) for field in row)) for row in rows)
-    RECORD.write_text(
-        "".join("\t".join(row).rstrip() + "\n" for row in [Row._fields, *rows]), encoding="utf-8"
-    )
+def record(measurements, options):
+    """Confirms failures on real servers, and writes scorecard.tsv and the page."""
+    names = {each.client["name"] for each in measurements}
+    rows = [row for row in read_rows() if row.client not in names]
+    for measurement in measurements:
+        rows += updated(measurement.recorded, measurement.rows())
+    failures = [row for row in rows if row.requirement and (options.confirm_all or not row.status)]
+    suspects = [suspect for each in measurements for suspect in each.suspects(failures)]
+    results = confirm(suspects, options.reuse)
+    rows = sorted(row._replace(**results.get(row.name, {})) for row in rows)
+    write_rows(rows)
     (ROOT / "docs/clients.md").write_text(page(rows), encoding="utf-8")
 
 
-def main():
+def compare(measurement):
+    """Prints the differences from scorecard.tsv, and returns the number of changed results."""
+    rows = measurement.rows()
+    for row in rows:
+        if row.frequency == SOMETIMES:
+            print(f"varies between runs: {row.name}: {row.figure}")
+    changed = changes(measurement.recorded, rows)
+    for row in changed:
+        print(f"{'new' if row.name in names_of(rows) else 'gone'}: {row.name}: {row.figure}")
+    return len(changed)
+
+
+def parse_options():
+    names = [client["name"] for client in CLIENTS]
     parser = argparse.ArgumentParser(prog="./dev slow clients", description=__doc__)
     parser.add_argument(
-        "names",
-        nargs="*",
-        metavar="NAME",
-        help="default: all of " + ", ".join(client["name"] for client in CLIENTS),
+        "names", nargs="*", metavar="NAME", help="default: all of " + ", ".join(names)
     )
     parser.add_argument(
-        "--write", action="store_true", help="record the results, and write docs/clients.md"
+        "--write",
+        action="store_true",
+        help="confirm new failures on real servers, and write scorecard.tsv and docs/clients.md",
+    )
+    parser.add_argument(
+        "--confirm-all", action="store_true", help="with --write: confirm the known failures again"
     )
     parser.add_argument(
         "--reuse", action="store_true", help="continue with the results in build/clients"
     )
     options = parser.parse_args()
-    if unknown := set(options.names) - {client["name"] for client in CLIENTS}:
+    if unknown := set(options.names) - set(names):
         parser.error(f"there is no client {', '.join(unknown)}; --help lists the names")
+    if options.confirm_all and not options.write:
+        parser.error("--confirm-all needs --write")
+    return options
+
+
+def main():
+    options = parse_options()
     clients = [client for client in CLIENTS if client["name"] in options.names or not options.names]
-    names = {client["name"] for client in clients}
-    recorded = [
-        Row(*line.split("\t")) for line in RECORD.read_text(encoding="utf-8").splitlines()[1:]
-    ]
-
-    def rows_of(client):
-        # our producer gets no second chance
-        has_replays = not options.write and not client["title"].startswith("sidestep")
-        return judge(client, options.reuse, grades_of(recorded) if has_replays else None)
-
     for client in clients:
         install(client)
+    measurements = [Measurement(client, read_rows(), options.reuse) for client in clients]
     # A check mostly waits, so one for each core can run at once.
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        rows = [row for own in pool.map(rows_of, clients) for row in own]
-    rows = with_real_servers(rows, recorded, options.reuse)
-    problems = []
+        list(pool.map(Measurement.complete, measurements))
+    changed = sum(map(compare, measurements))
     if options.write:
-        write(rows + [row for row in recorded if row.client not in names])
-    elif changed := differences([row for row in recorded if row.client in names], rows):
-        problems += [
-            *changed,
-            "If the new grades are right, record them: ./dev slow clients --reuse --write "
-            + " ".join(options.names),
-        ]
-    sys.exit("\n".join(problems) or None)
+        record(measurements, options)
+    elif changed:
+        sys.exit(
+            "If the new results are right, record them: ./dev slow clients --reuse --write "
+            + " ".join(options.names)
+        )
 
 
 if __name__ == "__main__":
