@@ -258,7 +258,8 @@ class Broker(servers.Server):
     def arguments(self):
         return ["-pm", "local", "-bc", self.settings, "-pc", f"{self.home}/proxy.json"]
 
-    def configure(self, **settings):
+    def reconfigure(self, **settings):
+        """Changes settings of the running broker."""
         body = "".join(f"{key}={value}\n" for key, value in settings.items())
         code, _ = ask(self.address, SET_CONFIG, body)
         if code != 0:
@@ -466,7 +467,7 @@ class Cluster:
         self.firewall(broker.uplink)
 
         def is_listed():
-            broker.configure(brokerPermission=READ_WRITE)  # makes the broker register at once
+            broker.reconfigure(brokerPermission=READ_WRITE)  # makes the broker register at once
             return broker.address in ask(NAME_SERVER, ROUTE, topic=topic)[1]
 
         until(TIMEOUT, f"registration of {broker.name}", is_listed)
@@ -528,7 +529,7 @@ class Cluster:
             shell(f"ss -K -t dst {broker.host}")
 
             def is_listed(broker=broker):
-                broker.configure(brokerIP1=broker.second_host, brokerPermission=READ_WRITE)
+                broker.reconfigure(brokerIP1=broker.second_host, brokerPermission=READ_WRITE)
                 return broker.second_host in ask(NAME_SERVER, ROUTE, topic=MAIN_TOPIC)[1]
 
             until(TIMEOUT, f"the new address of {broker.name}", is_listed)
@@ -592,7 +593,7 @@ class Cluster:
             broker.signal(signal.SIGCONT)
             if broker.tracer:
                 processes.end(broker.tracer)
-            broker.configure(**NORMAL, brokerIP1=broker.host)
+            broker.reconfigure(**NORMAL, brokerIP1=broker.host)
             if self.states[broker.name] == "moved":
                 self.forget(broker, broker.address.replace(broker.host, broker.second_host))
             if self.states[broker.name] == "killed":
@@ -605,10 +606,10 @@ class Cluster:
         elif state == "gone":
             self.firewall(broker.host, f"ip daddr {broker.host} drop")
         elif state == "unflushed":
-            broker.configure(syncFlushTimeout=20)
+            broker.reconfigure(syncFlushTimeout=20)
             broker.delay_disk(200)
         elif state == "rejects":
-            broker.configure(maxMessageSize=1)
+            broker.reconfigure(maxMessageSize=1)
         elif state == "frozen":
             broker.signal(signal.SIGSTOP)
         elif state in ("grey", "slow"):
@@ -616,12 +617,14 @@ class Cluster:
             broker.delay_disk(delay * 4 // 5 if state == "slow" else FOREVER_MS)
         elif state == "busy":
             # 200 is the default
-            broker.configure(asyncSendEnable="false", waitTimeMillsInSendQueue=200)
+            broker.reconfigure(asyncSendEnable="false", waitTimeMillsInSendQueue=200)
             broker.delay_disk(FOREVER_MS)
             for _ in range(SEND_THREADS):
                 broker.probe(timeout=0.3)
         elif state == "unavailable":
-            broker.configure(**NORMAL | {"brokerRole": "SLAVE", "enableSlaveActingMaster": "true"})
+            broker.reconfigure(
+                **NORMAL | {"brokerRole": "SLAVE", "enableSlaveActingMaster": "true"}
+            )
         elif state == "resets" and other_way:
             # the length of a request becomes too big
             broker.tamper("NettyServerNIO", "read", "poke_exit=@arg2=7f")
@@ -651,7 +654,7 @@ class Cluster:
                 shell("ss -K -t " + " or ".join(f"dst {host}" for host in hosts))
             else:
                 for letter in letters:
-                    self.brokers[letter].configure(**NORMAL)
+                    self.brokers[letter].reconfigure(**NORMAL)
             self.firewall("responses")
 
         self.set_state(letters, state)
