@@ -5,8 +5,8 @@
 #include <iomanip>
 #include <sstream>
 
-#include "common/files.h"
 #include "tests/fleet/fleet.h"
+#include "tools/common/files.h"
 
 namespace {
 

@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <string>
 
-#include "protocol/decoder.h"
-#include "protocol/requests.h"
+#include "sidestep/protocol/decoder.h"
+#include "sidestep/protocol/requests.h"
 
 namespace sidestep::bench {
 namespace {

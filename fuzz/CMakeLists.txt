@@ -3,7 +3,6 @@
 sidestep_optimize_for_tests(1)
 set(CMAKE_UNITY_BUILD OFF)
 add_library(sidestep_replay_main OBJECT support/replay_main.cpp)
-target_include_directories(sidestep_replay_main PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(sidestep_replay_main PRIVATE sidestep_warnings)
 
 # sidestep_fuzz(SUBJECT LIBRARY SOURCE… [INPUTS FOLDER] [ENVIRONMENT NAME=VALUE]): a harness. The
@@ -12,7 +11,6 @@ function(sidestep_fuzz subject library)
   cmake_parse_arguments(PARSE_ARGV 2 test "" "INPUTS;ENVIRONMENT" "")
   set(corpus ${PROJECT_SOURCE_DIR}/fuzz/corpus/${subject}/${test_INPUTS})
   add_library(sidestep_${subject}_harness OBJECT ${test_UNPARSED_ARGUMENTS})
-  target_include_directories(sidestep_${subject}_harness PRIVATE ${PROJECT_SOURCE_DIR})
   target_link_libraries(sidestep_${subject}_harness PUBLIC ${library} PRIVATE sidestep_warnings)
 
   add_executable(sidestep_${subject}_replay)
@@ -25,7 +23,6 @@ function(sidestep_fuzz subject library)
   if(SIDESTEP_FUZZING_ENGINE)
     add_executable(${subject}_fuzz)
     set_target_properties(${subject}_fuzz PROPERTIES LINKER_LANGUAGE CXX)
-    target_include_directories(${subject}_fuzz PRIVATE ${PROJECT_SOURCE_DIR})
     target_link_libraries(${subject}_fuzz
       PRIVATE sidestep_${subject}_harness ${SIDESTEP_FUZZING_ENGINE})
     if(NOT CMAKE_CXX_FLAGS MATCHES "-fcoverage-mapping")  # llvm-cov needs all functions
@@ -51,7 +48,6 @@ endif()
 # The harnesses above print their scenario, so a failing input can be shrunk.
 if(SIDESTEP_FUZZING_ENGINE)
   add_library(sidestep_shrink_main OBJECT support/shrink_main.cpp)
-  target_include_directories(sidestep_shrink_main PRIVATE ${PROJECT_SOURCE_DIR})
   target_link_libraries(sidestep_shrink_main PRIVATE sidestep_warnings)
   get_directory_property(fuzzers BUILDSYSTEM_TARGETS)
   list(FILTER fuzzers INCLUDE REGEX "_fuzz$")

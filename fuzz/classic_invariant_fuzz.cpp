@@ -3,8 +3,8 @@
 // the current table says who is isolated, and the current list has the alternatives.
 #include <algorithm>
 
-#include "core/classic.h"
 #include "fuzz/support/harness.h"
+#include "sidestep/core/classic.h"
 
 namespace sidestep::fuzz {
 

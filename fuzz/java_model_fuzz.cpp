@@ -2,7 +2,7 @@
 // state. The first four bytes choose the start, and each further four are one call.
 #include "fuzz/support/harness.h"
 #include "proptests/model/call.h"
-#include "support/byte_random.h"
+#include "sidestep/support/byte_random.h"
 
 using namespace sidestep;
 using namespace sidestep::fuzz;

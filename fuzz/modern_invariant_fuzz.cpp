@@ -1,8 +1,8 @@
 // [GU-3] [GU-4] After any history, `modern` chooses neither an isolated broker nor the last one
 // while an alternative exists. The model says who is isolated, and not the core's own table.
-#include "core/modern.h"
 #include "fuzz/support/harness.h"
 #include "model/fault_strategy.h"
+#include "sidestep/core/modern.h"
 
 namespace sidestep::fuzz {
 

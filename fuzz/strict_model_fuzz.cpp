@@ -3,7 +3,7 @@
 // event.
 #include "fuzz/support/harness.h"
 #include "proptests/strict/comparison.h"
-#include "support/byte_random.h"
+#include "sidestep/support/byte_random.h"
 
 using namespace sidestep;
 using namespace sidestep::fuzz;

@@ -4,8 +4,8 @@
 
 #include <set>
 
-#include "core/common/outcomes.h"
 #include "model/fault_strategy.h"
+#include "sidestep/core/common/outcomes.h"
 
 namespace sidestep::model {
 

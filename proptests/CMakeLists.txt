@@ -19,7 +19,6 @@ endif()
 # The properties of the pure functions. Each is a test of its own, such as proptests.Modern.NAME.
 add_executable(sidestep_core_proptests fault_table_test.cpp route_test.cpp selection_test.cpp
   send_test.cpp strict_test.cpp validation_test.cpp)
-target_include_directories(sidestep_core_proptests PRIVATE ${PROJECT_SOURCE_DIR})
 target_compile_definitions(sidestep_core_proptests PRIVATE _GLIBCXX_ASSERTIONS)
 target_link_libraries(sidestep_core_proptests
   PRIVATE rapidcheck GTest::gtest_main sidestep_warnings)

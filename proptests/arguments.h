@@ -4,8 +4,8 @@
 #include <functional>
 
 #include "proptests/describe.h"
-#include "send_types.h"
-#include "support/random.h"
+#include "sidestep/send_types.h"
+#include "sidestep/support/random.h"
 
 namespace sidestep::proptests {
 

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "core/classic_send.h"
-#include "core/modern_send.h"
 #include "proptests/generators.h"
+#include "sidestep/core/classic_send.h"
+#include "sidestep/core/modern_send.h"
 
 namespace sidestep::proptests {
 

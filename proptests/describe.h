@@ -3,7 +3,7 @@
 
 #include <sstream>
 
-#include "enum_names.h"
+#include "sidestep/enum_names.h"
 
 namespace sidestep::proptests {
 

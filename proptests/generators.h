@@ -7,7 +7,7 @@
 #include <functional>
 #include <vector>
 
-#include "core/common/types.h"
+#include "sidestep/core/common/types.h"
 
 namespace sidestep::proptests {
 

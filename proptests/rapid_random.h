@@ -3,7 +3,7 @@
 
 #include <rapidcheck.h>
 
-#include "support/random.h"
+#include "sidestep/support/random.h"
 
 namespace sidestep::proptests {
 

@@ -1,8 +1,8 @@
 // How an attempt ends, for the properties of all three rules.
 #pragma once
 
-#include "enum_names.h"
 #include "proptests/generators.h"
+#include "sidestep/enum_names.h"
 
 namespace sidestep::proptests {
 

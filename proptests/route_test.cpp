@@ -2,7 +2,7 @@
 #include <set>
 
 #include "proptests/generators.h"
-#include "publish_info.h"
+#include "sidestep/publish_info.h"
 
 namespace sidestep::proptests {
 namespace {

@@ -1,5 +1,5 @@
 // Step 1 of a send. Spec: spec/validation.md.
-#include "validation.h"
+#include "sidestep/validation.h"
 
 #include <cctype>
 

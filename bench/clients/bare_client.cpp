@@ -8,13 +8,13 @@
 #include <utility>
 
 #include "measure.h"
-#include "producer/address.h"
-#include "protocol/batch.h"
-#include "protocol/decoder.h"
-#include "protocol/frame.h"
-#include "protocol/header.h"
-#include "protocol/requests.h"
-#include "protocol/responses.h"
+#include "sidestep/producer/address.h"
+#include "sidestep/protocol/batch.h"
+#include "sidestep/protocol/decoder.h"
+#include "sidestep/protocol/frame.h"
+#include "sidestep/protocol/header.h"
+#include "sidestep/protocol/requests.h"
+#include "sidestep/protocol/responses.h"
 
 namespace sidestep::bench {
 namespace {

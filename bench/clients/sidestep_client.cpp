@@ -3,7 +3,7 @@
 #include <semaphore>
 
 #include "measure.h"
-#include "producer/producer.h"
+#include "sidestep/producer/producer.h"
 
 namespace sidestep::bench {
 namespace {

@@ -4,9 +4,9 @@
 #include <random>
 #include <string>
 
-#include "core/java_common.h"
-#include "core/java_send.h"
 #include "print.h"
+#include "sidestep/core/java_common.h"
+#include "sidestep/core/java_send.h"
 
 /// Calls a pure function, prints the call for compare.ml, and returns its result.
 #define PRINTED(function, ...) \

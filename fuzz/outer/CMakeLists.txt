@@ -5,7 +5,6 @@ sidestep_fuzz(protocol sidestep_server_protocol protocol_fuzz.cpp protocol_parts
 if(NOT TARGET sidestep_sim)
   add_library(sidestep_sim STATIC ${PROJECT_SOURCE_DIR}/tests/producer/sim_environment.cpp
     ${PROJECT_SOURCE_DIR}/tests/producer/sim_proxy.cpp)
-  target_include_directories(sidestep_sim PUBLIC ${PROJECT_SOURCE_DIR})
   target_link_libraries(sidestep_sim PUBLIC sidestep_test_cluster)
   add_subdirectory(${PROJECT_SOURCE_DIR}/proptests/producer/history history)
 endif()

@@ -4,7 +4,7 @@
 #include <random>
 
 #include "fuzz/outer/protocol_parts.h"
-#include "protocol/decoder.h"
+#include "sidestep/protocol/decoder.h"
 #include "tests/protocol/largest_allocation.h"
 
 using namespace sidestep;

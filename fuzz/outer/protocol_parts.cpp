@@ -2,18 +2,18 @@
 
 #include <algorithm>
 
-#include "protocol/batch.h"
-#include "protocol/compression.h"
-#include "protocol/frame.h"
-#include "protocol/message_id.h"
-#include "protocol/properties.h"
-#include "protocol/requests.h"
-#include "protocol/responses.h"
-#include "protocol/signature.h"
-#include "publish_info.h"
-#include "test_cluster/request_reader.h"
-#include "test_cluster/response_writer.h"
-#include "validation.h"
+#include "sidestep/protocol/batch.h"
+#include "sidestep/protocol/compression.h"
+#include "sidestep/protocol/frame.h"
+#include "sidestep/protocol/message_id.h"
+#include "sidestep/protocol/properties.h"
+#include "sidestep/protocol/requests.h"
+#include "sidestep/protocol/responses.h"
+#include "sidestep/protocol/signature.h"
+#include "sidestep/publish_info.h"
+#include "sidestep/validation.h"
+#include "tools/test_cluster/request_reader.h"
+#include "tools/test_cluster/response_writer.h"
 
 namespace sidestep::fuzz {
 

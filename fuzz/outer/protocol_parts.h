@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "fuzz/support/harness.h"
-#include "protocol/command.h"
+#include "sidestep/protocol/command.h"
 
 namespace sidestep::fuzz {
 

@@ -8,7 +8,7 @@
 #include <stdexcept>
 #include <string>
 
-#include "support/input_reader.h"
+#include "sidestep/support/input_reader.h"
 
 /// Each harness defines this function. It runs one input.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size);

@@ -4,7 +4,7 @@
 #include <random>
 #include <string>
 
-#include "support/input_reader.h"
+#include "sidestep/support/input_reader.h"
 
 extern "C" std::size_t LLVMFuzzerMutate(std::uint8_t* data, std::size_t size, std::size_t most);
 

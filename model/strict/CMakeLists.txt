@@ -2,5 +2,4 @@
 sidestep_optimize_for_tests(1)
 add_library(sidestep_strict_model STATIC
   caller.cpp errors.cpp fault_table.cpp hedge.cpp model.cpp selection.cpp send.cpp)
-target_include_directories(sidestep_strict_model PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(sidestep_strict_model PRIVATE sidestep_warnings)

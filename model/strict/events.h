@@ -4,8 +4,8 @@
 
 #include <variant>
 
-#include "core/common/outcomes.h"
-#include "strategy_types.h"
+#include "sidestep/core/common/outcomes.h"
+#include "sidestep/strategy_types.h"
 
 namespace sidestep::events {
 

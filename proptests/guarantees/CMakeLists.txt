@@ -1,7 +1,7 @@
 # The seven guarantees on the public classes, and the tests of sidestep::testing.
 add_library(sidestep_public_classes STATIC public_classes.cpp)
 target_link_libraries(sidestep_public_classes
-  PUBLIC sidestep_testing_internals PRIVATE sidestep_warnings)
+  PUBLIC sidestep_testing PRIVATE sidestep_warnings)
 
 if(NOT SIDESTEP_TESTS)
   return()

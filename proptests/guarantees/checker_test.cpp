@@ -5,9 +5,9 @@
 #include <cstdlib>
 #include <utility>
 
-#include "fault_strategy.h"
 #include "proptests/guarantees/faulty_selectors.h"
-#include "testing.h"
+#include "sidestep/fault_strategy.h"
+#include "sidestep/testing.h"
 
 namespace sidestep::testing::guarantees {
 namespace {

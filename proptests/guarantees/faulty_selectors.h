@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "fault_strategy.h"
-#include "testing.h"
+#include "sidestep/fault_strategy.h"
+#include "sidestep/testing.h"
 
 namespace sidestep::testing::guarantees {
 

@@ -4,9 +4,9 @@
 #include <rapidcheck/gtest.h>
 
 #include "proptests/guarantees/public_classes.h"
-#include "testing.h"
-#include "testing/java_defects.h"
-#include "testing/java_release.h"
+#include "sidestep/testing.h"
+#include "sidestep/testing/java_defects.h"
+#include "sidestep/testing/java_release.h"
 
 namespace sidestep::testing::guarantees {
 namespace {

@@ -3,7 +3,7 @@
 #include <memory>
 #include <utility>
 
-#include "fault_strategy.h"
+#include "sidestep/fault_strategy.h"
 
 namespace sidestep::testing::guarantees {
 

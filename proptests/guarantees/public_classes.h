@@ -2,8 +2,8 @@
 // share this check.
 #pragma once
 
-#include "testing/evidence.h"
-#include "testing/java_release.h"
+#include "sidestep/testing/evidence.h"
+#include "sidestep/testing/java_release.h"
 
 namespace sidestep::testing::guarantees {
 

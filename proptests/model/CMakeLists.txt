@@ -1,6 +1,5 @@
 # Classic and Modern against their model. The fuzzer `java_model` uses the library, too.
 add_library(sidestep_model_producer STATIC model_producer.cpp)
-target_include_directories(sidestep_model_producer PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(sidestep_model_producer PUBLIC sidestep_core PRIVATE sidestep_warnings)
 
 if(SIDESTEP_TESTS)

@@ -1,8 +1,8 @@
 // The classes of <sidestep/fault_strategy.h> as the system under test of the state machine.
 #pragma once
 
-#include "fault_strategy.h"
 #include "proptests/model/model_producer.h"
+#include "sidestep/fault_strategy.h"
 
 namespace sidestep::proptests {
 

@@ -3,7 +3,7 @@ add_executable(sidestep_inject inject.cpp)
 target_link_libraries(sidestep_inject PRIVATE sidestep_common sidestep_warnings)
 
 # The copies are outputs, too. Otherwise a change of one needs a second build.
-set(changed ${PROJECT_BINARY_DIR}/mutants)
+set(changed ${PROJECT_BINARY_DIR}/mutants/sidestep)
 file(GLOB_RECURSE sources RELATIVE ${PROJECT_SOURCE_DIR}/src/sidestep CONFIGURE_DEPENDS
   ${PROJECT_SOURCE_DIR}/src/sidestep/*.h ${PROJECT_SOURCE_DIR}/src/sidestep/*.cpp)
 list(TRANSFORM sources PREPEND ${changed}/ OUTPUT_VARIABLE copies)
@@ -19,7 +19,7 @@ set_tests_properties(mutants.match_the_source PROPERTIES FAIL_REGULAR_EXPRESSION
 # Only the driver includes the rule, so only it is compiled with the copy.
 add_library(sidestep_mutant_driver OBJECT ../strict/driver.cpp)
 add_dependencies(sidestep_mutant_driver sidestep_mutated_source)
-target_include_directories(sidestep_mutant_driver BEFORE PRIVATE ${changed} ${PROJECT_SOURCE_DIR})
+target_include_directories(sidestep_mutant_driver BEFORE PRIVATE ${PROJECT_BINARY_DIR}/mutants)
 
 add_executable(sidestep_mutants verdicts.cpp mutants.cpp)
 target_link_libraries(sidestep_mutants
@@ -36,7 +36,7 @@ add_executable(sidestep_mutant_proptests ${properties})
 sidestep_only_for_long_tests(sidestep_mutant_proptests)
 add_dependencies(sidestep_mutant_proptests sidestep_mutated_source)
 target_include_directories(sidestep_mutant_proptests
-  BEFORE PRIVATE ${changed} ${PROJECT_SOURCE_DIR})
+  BEFORE PRIVATE ${PROJECT_BINARY_DIR}/mutants)
 target_link_libraries(sidestep_mutant_proptests PRIVATE rapidcheck GTest::gtest_main)
 
 # One test for the `test` of each mutant, and one for each of its `corpora`.

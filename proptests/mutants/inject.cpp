@@ -11,8 +11,8 @@
 #include <map>
 #include <stdexcept>
 
-#include "common/files.h"
-#include "common/json_document.h"
+#include "tools/common/files.h"
+#include "tools/common/json_document.h"
 
 namespace {
 

@@ -6,11 +6,11 @@
 //   sidestep_mutants --verdicts       prints scenarios for formal/strict/compare/verdicts.ml
 #include <iostream>
 
-#include "common/files.h"
-#include "common/json_document.h"
 #include "proptests/mutants/switches.h"
 #include "proptests/mutants/verdicts.h"
 #include "proptests/strict/search.h"
+#include "tools/common/files.h"
+#include "tools/common/json_document.h"
 
 namespace {
 

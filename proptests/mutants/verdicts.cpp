@@ -5,7 +5,7 @@
 #include <ostream>
 #include <utility>
 
-#include "core/common/send_events.h"
+#include "sidestep/core/common/send_events.h"
 
 namespace sidestep::mutants {
 namespace {

@@ -1,5 +1,5 @@
 // The choice among the routes of several name servers [PR-140].
-#include "producer/centre/route_choice.h"
+#include "sidestep/producer/centre/route_choice.h"
 
 #include "proptests/generators.h"
 

@@ -6,8 +6,8 @@
 #include <set>
 
 #include "proptests/reply.h"
-#include "test_cluster/request_reader.h"
 #include "tests/producer/sim_cluster.h"
+#include "tools/test_cluster/request_reader.h"
 
 namespace sidestep::proptests {
 

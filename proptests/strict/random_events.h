@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/strict/model.h"
-#include "support/random.h"
+#include "sidestep/support/random.h"
 
 namespace sidestep::proptests {
 

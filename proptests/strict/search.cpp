@@ -2,7 +2,7 @@
 
 #include <rapidcheck.h>
 
-#include "support/shrink.h"
+#include "sidestep/support/shrink.h"
 
 namespace sidestep::proptests {
 namespace {

@@ -17,7 +17,7 @@ build_stepper() {
     >"$module.cpp"
   $(command -v ccache) "$SIDESTEP_CLANG" --target=wasm32-wasi -std=c++20 -O2 \
     -isystem "$(dirname "$(llvm_tool clang)")/../include/wasm32-wasi/c++/v1" \
-    -I. -Isrc/sidestep -c "$module.cpp" -o "$module.o"
+    -I. -Isrc -c "$module.cpp" -o "$module.o"
   "$SIDESTEP_CLANG" --target=wasm32-wasi -mexec-model=reactor \
     -Wl,--strip-all,-z,stack-size=1048576,--max-memory=1073741824 "$module.o" -o "$module.wasm"
 }

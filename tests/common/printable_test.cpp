@@ -1,11 +1,11 @@
 // Text from adapters and files is safe for terminals and XML.
-#include "support/json/printable.h"
+#include "sidestep/support/json/printable.h"
 
 #include <gtest/gtest.h>
 
 #include <pugixml.hpp>
 
-#include "common/harness/junit.h"
+#include "tools/common/harness/junit.h"
 
 namespace sidestep::common {
 namespace {

@@ -1,5 +1,5 @@
 // Whatever a child process does, the caller gets a line or the reason why there is none.
-#include "common/harness/process.h"
+#include "tools/common/harness/process.h"
 
 #include <gtest/gtest.h>
 

@@ -2,7 +2,7 @@
 // docs/java-bugs.md and spec/reports.md name. The expectations are derived by hand.
 #include <gtest/gtest.h>
 
-#include "fault_strategy.h"
+#include "sidestep/fault_strategy.h"
 
 namespace sidestep {
 namespace {

@@ -1,8 +1,8 @@
 // Send<Classic> and Send<Modern>, in the order of spec/send.md.
 #include <gtest/gtest.h>
 
-#include "fault_strategy.h"
 #include "refused_part.h"
+#include "sidestep/fault_strategy.h"
 
 namespace sidestep::java_send_test {
 namespace {

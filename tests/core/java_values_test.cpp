@@ -4,8 +4,8 @@
 
 #include <concepts>
 
-#include "core/classic_send.h"
-#include "core/modern_send.h"
+#include "sidestep/core/classic_send.h"
+#include "sidestep/core/modern_send.h"
 
 namespace sidestep::core {
 namespace {

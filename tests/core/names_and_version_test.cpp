@@ -1,8 +1,8 @@
 // The names of enumerators, and the version macros.
 #include <gtest/gtest.h>
 
-#include "publish_info.h"
-#include "send_types.h"
+#include "sidestep/publish_info.h"
+#include "sidestep/send_types.h"
 
 namespace sidestep {
 namespace {

@@ -23,10 +23,10 @@
 #define min(a, b) (((a) < (b)) ? (a) : (b))
 #define max(a, b) (((a) > (b)) ? (a) : (b))
 
-#include "fault_strategy.h"
-#include "publish_info.h"
-#include "strict.h"
-#include "validation.h"
+#include "sidestep/fault_strategy.h"
+#include "sidestep/publish_info.h"
+#include "sidestep/strict.h"
+#include "sidestep/validation.h"
 
 namespace sidestep {
 namespace {

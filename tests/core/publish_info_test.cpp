@@ -1,5 +1,5 @@
 // <sidestep/publish_info.h>, in the order of spec/route.md.
-#include "publish_info.h"
+#include "sidestep/publish_info.h"
 
 #include <gtest/gtest.h>
 

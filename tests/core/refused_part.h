@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "strategy_types.h"
+#include "sidestep/strategy_types.h"
 
 namespace sidestep {
 

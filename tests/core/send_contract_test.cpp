@@ -4,9 +4,9 @@
 
 #include <future>
 
-#include "java_strategy.h"
 #include "refused_part.h"
-#include "strict.h"
+#include "sidestep/java_strategy.h"
+#include "sidestep/strict.h"
 
 namespace sidestep::send_contract_test {
 namespace {

@@ -4,7 +4,7 @@
 #include <atomic>
 #include <thread>
 
-#include "fault_strategy.h"
+#include "sidestep/fault_strategy.h"
 
 namespace sidestep {
 namespace {

@@ -1,5 +1,5 @@
 // <sidestep/validation.h>, in the order of spec/validation.md.
-#include "validation.h"
+#include "sidestep/validation.h"
 
 #include <gtest/gtest.h>
 

@@ -2,8 +2,8 @@
 // `strict` to limits in these scenarios, and bench/faults.cpp compares the rules in them.
 #pragma once
 
-#include "producer/settings.h"
-#include "test_cluster/broker.h"
+#include "sidestep/producer/settings.h"
+#include "tools/test_cluster/broker.h"
 
 namespace sidestep::fleet {
 

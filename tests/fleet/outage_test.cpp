@@ -2,9 +2,9 @@
 // show neither.
 #include <gtest/gtest.h>
 
-#include "test_cluster/request_reader.h"
 #include "tests/fleet/faults.h"
 #include "tests/producer/sim_cluster.h"
+#include "tools/test_cluster/request_reader.h"
 
 namespace sidestep::fleet {
 namespace {

@@ -15,9 +15,9 @@
 #include <random>
 
 #include "clusters.h"
-#include "protocol/batch.h"
-#include "test_cluster/request_reader.h"
+#include "sidestep/protocol/batch.h"
 #include "tests/producer/sim_cluster.h"
+#include "tools/test_cluster/request_reader.h"
 
 namespace sidestep::harm {
 namespace {

@@ -5,8 +5,8 @@
 #include <queue>
 #include <random>
 
-#include "fault_strategy.h"
-#include "strict.h"
+#include "sidestep/fault_strategy.h"
+#include "sidestep/strict.h"
 
 namespace sidestep::harm {
 namespace {

@@ -23,7 +23,6 @@ add_compile_options(${options})
 
 # Its sends need servers, so sends.sh runs them instead of ctest.
 add_executable(producer_test producer_test.cpp)
-target_include_directories(producer_test PRIVATE ${root}/src/sidestep)
 target_link_libraries(producer_test PRIVATE sidestep::producer GTest::gtest_main)
 
 enable_testing()
@@ -37,5 +36,4 @@ include(GoogleTest)
 set(CMAKE_GTEST_DISCOVER_TESTS_DISCOVERY_MODE PRE_TEST)
 set(PROJECT_SOURCE_DIR ${root})
 get_directory_property(PROJECT_VERSION DIRECTORY ${root} DEFINITION PROJECT_VERSION)
-include_directories(${root}/src/sidestep)
 add_subdirectory(${root}/tests/core core)

@@ -6,7 +6,7 @@
 #include <boost/asio/use_future.hpp>
 #include <cstdlib>
 
-#include "producer/sockets/platform.h"
+#include "sidestep/producer/sockets/platform.h"
 
 namespace sidestep::producer {
 namespace {

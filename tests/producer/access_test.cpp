@@ -1,8 +1,8 @@
 // Requests for servers with access control: how they are signed, and what a refusal says.
 #include <set>
 
-#include "producer/sockets/openssl.h"
-#include "protocol/signature.h"
+#include "sidestep/producer/sockets/openssl.h"
+#include "sidestep/protocol/signature.h"
 #include "tests/producer/helpers.h"
 
 namespace sidestep::test {

@@ -1,8 +1,8 @@
 // The phases of one connection, without a producer. docs/producer-internals.md has the diagram.
 #include <list>
 
-#include "producer/centre/connection.h"
-#include "producer/layers/monitor.h"
+#include "sidestep/producer/centre/connection.h"
+#include "sidestep/producer/layers/monitor.h"
 #include "tests/producer/helpers.h"
 
 namespace sidestep::test {

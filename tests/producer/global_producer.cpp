@@ -2,7 +2,7 @@
 // Arguments: name server, CA file.
 #include <thread>
 
-#include "producer/producer.h"
+#include "sidestep/producer/producer.h"
 
 std::optional<sidestep::producer::Producer> producer;
 

@@ -5,10 +5,10 @@
 
 #include <random>
 
-#include "protocol/frame.h"
-#include "test_cluster/cluster.h"
-#include "test_cluster/request_reader.h"
+#include "sidestep/protocol/frame.h"
 #include "tests/producer/sim_cluster.h"
+#include "tools/test_cluster/cluster.h"
+#include "tools/test_cluster/request_reader.h"
 
 namespace sidestep::test {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "test_cluster/broker.h"
+#include "tools/test_cluster/broker.h"
 
 namespace sidestep::test {
 

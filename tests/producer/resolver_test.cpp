@@ -1,5 +1,5 @@
 // Lookups of host names, with real threads.
-#include "producer/sockets/resolver.h"
+#include "sidestep/producer/sockets/resolver.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // Which settings are valid, and those for clusters that several networks or users share.
-#include "protocol/names.h"
+#include "sidestep/protocol/names.h"
 #include "tests/producer/helpers.h"
 
 namespace sidestep::test {

@@ -1,5 +1,5 @@
 // What a connection does while its server is silent. [PR-7]
-#include "producer/centre/silence.h"
+#include "sidestep/producer/centre/silence.h"
 
 #include <gtest/gtest.h>
 

@@ -4,7 +4,7 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/use_awaitable.hpp>
 
-#include "producer/centre/mailbox.h"
+#include "sidestep/producer/centre/mailbox.h"
 
 namespace sidestep::test {
 

@@ -4,9 +4,9 @@
 #include <functional>
 #include <utility>
 
-#include "protocol/frame.h"
-#include "test_cluster/broker.h"
-#include "test_cluster/response_writer.h"
+#include "sidestep/protocol/frame.h"
+#include "tools/test_cluster/broker.h"
+#include "tools/test_cluster/response_writer.h"
 
 namespace sidestep::test {
 

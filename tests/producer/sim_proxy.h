@@ -10,8 +10,8 @@
 #include <string>
 #include <string_view>
 
-#include "test_cluster/server.h"
 #include "tests/producer/sim_environment.h"
+#include "tools/test_cluster/server.h"
 
 namespace sidestep::test {
 

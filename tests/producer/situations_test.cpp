@@ -6,8 +6,8 @@
 #include <random>
 #include <set>
 
-#include "test_cluster/request_reader.h"
 #include "tests/producer/helpers.h"
+#include "tools/test_cluster/request_reader.h"
 
 namespace sidestep::test::situations {
 namespace {

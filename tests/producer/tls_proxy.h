@@ -13,7 +13,7 @@
 #include <memory>
 #include <string>
 
-#include "producer/address.h"
+#include "sidestep/producer/address.h"
 
 namespace sidestep::test {
 

@@ -1,7 +1,7 @@
 // What a producer says that was built without OpenSSL.
 #include <gtest/gtest.h>
 
-#include "producer/producer.h"
+#include "sidestep/producer/producer.h"
 
 namespace sidestep::test {
 namespace {

@@ -1,5 +1,5 @@
 // Decodes frames from a stream that arrives in pieces, and rejects each kind of bad frame.
-#include "protocol/decoder.h"
+#include "sidestep/protocol/decoder.h"
 
 #include <gtest/gtest.h>
 

@@ -1,9 +1,9 @@
 // Reads and writes both forms of a header, and rejects invalid ones.
 #include <gtest/gtest.h>
 
-#include "protocol/decoder.h"
-#include "protocol/frame.h"
 #include "recorded.h"
+#include "sidestep/protocol/decoder.h"
+#include "sidestep/protocol/frame.h"
 
 namespace sidestep::protocol {
 namespace {

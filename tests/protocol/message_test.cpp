@@ -3,13 +3,13 @@
 #include <gtest/gtest.h>
 
 #include "largest_allocation.h"
-#include "protocol/batch.h"
-#include "protocol/compression.h"
-#include "protocol/message_id.h"
-#include "protocol/properties.h"
-#include "protocol/requests.h"
 #include "recorded.h"
-#include "test_cluster/request_reader.h"
+#include "sidestep/protocol/batch.h"
+#include "sidestep/protocol/compression.h"
+#include "sidestep/protocol/message_id.h"
+#include "sidestep/protocol/properties.h"
+#include "sidestep/protocol/requests.h"
+#include "tools/test_cluster/request_reader.h"
 
 namespace sidestep::protocol {
 namespace {

@@ -8,7 +8,7 @@
 #include <iterator>
 #include <stdexcept>
 
-#include "protocol/decoder.h"
+#include "sidestep/protocol/decoder.h"
 
 namespace sidestep::protocol::test {
 namespace {

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "protocol/command.h"
+#include "sidestep/protocol/command.h"
 
 namespace sidestep::protocol::test {
 

@@ -7,10 +7,10 @@
 #include <boost/json/parse.hpp>
 #include <map>
 
-#include "protocol/decoder.h"
-#include "protocol/requests.h"
-#include "protocol/responses.h"
-#include "test_cluster/request_reader.h"
+#include "sidestep/protocol/decoder.h"
+#include "sidestep/protocol/requests.h"
+#include "sidestep/protocol/responses.h"
+#include "tools/test_cluster/request_reader.h"
 
 namespace sidestep::protocol {
 namespace {

@@ -1,14 +1,14 @@
 // Reads and writes a producer's requests, with missing and invalid fields.
-#include "protocol/requests.h"
+#include "sidestep/protocol/requests.h"
 
 #include <gtest/gtest.h>
 
-#include "protocol/codes.h"
-#include "protocol/compression.h"
-#include "protocol/frame.h"
-#include "protocol/properties.h"
 #include "recorded.h"
-#include "test_cluster/request_reader.h"
+#include "sidestep/protocol/codes.h"
+#include "sidestep/protocol/compression.h"
+#include "sidestep/protocol/frame.h"
+#include "sidestep/protocol/properties.h"
+#include "tools/test_cluster/request_reader.h"
 
 namespace sidestep::protocol {
 namespace {

@@ -1,14 +1,14 @@
 // Reads and writes responses, including those that report an error.
-#include "protocol/responses.h"
+#include "sidestep/protocol/responses.h"
 
 #include <gtest/gtest.h>
 
 #include <set>
 
-#include "protocol/decoder.h"
-#include "protocol/frame.h"
 #include "recorded.h"
-#include "test_cluster/response_writer.h"
+#include "sidestep/protocol/decoder.h"
+#include "sidestep/protocol/frame.h"
+#include "tools/test_cluster/response_writer.h"
 
 namespace sidestep::protocol {
 namespace {

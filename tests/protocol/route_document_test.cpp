@@ -1,12 +1,12 @@
 // Reads and writes route documents. An invalid document is always an error, never an empty route.
-#include "protocol/route_document.h"
+#include "sidestep/protocol/route_document.h"
 
 #include <gtest/gtest.h>
 
-#include "protocol/integer_keys.h"
-#include "publish_info.h"
 #include "recorded.h"
-#include "test_cluster/response_writer.h"
+#include "sidestep/protocol/integer_keys.h"
+#include "sidestep/publish_info.h"
+#include "tools/test_cluster/response_writer.h"
 
 namespace sidestep::protocol {
 namespace {

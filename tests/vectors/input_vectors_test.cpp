@@ -1,11 +1,11 @@
 // Runs the shipped vectors for steps 1 and 2 of a send.
 #include <gtest/gtest.h>
 
-#include "common/files.h"
-#include "fault_strategy.h"
-#include "publish_info.h"
+#include "sidestep/fault_strategy.h"
+#include "sidestep/publish_info.h"
+#include "sidestep/validation.h"
+#include "tools/common/files.h"
 #include "tools/vectors/members.h"
-#include "validation.h"
 
 namespace sidestep::testing::vectors {
 namespace {

@@ -3,9 +3,9 @@
 
 #include <boost/json.hpp>
 
-#include "common/files.h"
-#include "fault_strategy.h"
-#include "testing/calls.h"
+#include "sidestep/fault_strategy.h"
+#include "sidestep/testing/calls.h"
+#include "tools/common/files.h"
 #include "tools/vectors/members.h"
 #include "tools/vectors/send_names.h"
 

@@ -1,9 +1,9 @@
 // Runs the shipped selection and exact vectors on the public classes.
 #include <gtest/gtest.h>
 
-#include "common/files.h"
-#include "fault_strategy.h"
-#include "testing/calls.h"
+#include "sidestep/fault_strategy.h"
+#include "sidestep/testing/calls.h"
+#include "tools/common/files.h"
 #include "tools/vectors/steps.h"
 
 namespace sidestep::testing::vectors {

@@ -1,8 +1,8 @@
 // Runs the shipped vectors of `strict` on the pure fault table and selection, as a port does.
 #include <gtest/gtest.h>
 
-#include "common/files.h"
-#include "strict.h"
+#include "sidestep/strict.h"
+#include "tools/common/files.h"
 #include "tools/vectors/steps.h"
 
 namespace sidestep::testing::vectors {

@@ -1,12 +1,12 @@
-#include "check/case.h"
+#include "tools/check/case.h"
 
 #include <algorithm>
 #include <boost/json/serialize.hpp>
 #include <set>
 
-#include "common/json_codecs.h"
-#include "common/json_document.h"
-#include "support/text.h"
+#include "sidestep/support/text.h"
+#include "tools/common/json_codecs.h"
+#include "tools/common/json_document.h"
 
 namespace sidestep {
 

@@ -9,8 +9,8 @@
 #include <variant>
 #include <vector>
 
-#include "common/files.h"
-#include "strategy_types.h"
+#include "sidestep/strategy_types.h"
+#include "tools/common/files.h"
 
 namespace sidestep::check {
 

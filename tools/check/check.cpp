@@ -1,4 +1,4 @@
-#include "check/check.h"
+#include "tools/check/check.h"
 
 #include <sys/resource.h>
 
@@ -7,9 +7,9 @@
 #include <mutex>
 #include <numeric>
 
-#include "check/servers/sockets.h"
-#include "support/json/printable.h"
-#include "support/text.h"
+#include "sidestep/support/json/printable.h"
+#include "sidestep/support/text.h"
+#include "tools/check/servers/sockets.h"
 
 namespace sidestep::check {
 namespace {

@@ -6,8 +6,8 @@
 #include <functional>
 #include <stdexcept>
 
-#include "check/judge.h"
-#include "check/runner.h"
+#include "tools/check/judge.h"
+#include "tools/check/runner.h"
 
 namespace sidestep::check {
 

@@ -3,7 +3,7 @@
 
 #include <functional>
 
-#include "check/record.h"
+#include "tools/check/record.h"
 
 namespace sidestep::check {
 

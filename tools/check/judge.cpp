@@ -1,12 +1,12 @@
-#include "check/judge.h"
+#include "tools/check/judge.h"
 
 #include <algorithm>
 #include <deque>
 #include <sstream>
 
-#include "check/findings.h"
-#include "support/json/printable.h"
-#include "support/text.h"
+#include "sidestep/support/json/printable.h"
+#include "sidestep/support/text.h"
+#include "tools/check/findings.h"
 
 namespace sidestep::check {
 namespace {

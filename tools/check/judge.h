@@ -1,7 +1,7 @@
 // Grades the record of one run. Spec: spec/check.md.
 #pragma once
 
-#include "check/record.h"
+#include "tools/check/record.h"
 
 namespace sidestep::check {
 

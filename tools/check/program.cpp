@@ -1,9 +1,9 @@
-#include "check/program.h"
+#include "tools/check/program.h"
 
 #include <random>
 
-#include "common/harness/usage.h"
-#include "support/json/printable.h"
+#include "sidestep/support/json/printable.h"
+#include "tools/common/harness/usage.h"
 
 namespace sidestep::check {
 namespace {

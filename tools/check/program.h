@@ -4,8 +4,8 @@
 
 #include <array>
 
-#include "check/runner.h"
-#include "common/harness/child.h"
+#include "tools/check/runner.h"
+#include "tools/common/harness/child.h"
 
 namespace sidestep::check {
 

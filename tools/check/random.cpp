@@ -1,14 +1,14 @@
 // Random sequences of faults, and the search for the shortest one that fails. Spec:
 // spec/check.md, "Random cases".
-#include "support/random.h"
+#include "sidestep/support/random.h"
 
 #include <mutex>
 
-#include "check/check.h"
-#include "check/servers/sockets.h"
-#include "check/workload.h"
-#include "support/shrink.h"
-#include "support/text.h"
+#include "sidestep/support/shrink.h"
+#include "sidestep/support/text.h"
+#include "tools/check/check.h"
+#include "tools/check/servers/sockets.h"
+#include "tools/check/workload.h"
 
 namespace sidestep::check {
 namespace {

@@ -9,7 +9,7 @@
 #include <random>
 #include <set>
 
-#include "check/case.h"
+#include "tools/check/case.h"
 
 namespace sidestep::check {
 

@@ -1,4 +1,4 @@
-#include "check/report.h"
+#include "tools/check/report.h"
 
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
@@ -6,10 +6,10 @@
 #include <span>
 #include <sstream>
 
-#include "common/harness/junit.h"
-#include "common/text_layout.h"
-#include "support/json/printable.h"
-#include "support/text.h"
+#include "sidestep/support/json/printable.h"
+#include "sidestep/support/text.h"
+#include "tools/common/harness/junit.h"
+#include "tools/common/text_layout.h"
 
 namespace sidestep::check {
 namespace {

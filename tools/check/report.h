@@ -1,7 +1,7 @@
 // The reports of a check: terminal, JUnit XML, JSON, Markdown and HTML.
 #pragma once
 
-#include "check/check.h"
+#include "tools/check/check.h"
 
 namespace sidestep::check {
 

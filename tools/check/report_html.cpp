@@ -3,9 +3,9 @@
 #include <regex>
 #include <sstream>
 
-#include "check/report.h"
-#include "support/json/printable.h"
-#include "support/text.h"
+#include "sidestep/support/json/printable.h"
+#include "sidestep/support/text.h"
+#include "tools/check/report.h"
 
 namespace sidestep::check {
 namespace {

@@ -1,4 +1,4 @@
-#include "check/runner.h"
+#include "tools/check/runner.h"
 
 #include <algorithm>
 #include <boost/asio/executor_work_guard.hpp>
@@ -6,8 +6,8 @@
 #include <mutex>
 #include <thread>
 
-#include "check/program.h"
-#include "check/servers/sockets.h"
+#include "tools/check/program.h"
+#include "tools/check/servers/sockets.h"
 
 namespace sidestep::check {
 namespace {

@@ -1,5 +1,5 @@
 // The requirements for every send. Spec: spec/check.md, "In every case".
-#include "check/findings.h"
+#include "tools/check/findings.h"
 
 namespace sidestep::check {
 namespace {

@@ -1,8 +1,8 @@
 // The expectations of a step that sends. Spec: spec/check.md.
 #include <regex>
 
-#include "check/findings.h"
-#include "support/text.h"
+#include "sidestep/support/text.h"
+#include "tools/check/findings.h"
 
 namespace sidestep::check {
 namespace {

@@ -1,8 +1,8 @@
-#include "check/workload.h"
+#include "tools/check/workload.h"
 
 #include <algorithm>
 
-#include "support/random.h"
+#include "sidestep/support/random.h"
 
 namespace sidestep::check {
 namespace {

@@ -1,7 +1,7 @@
 // Gives a case the workload of a real service. Spec: spec/check.md, "Workload variations".
 #pragma once
 
-#include "check/case.h"
+#include "tools/check/case.h"
 
 namespace sidestep::check {
 

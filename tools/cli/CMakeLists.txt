@@ -22,7 +22,7 @@ target_sources(sidestep PRIVATE
   send_command.cpp
   send_tally.cpp
   serve_command.cpp)
-sidestep_embed(sidestep cli/built_in.h cli::built_in_check_cases tools/check/cases.json)
-sidestep_embed(sidestep cli/built_in.h cli::built_in_pages spec/*.md)
-sidestep_embed(sidestep cli/built_in.h cli::built_in_strict_pages spec/strict/*.md)
+sidestep_embed(sidestep tools/cli/built_in.h cli::built_in_check_cases tools/check/cases.json)
+sidestep_embed(sidestep tools/cli/built_in.h cli::built_in_pages spec/*.md)
+sidestep_embed(sidestep tools/cli/built_in.h cli::built_in_strict_pages spec/strict/*.md)
 target_link_libraries(sidestep PRIVATE sidestep_check sidestep_test_cluster)

@@ -1,4 +1,4 @@
-#include "cli/access_options.h"
+#include "tools/cli/access_options.h"
 
 #include <algorithm>
 #include <boost/algorithm/string/trim.hpp>
@@ -6,7 +6,7 @@
 #include <fstream>
 #include <stdexcept>
 
-#include "cli/options.h"
+#include "tools/cli/options.h"
 
 namespace sidestep::cli {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "producer/settings.h"
+#include "sidestep/producer/settings.h"
 
 namespace sidestep::cli {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "common/files.h"
+#include "tools/common/files.h"
 
 namespace sidestep::cli {
 

@@ -5,14 +5,14 @@
 #include <iostream>
 #include <memory>
 
-#include "check/report.h"
-#include "check/workload.h"
-#include "cli/built_in.h"
-#include "cli/commands.h"
-#include "cli/options.h"
-#include "common/harness/process_groups.h"
-#include "common/text_layout.h"
-#include "support/text.h"
+#include "sidestep/support/text.h"
+#include "tools/check/report.h"
+#include "tools/check/workload.h"
+#include "tools/cli/built_in.h"
+#include "tools/cli/commands.h"
+#include "tools/cli/options.h"
+#include "tools/common/harness/process_groups.h"
+#include "tools/common/text_layout.h"
 
 namespace sidestep::cli {
 namespace {

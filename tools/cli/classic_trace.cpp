@@ -1,8 +1,8 @@
-#include "cli/classic_trace.h"
+#include "tools/cli/classic_trace.h"
 
-#include "fault_strategy.h"
-#include "support/text.h"
-#include "validation.h"
+#include "sidestep/fault_strategy.h"
+#include "sidestep/support/text.h"
+#include "sidestep/validation.h"
 
 namespace sidestep::cli {
 namespace {

@@ -5,13 +5,13 @@
 #include <memory>
 #include <random>
 
-#include "cli/commands.h"
-#include "cli/options.h"
-#include "cli/terminal.h"
-#include "conform/tables.h"
-#include "conform/verdict_report.h"
-#include "support/text.h"
-#include "testing/java_release.h"
+#include "sidestep/support/text.h"
+#include "sidestep/testing/java_release.h"
+#include "tools/cli/commands.h"
+#include "tools/cli/options.h"
+#include "tools/cli/terminal.h"
+#include "tools/conform/tables.h"
+#include "tools/conform/verdict_report.h"
 
 namespace sidestep::cli {
 namespace {

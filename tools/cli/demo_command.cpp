@@ -5,12 +5,12 @@
 #include <map>
 #include <memory>
 
-#include "cli/classic_trace.h"
-#include "cli/commands.h"
-#include "cli/options.h"
-#include "common/text_layout.h"
-#include "fault_strategy.h"
-#include "strict.h"
+#include "sidestep/fault_strategy.h"
+#include "sidestep/strict.h"
+#include "tools/cli/classic_trace.h"
+#include "tools/cli/commands.h"
+#include "tools/cli/options.h"
+#include "tools/common/text_layout.h"
 
 namespace sidestep::cli {
 namespace {

@@ -1,10 +1,10 @@
-#include "cli/help_formatter.h"
+#include "tools/cli/help_formatter.h"
 
 #include <algorithm>
 #include <set>
 #include <vector>
 
-#include "support/text.h"
+#include "sidestep/support/text.h"
 
 namespace sidestep::cli {
 namespace {

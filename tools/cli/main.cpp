@@ -10,10 +10,10 @@
 #include <utility>
 #include <vector>
 
-#include "cli/commands.h"
-#include "cli/help_formatter.h"
-#include "cli/terminal.h"
-#include "common/harness/process_groups.h"
+#include "tools/cli/commands.h"
+#include "tools/cli/help_formatter.h"
+#include "tools/cli/terminal.h"
+#include "tools/common/harness/process_groups.h"
 
 namespace sidestep::cli {
 namespace {

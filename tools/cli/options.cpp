@@ -1,13 +1,13 @@
-#include "cli/options.h"
+#include "tools/cli/options.h"
 
 #include <boost/algorithm/string/trim.hpp>
 #include <filesystem>
 #include <iostream>
 #include <sstream>
 
-#include "common/files.h"
-#include "common/harness/process_groups.h"
-#include "support/json/parse.h"
+#include "sidestep/support/json/parse.h"
+#include "tools/common/files.h"
+#include "tools/common/harness/process_groups.h"
 
 namespace sidestep::cli {
 namespace {

@@ -13,14 +13,14 @@
 #include <stdexcept>
 #include <thread>
 
-#include "cli/access_options.h"
-#include "cli/commands.h"
-#include "cli/options.h"
-#include "cli/send_tally.h"
-#include "cli/terminal.h"
-#include "common/files.h"
-#include "producer/producer.h"
-#include "support/json/printable.h"
+#include "sidestep/producer/producer.h"
+#include "sidestep/support/json/printable.h"
+#include "tools/cli/access_options.h"
+#include "tools/cli/commands.h"
+#include "tools/cli/options.h"
+#include "tools/cli/send_tally.h"
+#include "tools/cli/terminal.h"
+#include "tools/common/files.h"
 
 namespace sidestep::cli {
 namespace {

@@ -1,11 +1,11 @@
-#include "cli/send_tally.h"
+#include "tools/cli/send_tally.h"
 
 #include <algorithm>
 #include <vector>
 
-#include "common/text_layout.h"
-#include "support/json/printable.h"
-#include "support/text.h"
+#include "sidestep/support/json/printable.h"
+#include "sidestep/support/text.h"
+#include "tools/common/text_layout.h"
 
 namespace sidestep::cli {
 

@@ -7,7 +7,7 @@
 #include <mutex>
 #include <string>
 
-#include "producer/result.h"
+#include "sidestep/producer/result.h"
 
 namespace sidestep::cli {
 

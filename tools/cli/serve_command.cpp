@@ -9,13 +9,13 @@
 #include <system_error>
 #include <thread>
 
-#include "cli/commands.h"
-#include "cli/options.h"
-#include "cli/terminal.h"
-#include "common/text_layout.h"
-#include "protocol/text.h"
-#include "test_cluster/cluster.h"
-#include "validation.h"
+#include "sidestep/protocol/text.h"
+#include "sidestep/validation.h"
+#include "tools/cli/commands.h"
+#include "tools/cli/options.h"
+#include "tools/cli/terminal.h"
+#include "tools/common/text_layout.h"
+#include "tools/test_cluster/cluster.h"
 
 namespace sidestep::cli {
 namespace {

@@ -1,9 +1,9 @@
-#include "cli/terminal.h"
+#include "tools/cli/terminal.h"
 
 #include <csignal>
 #include <iostream>
 
-#include "support/json/printable.h"
+#include "sidestep/support/json/printable.h"
 
 namespace sidestep::cli {
 

@@ -4,5 +4,4 @@ add_library(sidestep_common STATIC
   files.cpp
   json_document.cpp
   text_layout.cpp)
-target_include_directories(sidestep_common PUBLIC ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/tools)
 target_link_libraries(sidestep_common PUBLIC sidestep_support PRIVATE sidestep_warnings)

@@ -1,4 +1,4 @@
-#include "common/files.h"
+#include "tools/common/files.h"
 
 #include <algorithm>
 #include <array>

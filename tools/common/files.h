@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "support/json/parse.h"
+#include "sidestep/support/json/parse.h"
 
 namespace sidestep::common {
 

@@ -1,10 +1,10 @@
 // JSON codecs for message queues and enumerators.
 #pragma once
 
-#include "common/enum_table.h"
-#include "strategy_types.h"
-#include "support/json/codec.h"
-#include "support/text.h"
+#include "sidestep/strategy_types.h"
+#include "sidestep/support/json/codec.h"
+#include "sidestep/support/text.h"
+#include "tools/common/enum_table.h"
 
 namespace sidestep {
 

@@ -1,9 +1,9 @@
-#include "common/json_document.h"
+#include "tools/common/json_document.h"
 
 #include <algorithm>
 
-#include "support/json/codec.h"
-#include "support/json/parse.h"
+#include "sidestep/support/json/codec.h"
+#include "sidestep/support/json/parse.h"
 
 namespace sidestep::common {
 

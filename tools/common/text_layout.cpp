@@ -1,4 +1,4 @@
-#include "common/text_layout.h"
+#include "tools/common/text_layout.h"
 
 #include <algorithm>
 

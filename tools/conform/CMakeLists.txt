@@ -8,5 +8,5 @@ add_library(sidestep_conform STATIC
   verdict.cpp
   verdict_report.cpp)
 target_link_libraries(sidestep_conform
-  PUBLIC sidestep_harness sidestep_testing_internals
+  PUBLIC sidestep_harness sidestep_testing
   PRIVATE sidestep_warnings)

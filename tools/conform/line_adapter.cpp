@@ -1,12 +1,12 @@
-#include "conform/line_adapter.h"
+#include "tools/conform/line_adapter.h"
 
 #include <algorithm>
 #include <future>
 #include <sstream>
 #include <thread>
 
-#include "common/text_layout.h"
-#include "support/text.h"
+#include "sidestep/support/text.h"
+#include "tools/common/text_layout.h"
 
 namespace sidestep::conform {
 

@@ -4,8 +4,8 @@
 #include <chrono>
 #include <memory>
 
-#include "common/harness/process.h"
-#include "testing/judge.h"
+#include "sidestep/testing/judge.h"
+#include "tools/common/harness/process.h"
 
 namespace sidestep::conform {
 

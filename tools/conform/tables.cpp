@@ -1,11 +1,11 @@
-#include "conform/tables.h"
+#include "tools/conform/tables.h"
 
 #include <algorithm>
 #include <regex>
 #include <sstream>
 
-#include "support/json/parse.h"
-#include "testing/java_release.h"
+#include "sidestep/support/json/parse.h"
+#include "sidestep/testing/java_release.h"
 
 namespace sidestep::conform {
 

@@ -1,7 +1,7 @@
 // The two tables of a port: as a user names them, and as the port's answers show them.
 #pragma once
 
-#include "testing/judge.h"
+#include "sidestep/testing/judge.h"
 
 namespace sidestep::conform {
 

@@ -1,11 +1,11 @@
-#include "conform/verdict.h"
+#include "tools/conform/verdict.h"
 
 #include <algorithm>
 
-#include "conform/tables.h"
-#include "testing/corpus.h"
-#include "testing/java_defects.h"
-#include "testing/java_release.h"
+#include "sidestep/testing/corpus.h"
+#include "sidestep/testing/java_defects.h"
+#include "sidestep/testing/java_release.h"
+#include "tools/conform/tables.h"
 
 namespace sidestep::conform {
 

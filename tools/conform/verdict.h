@@ -3,10 +3,10 @@
 
 #include <functional>
 
-#include "common/files.h"
-#include "conform/line_adapter.h"
-#include "testing/evidence.h"
-#include "testing/java_release.h"
+#include "sidestep/testing/evidence.h"
+#include "sidestep/testing/java_release.h"
+#include "tools/common/files.h"
+#include "tools/conform/line_adapter.h"
 
 namespace sidestep::conform {
 

@@ -1,14 +1,14 @@
-#include "conform/verdict_report.h"
+#include "tools/conform/verdict_report.h"
 
 #include <algorithm>
 #include <filesystem>
 
-#include "common/harness/junit.h"
-#include "common/text_layout.h"
-#include "conform/tables.h"
-#include "support/text.h"
-#include "testing/java_defects.h"
-#include "testing/java_release.h"
+#include "sidestep/support/text.h"
+#include "sidestep/testing/java_defects.h"
+#include "sidestep/testing/java_release.h"
+#include "tools/common/harness/junit.h"
+#include "tools/common/text_layout.h"
+#include "tools/conform/tables.h"
 
 namespace sidestep::conform {
 

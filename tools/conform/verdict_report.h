@@ -3,7 +3,7 @@
 
 #include <set>
 
-#include "conform/verdict.h"
+#include "tools/conform/verdict.h"
 
 namespace sidestep::conform {
 

@@ -2,9 +2,9 @@
 // module. producer.js calls it. A broker is a number here: 0 is a, 1 is b, and 2 is c.
 #include <cstdlib>
 
-#include "fault_strategy.h"
-#include "support/text.h"
-#include "testing/judge.h"
+#include "sidestep/fault_strategy.h"
+#include "sidestep/support/text.h"
+#include "sidestep/testing/judge.h"
 
 using namespace sidestep;
 using std::chrono::milliseconds;

@@ -1,5 +1,4 @@
 add_library(sidestep_server_protocol STATIC request_reader.cpp response_writer.cpp)
-target_include_directories(sidestep_server_protocol PUBLIC ${PROJECT_SOURCE_DIR}/tools)
 target_link_libraries(sidestep_server_protocol
   PUBLIC sidestep_protocol PRIVATE ZLIB::ZLIB sidestep_warnings)
 

@@ -1,4 +1,4 @@
-#include "test_cluster/asio_environment.h"
+#include "tools/test_cluster/asio_environment.h"
 
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/steady_timer.hpp>

@@ -3,7 +3,7 @@
 
 #include <boost/asio/io_context.hpp>
 
-#include "test_cluster/environment.h"
+#include "tools/test_cluster/environment.h"
 
 namespace sidestep::test_cluster {
 

@@ -1,12 +1,12 @@
-#include "test_cluster/broker.h"
+#include "tools/test_cluster/broker.h"
 
 #include <algorithm>
 
-#include "protocol/batch.h"
-#include "protocol/codes.h"
-#include "protocol/properties.h"
-#include "test_cluster/request_reader.h"
-#include "test_cluster/response_writer.h"
+#include "sidestep/protocol/batch.h"
+#include "sidestep/protocol/codes.h"
+#include "sidestep/protocol/properties.h"
+#include "tools/test_cluster/request_reader.h"
+#include "tools/test_cluster/response_writer.h"
 
 namespace sidestep::test_cluster {
 

@@ -6,9 +6,9 @@
 #include <utility>
 #include <vector>
 
-#include "protocol/requests.h"
-#include "protocol/responses.h"
-#include "test_cluster/server.h"
+#include "sidestep/protocol/requests.h"
+#include "sidestep/protocol/responses.h"
+#include "tools/test_cluster/server.h"
 
 namespace sidestep::test_cluster {
 

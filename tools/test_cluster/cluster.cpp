@@ -1,4 +1,4 @@
-#include "test_cluster/cluster.h"
+#include "tools/test_cluster/cluster.h"
 
 #include <boost/asio/post.hpp>
 #include <future>

@@ -9,9 +9,9 @@
 #include <thread>
 #include <vector>
 
-#include "test_cluster/asio_environment.h"
-#include "test_cluster/broker.h"
-#include "test_cluster/name_server.h"
+#include "tools/test_cluster/asio_environment.h"
+#include "tools/test_cluster/broker.h"
+#include "tools/test_cluster/name_server.h"
 
 namespace sidestep::test_cluster {
 

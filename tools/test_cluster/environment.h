@@ -5,8 +5,8 @@
 #include <functional>
 #include <memory>
 
-#include "core/common/types.h"
-#include "producer/address.h"
+#include "sidestep/core/common/types.h"
+#include "sidestep/producer/address.h"
 
 namespace sidestep::test_cluster {
 

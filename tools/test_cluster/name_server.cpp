@@ -1,10 +1,10 @@
-#include "test_cluster/name_server.h"
+#include "tools/test_cluster/name_server.h"
 
-#include "protocol/codes.h"
-#include "protocol/requests.h"
-#include "protocol/responses.h"
-#include "test_cluster/request_reader.h"
-#include "test_cluster/response_writer.h"
+#include "sidestep/protocol/codes.h"
+#include "sidestep/protocol/requests.h"
+#include "sidestep/protocol/responses.h"
+#include "tools/test_cluster/request_reader.h"
+#include "tools/test_cluster/response_writer.h"
 
 namespace sidestep::test_cluster {
 

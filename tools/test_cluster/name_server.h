@@ -4,8 +4,8 @@
 #include <map>
 #include <string>
 
-#include "protocol/route_document.h"
-#include "test_cluster/server.h"
+#include "sidestep/protocol/route_document.h"
+#include "tools/test_cluster/server.h"
 
 namespace sidestep::test_cluster {
 

@@ -1,4 +1,4 @@
-#include "test_cluster/request_reader.h"
+#include "tools/test_cluster/request_reader.h"
 
 #define ZLIB_CONST
 #include <zlib.h>
@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <memory>
 
-#include "protocol/bytes.h"
-#include "protocol/codes.h"
-#include "protocol/ext_fields.h"
+#include "sidestep/protocol/bytes.h"
+#include "sidestep/protocol/codes.h"
+#include "sidestep/protocol/ext_fields.h"
 
 namespace sidestep::test_cluster {
 

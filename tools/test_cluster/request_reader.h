@@ -1,10 +1,10 @@
 // The server's half of the protocol: reads a producer's requests and their parts.
 #pragma once
 
-#include "protocol/batch.h"
-#include "protocol/compression.h"
-#include "protocol/properties.h"
-#include "protocol/requests.h"
+#include "sidestep/protocol/batch.h"
+#include "sidestep/protocol/compression.h"
+#include "sidestep/protocol/properties.h"
+#include "sidestep/protocol/requests.h"
 
 namespace sidestep::test_cluster {
 

@@ -1,4 +1,4 @@
-#include "test_cluster/response_writer.h"
+#include "tools/test_cluster/response_writer.h"
 
 #include <boost/json/serialize.hpp>
 #include <boost/json/value.hpp>

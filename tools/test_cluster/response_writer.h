@@ -1,7 +1,7 @@
 // The server's half of the protocol: writes responses and route documents.
 #pragma once
 
-#include "protocol/responses.h"
+#include "sidestep/protocol/responses.h"
 
 namespace sidestep::test_cluster {
 

@@ -1,10 +1,10 @@
-#include "test_cluster/server.h"
+#include "tools/test_cluster/server.h"
 
 #include <utility>
 
-#include "protocol/frame.h"
-#include "protocol/responses.h"
-#include "test_cluster/response_writer.h"
+#include "sidestep/protocol/frame.h"
+#include "sidestep/protocol/responses.h"
+#include "tools/test_cluster/response_writer.h"
 
 namespace sidestep::test_cluster {
 

@@ -6,9 +6,9 @@
 #include <memory>
 #include <set>
 
-#include "protocol/codes.h"
-#include "protocol/decoder.h"
-#include "test_cluster/environment.h"
+#include "sidestep/protocol/codes.h"
+#include "sidestep/protocol/decoder.h"
+#include "tools/test_cluster/environment.h"
 
 namespace sidestep::test_cluster {
 

@@ -4,5 +4,5 @@ add_executable(sidestep_write_vectors
   main.cpp exact_vectors.cpp selection_vectors.cpp send_cases.cpp send_vectors.cpp)
 target_compile_definitions(sidestep_write_vectors PRIVATE PROJECT_VERSION="${PROJECT_VERSION}")
 target_link_libraries(sidestep_write_vectors
-  PRIVATE sidestep_testing_internals sidestep_common sidestep_warnings)
+  PRIVATE sidestep_testing sidestep_common sidestep_warnings)
 sidestep_only_for_long_tests(sidestep_write_vectors)

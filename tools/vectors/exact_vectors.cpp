@@ -1,7 +1,7 @@
 // The exact vectors: runs their handwritten steps on the model, and fills in the expectations.
+#include "sidestep/support/random.h"
+#include "sidestep/testing/java_release.h"
 #include "steps.h"
-#include "support/random.h"
-#include "testing/java_release.h"
 #include "vectors.h"
 
 namespace sidestep::testing::vectors {

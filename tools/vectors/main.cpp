@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <iostream>
 
-#include "common/files.h"
-#include "common/json_document.h"
 #include "members.h"
-#include "support/text.h"
+#include "sidestep/support/text.h"
+#include "tools/common/files.h"
+#include "tools/common/json_document.h"
 #include "vectors.h"
 
 namespace sidestep::testing::vectors {

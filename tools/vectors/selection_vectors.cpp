@@ -1,9 +1,9 @@
 // The selection vectors: scenarios with the queues that the guarantees allow.
 #include <algorithm>
 
+#include "sidestep/testing/java_release.h"
+#include "sidestep/testing/scenario.h"
 #include "steps.h"
-#include "testing/java_release.h"
-#include "testing/scenario.h"
 #include "vectors.h"
 
 namespace sidestep::testing::vectors {

@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-#include "core/common/outcomes.h"
+#include "sidestep/core/common/outcomes.h"
 
 namespace sidestep::testing::vectors {
 

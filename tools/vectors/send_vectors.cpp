@@ -1,9 +1,9 @@
 // The send vectors: runs each case on the model, and writes down the calls of its loop.
-#include "core/common/codes.h"
 #include "members.h"
 #include "send_cases.h"
 #include "send_names.h"
-#include "testing/java_release.h"
+#include "sidestep/core/common/codes.h"
+#include "sidestep/testing/java_release.h"
 #include "vectors.h"
 
 namespace sidestep::testing::vectors {

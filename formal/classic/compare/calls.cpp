@@ -1,7 +1,7 @@
 // Makes random calls of classic.h and its send loop, and prints each with its result.
 // usage: sidestep_classic_calls SEQUENCES SEED
-#include "core/classic_send.h"
 #include "formal/common/java_calls.h"
+#include "sidestep/core/classic_send.h"
 
 namespace {
 

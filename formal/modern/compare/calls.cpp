@@ -1,7 +1,7 @@
 // Makes random calls of modern.h and its send loop, and prints each with its result.
 // usage: sidestep_modern_calls SEQUENCES SEED
-#include "core/modern_send.h"
 #include "formal/common/java_calls.h"
+#include "sidestep/core/modern_send.h"
 
 namespace {
 

@@ -10,10 +10,10 @@
 #include <vector>
 
 #include "proptests/producer/history/history.h"
-#include "test_cluster/broker.h"
-#include "test_cluster/name_server.h"
 #include "tests/producer/sim_environment.h"
 #include "tests/producer/sim_proxy.h"
+#include "tools/test_cluster/broker.h"
+#include "tools/test_cluster/name_server.h"
 
 namespace sidestep::proptests::history {
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "producer/counters.h"
 #include "proptests/producer/history/scenario.h"
+#include "sidestep/producer/counters.h"
 
 namespace sidestep::proptests::history {
 

@@ -12,8 +12,8 @@
 #include <variant>
 #include <vector>
 
-#include "producer/settings.h"
-#include "support/random.h"
+#include "sidestep/producer/settings.h"
+#include "sidestep/support/random.h"
 
 namespace sidestep::proptests::history {
 

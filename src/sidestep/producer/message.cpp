@@ -1,6 +1,6 @@
 
 #include "message_ref.h"
-#include "send_types.h"
+#include "sidestep/send_types.h"
 
 namespace sidestep::producer {
 

@@ -1,8 +1,8 @@
-#include "protocol/batch.h"
+#include "sidestep/protocol/batch.h"
 
 #include <limits>
 
-#include "protocol/bytes.h"
+#include "sidestep/protocol/bytes.h"
 
 namespace sidestep::protocol {
 namespace {

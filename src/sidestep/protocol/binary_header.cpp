@@ -1,9 +1,9 @@
 #include <limits>
 
-#include "protocol/bytes.h"
-#include "protocol/header.h"
-#include "protocol/header_fields.h"
-#include "protocol/text.h"
+#include "sidestep/protocol/bytes.h"
+#include "sidestep/protocol/header.h"
+#include "sidestep/protocol/header_fields.h"
+#include "sidestep/protocol/text.h"
 
 namespace sidestep::protocol {
 namespace {

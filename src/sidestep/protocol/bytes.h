@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "protocol/failure.h"
+#include "sidestep/protocol/failure.h"
 
 namespace sidestep::protocol {
 

@@ -1,12 +1,12 @@
-#include "protocol/decoder.h"
+#include "sidestep/protocol/decoder.h"
 
 #include <algorithm>
 #include <cstring>
 #include <utility>
 
-#include "protocol/bytes.h"
-#include "protocol/header.h"
-#include "protocol/other_protocols.h"
+#include "sidestep/protocol/bytes.h"
+#include "sidestep/protocol/header.h"
+#include "sidestep/protocol/other_protocols.h"
 
 namespace sidestep::protocol {
 namespace {

@@ -1,6 +1,6 @@
-#include "protocol/error.h"
+#include "sidestep/protocol/error.h"
 
-#include "protocol/codes.h"
+#include "sidestep/protocol/codes.h"
 
 namespace sidestep::protocol {
 

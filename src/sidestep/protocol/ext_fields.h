@@ -1,8 +1,8 @@
 // Checks the values of extension fields. Errors name the field. Not installed.
 #pragma once
 
-#include "protocol/failure.h"
-#include "protocol/text.h"
+#include "sidestep/protocol/failure.h"
+#include "sidestep/protocol/text.h"
 
 namespace sidestep::protocol {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "protocol/error.h"
+#include "sidestep/protocol/error.h"
 
 namespace sidestep::protocol {
 

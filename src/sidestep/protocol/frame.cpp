@@ -1,8 +1,8 @@
-#include "protocol/frame.h"
+#include "sidestep/protocol/frame.h"
 
-#include "protocol/bytes.h"
-#include "protocol/header.h"
-#include "protocol/text.h"
+#include "sidestep/protocol/bytes.h"
+#include "sidestep/protocol/header.h"
+#include "sidestep/protocol/text.h"
 
 namespace sidestep::protocol {
 namespace {

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "protocol/command.h"
+#include "sidestep/protocol/command.h"
 
 namespace sidestep::protocol {
 

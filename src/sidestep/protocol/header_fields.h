@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "protocol/command.h"
+#include "sidestep/protocol/command.h"
 
 namespace sidestep::protocol {
 

@@ -1,4 +1,4 @@
-#include "protocol/integer_keys.h"
+#include "sidestep/protocol/integer_keys.h"
 
 #include <algorithm>
 

@@ -7,10 +7,10 @@
 #include <limits>
 #include <utility>
 
-#include "protocol/failure.h"
-#include "protocol/header.h"
-#include "protocol/header_fields.h"
-#include "support/json/parse.h"
+#include "sidestep/protocol/failure.h"
+#include "sidestep/protocol/header.h"
+#include "sidestep/protocol/header_fields.h"
+#include "sidestep/support/json/parse.h"
 
 namespace sidestep::protocol {
 namespace {

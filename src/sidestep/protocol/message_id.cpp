@@ -1,11 +1,11 @@
-#include "protocol/message_id.h"
+#include "sidestep/protocol/message_id.h"
 
 #include <algorithm>
 #include <array>
 #include <boost/algorithm/hex.hpp>
 #include <chrono>
 
-#include "protocol/failure.h"
+#include "sidestep/protocol/failure.h"
 
 namespace sidestep::protocol {
 namespace {

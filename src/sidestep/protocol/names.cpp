@@ -1,9 +1,9 @@
-#include "protocol/names.h"
+#include "sidestep/protocol/names.h"
 
 #include <algorithm>
 #include <array>
 
-#include "validation.h"
+#include "sidestep/validation.h"
 
 namespace sidestep::protocol {
 

@@ -1,4 +1,4 @@
-#include "protocol/other_protocols.h"
+#include "sidestep/protocol/other_protocols.h"
 
 #include <algorithm>
 #include <array>

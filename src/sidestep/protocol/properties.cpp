@@ -1,6 +1,6 @@
-#include "protocol/properties.h"
+#include "sidestep/protocol/properties.h"
 
-#include "protocol/failure.h"
+#include "sidestep/protocol/failure.h"
 
 namespace sidestep::protocol {
 namespace {

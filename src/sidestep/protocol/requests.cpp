@@ -1,15 +1,15 @@
-#include "protocol/requests.h"
+#include "sidestep/protocol/requests.h"
 
 #include <algorithm>
 #include <boost/json/serialize.hpp>
 #include <charconv>
 
-#include "protocol/codes.h"
-#include "protocol/failure.h"
-#include "protocol/frame.h"
-#include "protocol/header.h"
-#include "protocol/signature.h"
-#include "protocol/text.h"
+#include "sidestep/protocol/codes.h"
+#include "sidestep/protocol/failure.h"
+#include "sidestep/protocol/frame.h"
+#include "sidestep/protocol/header.h"
+#include "sidestep/protocol/signature.h"
+#include "sidestep/protocol/text.h"
 
 namespace sidestep::protocol {
 namespace {

@@ -1,6 +1,6 @@
-#include "protocol/responses.h"
+#include "sidestep/protocol/responses.h"
 
-#include "protocol/ext_fields.h"
+#include "sidestep/protocol/ext_fields.h"
 
 namespace sidestep::protocol {
 namespace {

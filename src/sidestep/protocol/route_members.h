@@ -1,8 +1,8 @@
 // The JSON members of a name server's route response (docs/wire-format.md).
 #pragma once
 
-#include "route_data.h"
-#include "support/json/codec.h"
+#include "sidestep/route_data.h"
+#include "sidestep/support/json/codec.h"
 
 namespace sidestep {
 

@@ -1,9 +1,9 @@
 #include <algorithm>
 #include <new>
 
-#include "protocol/integer_keys.h"
-#include "protocol/route_document.h"
-#include "protocol/route_members.h"
+#include "sidestep/protocol/integer_keys.h"
+#include "sidestep/protocol/route_document.h"
+#include "sidestep/protocol/route_members.h"
 
 namespace sidestep::protocol {
 namespace {

@@ -1,4 +1,4 @@
-#include "protocol/signature.h"
+#include "sidestep/protocol/signature.h"
 
 namespace sidestep::protocol {
 

@@ -1,8 +1,8 @@
-#include "protocol/text.h"
+#include "sidestep/protocol/text.h"
 
 #include <boost/locale/utf.hpp>
 
-#include "protocol/failure.h"
+#include "sidestep/protocol/failure.h"
 
 namespace sidestep::protocol {
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "protocol/utf8.h"
+#include "sidestep/protocol/utf8.h"
 
 namespace sidestep::protocol {
 

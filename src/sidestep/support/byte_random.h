@@ -3,8 +3,8 @@
 
 #include <random>
 
-#include "support/input_reader.h"
-#include "support/random.h"
+#include "sidestep/support/input_reader.h"
+#include "sidestep/support/random.h"
 
 namespace sidestep::support {
 

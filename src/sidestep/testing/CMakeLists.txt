@@ -11,15 +11,10 @@ sidestep_library(testing
   judge.cpp
   random_scenario.cpp
   scenario.cpp)
-sidestep_embed(sidestep_testing testing/corpus.h testing::corpus_files fuzz/corpus/guarantees/*)
-target_include_directories(sidestep_testing PRIVATE ${PROJECT_SOURCE_DIR})  # for the model
+sidestep_embed(sidestep_testing sidestep/testing/corpus.h testing::corpus_files
+  fuzz/corpus/guarantees/*)
 target_link_libraries(sidestep_testing PUBLIC sidestep_core)
 if(NOT (SIDESTEP_INSTALL AND SIDESTEP_INSTALL_TESTING))
   # It is compiled only if a target links it.
   set_target_properties(sidestep_testing PROPERTIES EXCLUDE_FROM_ALL ON)
 endif()
-
-# For our own targets, which also include the private headers, and through them the model.
-add_library(sidestep_testing_internals INTERFACE)
-target_include_directories(sidestep_testing_internals INTERFACE ${PROJECT_SOURCE_DIR})
-target_link_libraries(sidestep_testing_internals INTERFACE sidestep_testing)

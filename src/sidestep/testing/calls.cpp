@@ -1,4 +1,4 @@
-#include "testing/calls.h"
+#include "sidestep/testing/calls.h"
 
 #include <algorithm>
 #include <charconv>

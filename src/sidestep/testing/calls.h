@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "model/fault_strategy.h"
-#include "testing.h"
+#include "sidestep/testing.h"
 
 namespace sidestep::testing {
 

@@ -1,9 +1,9 @@
 // Implements the public interface of <sidestep/testing.h>.
-#include "testing.h"
-#include "testing/corpus.h"
-#include "testing/evidence.h"
-#include "testing/java_defects.h"
-#include "testing/java_release.h"
+#include "sidestep/testing.h"
+#include "sidestep/testing/corpus.h"
+#include "sidestep/testing/evidence.h"
+#include "sidestep/testing/java_defects.h"
+#include "sidestep/testing/java_release.h"
 
 namespace sidestep::testing {
 

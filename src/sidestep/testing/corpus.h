@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "support/input_reader.h"
+#include "sidestep/support/input_reader.h"
 
 namespace sidestep::testing {
 

@@ -1,10 +1,10 @@
-#include "testing/evidence.h"
+#include "sidestep/testing/evidence.h"
 
 #include <algorithm>
 #include <span>
 
-#include "support/shrink.h"
-#include "support/text.h"
+#include "sidestep/support/shrink.h"
+#include "sidestep/support/text.h"
 
 namespace sidestep::testing {
 

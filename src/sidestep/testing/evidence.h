@@ -1,7 +1,7 @@
 // Evidence that a port breaks a guarantee: how to find it, shrink it, and describe it.
 #pragma once
 
-#include "testing/scenario.h"
+#include "sidestep/testing/scenario.h"
 
 namespace sidestep::testing {
 

@@ -1,7 +1,7 @@
 // The scenarios that run first. Most also open the selection vectors in spec/vectors.
 #include <algorithm>
 
-#include "testing/scenario.h"
+#include "sidestep/testing/scenario.h"
 
 namespace sidestep::testing {
 

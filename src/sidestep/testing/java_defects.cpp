@@ -1,10 +1,10 @@
-#include "testing/java_defects.h"
+#include "sidestep/testing/java_defects.h"
 
 #include <algorithm>
 #include <mutex>
 
-#include "testing/java_release.h"
-#include "testing/scenario.h"
+#include "sidestep/testing/java_release.h"
+#include "sidestep/testing/scenario.h"
 
 namespace sidestep::testing {
 

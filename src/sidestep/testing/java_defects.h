@@ -5,7 +5,7 @@
 // situation, and not on the scenario that happened to show the violation.
 #pragma once
 
-#include "testing/judge.h"
+#include "sidestep/testing/judge.h"
 
 namespace sidestep::testing {
 

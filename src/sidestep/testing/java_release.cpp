@@ -1,9 +1,9 @@
-#include "testing/java_release.h"
+#include "sidestep/testing/java_release.h"
 
 #include <charconv>
 #include <memory>
 
-#include "support/random.h"
+#include "sidestep/support/random.h"
 
 namespace sidestep::testing {
 

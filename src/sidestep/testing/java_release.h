@@ -2,7 +2,7 @@
 #pragma once
 
 #include "model/fault_strategy.h"
-#include "testing/judge.h"
+#include "sidestep/testing/judge.h"
 
 namespace sidestep::testing {
 

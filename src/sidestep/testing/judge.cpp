@@ -1,4 +1,4 @@
-#include "testing/judge.h"
+#include "sidestep/testing/judge.h"
 
 #include <algorithm>
 #include <utility>

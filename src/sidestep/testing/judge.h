@@ -6,7 +6,7 @@
 #include <map>
 #include <set>
 
-#include "testing/calls.h"
+#include "sidestep/testing/calls.h"
 
 namespace sidestep::testing {
 

@@ -1,8 +1,8 @@
 // Turns bytes into a scenario.
 #include <algorithm>
 
-#include "support/byte_random.h"
-#include "testing/scenario.h"
+#include "sidestep/support/byte_random.h"
+#include "sidestep/testing/scenario.h"
 
 namespace sidestep::testing {
 

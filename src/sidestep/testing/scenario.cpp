@@ -1,4 +1,4 @@
-#include "testing/scenario.h"
+#include "sidestep/testing/scenario.h"
 
 #include <algorithm>
 

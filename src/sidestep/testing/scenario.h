@@ -2,9 +2,9 @@
 // The bytes come from a fuzzer, from RapidCheck or from a seed.
 #pragma once
 
-#include "support/input_reader.h"
-#include "support/random.h"
-#include "testing/judge.h"
+#include "sidestep/support/input_reader.h"
+#include "sidestep/support/random.h"
+#include "sidestep/testing/judge.h"
 
 namespace sidestep::testing {
 

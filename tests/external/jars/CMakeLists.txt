@@ -3,7 +3,7 @@ add_executable(sidestep_compare_jars EXCLUDE_FROM_ALL compare.cpp)
 target_compile_definitions(sidestep_compare_jars
   PRIVATE RUN_ADAPTER="${CMAKE_CURRENT_SOURCE_DIR}/run.sh")
 target_link_libraries(sidestep_compare_jars
-  PRIVATE sidestep_harness sidestep_testing_internals CLI11::CLI11 sidestep_warnings)
+  PRIVATE sidestep_harness sidestep_testing CLI11::CLI11 sidestep_warnings)
 
 # Their transports, over sockets: ./dev slow java.
 add_executable(sidestep_jar_transport EXCLUDE_FROM_ALL transport.cpp)

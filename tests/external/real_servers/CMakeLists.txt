@@ -9,8 +9,6 @@ add_executable(sidestep_interop EXCLUDE_FROM_ALL
   main.cpp
   result_log.cpp
   ways.cpp)
-target_include_directories(sidestep_interop
-  PRIVATE ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/tools)
 target_link_libraries(sidestep_interop
   PRIVATE sidestep::producer Boost::json CLI11::CLI11 sidestep_warnings)
 

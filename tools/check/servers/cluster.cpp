@@ -1,4 +1,4 @@
-#include "check/servers/cluster.h"
+#include "tools/check/servers/cluster.h"
 
 namespace sidestep::check {
 namespace {

@@ -1,8 +1,8 @@
 // What the servers of one run know and decide, whatever protocol the client speaks. No I/O.
 #pragma once
 
-#include "check/record.h"
-#include "producer/address.h"
+#include "sidestep/producer/address.h"
+#include "tools/check/record.h"
 
 namespace sidestep::check {
 

@@ -8,9 +8,9 @@
 #include <protozero/pbf_writer.hpp>
 #include <stdexcept>
 
-#include "check/servers/grpc_fields.h"
-#include "check/servers/protocol.h"
-#include "protocol/frame.h"
+#include "sidestep/protocol/frame.h"
+#include "tools/check/servers/grpc_fields.h"
+#include "tools/check/servers/protocol.h"
 
 namespace sidestep::check {
 namespace {

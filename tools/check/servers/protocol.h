@@ -5,7 +5,7 @@
 #include <memory>
 #include <stdexcept>
 
-#include "check/servers/cluster.h"
+#include "tools/check/servers/cluster.h"
 
 namespace sidestep::check {
 

@@ -1,4 +1,4 @@
-#include "check/servers/refusals.h"
+#include "tools/check/servers/refusals.h"
 
 #include <array>
 #include <boost/asio/ip/tcp.hpp>

@@ -2,17 +2,17 @@
 #include <array>
 #include <stdexcept>
 
-#include "check/servers/protocol.h"
-#include "protocol/batch.h"
-#include "protocol/compression.h"
-#include "protocol/decoder.h"
-#include "protocol/frame.h"
-#include "protocol/properties.h"
-#include "support/text.h"
-#include "test_cluster/broker.h"
-#include "test_cluster/name_server.h"
-#include "test_cluster/request_reader.h"
-#include "test_cluster/response_writer.h"
+#include "sidestep/protocol/batch.h"
+#include "sidestep/protocol/compression.h"
+#include "sidestep/protocol/decoder.h"
+#include "sidestep/protocol/frame.h"
+#include "sidestep/protocol/properties.h"
+#include "sidestep/support/text.h"
+#include "tools/check/servers/protocol.h"
+#include "tools/test_cluster/broker.h"
+#include "tools/test_cluster/name_server.h"
+#include "tools/test_cluster/request_reader.h"
+#include "tools/test_cluster/response_writer.h"
 
 namespace sidestep::check {
 namespace {

@@ -1,4 +1,4 @@
-#include "check/servers/sockets.h"
+#include "tools/check/servers/sockets.h"
 
 #ifdef __linux__
 #include <linux/filter.h>
@@ -9,8 +9,8 @@
 #include <boost/asio/write.hpp>
 #include <random>
 
-#include "check/servers/protocol.h"
-#include "protocol/frame.h"
+#include "sidestep/protocol/frame.h"
+#include "tools/check/servers/protocol.h"
 
 namespace sidestep::check {
 

@@ -8,8 +8,8 @@
 #include <list>
 #include <memory>
 
-#include "check/servers/cluster.h"
-#include "check/servers/refusals.h"
+#include "tools/check/servers/cluster.h"
+#include "tools/check/servers/refusals.h"
 
 namespace sidestep::check {
 

@@ -7,7 +7,7 @@
 #include <array>
 #include <stdexcept>
 
-#include "check/servers/protocol.h"
+#include "tools/check/servers/protocol.h"
 
 namespace sidestep::check {
 namespace {

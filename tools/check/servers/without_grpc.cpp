@@ -1,5 +1,5 @@
 // Replaces grpc.cpp in a build without nghttp2 and protozero.
-#include "check/servers/protocol.h"
+#include "tools/check/servers/protocol.h"
 
 namespace sidestep::check {
 namespace {

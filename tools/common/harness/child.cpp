@@ -1,4 +1,4 @@
-#include "common/harness/child.h"
+#include "tools/common/harness/child.h"
 
 #include <fcntl.h>
 
@@ -32,8 +32,8 @@
 #include <boost/process/search_path.hpp>
 #endif
 
-#include "common/harness/process.h"
-#include "common/harness/process_groups.h"
+#include "tools/common/harness/process.h"
+#include "tools/common/harness/process_groups.h"
 
 namespace sidestep::common {
 

@@ -1,11 +1,11 @@
-#include "common/harness/junit.h"
+#include "tools/common/harness/junit.h"
 
 #include <map>
 #include <pugixml.hpp>
 #include <sstream>
 
-#include "common/files.h"
-#include "support/json/printable.h"
+#include "sidestep/support/json/printable.h"
+#include "tools/common/files.h"
 
 namespace sidestep::common {
 namespace {

@@ -1,5 +1,5 @@
 // Three pipes and a timer on one io_context, which runs only inside calls.
-#include "common/harness/process.h"
+#include "tools/common/harness/process.h"
 
 #include <algorithm>
 #include <array>
@@ -7,9 +7,9 @@
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/write.hpp>
 
-#include "common/files.h"
-#include "common/harness/child.h"
-#include "common/harness/usage.h"
+#include "tools/common/files.h"
+#include "tools/common/harness/child.h"
+#include "tools/common/harness/usage.h"
 
 namespace sidestep::common {
 

@@ -1,4 +1,4 @@
-#include "common/harness/process_groups.h"
+#include "tools/common/harness/process_groups.h"
 
 #include <fcntl.h>
 #include <sys/mman.h>
@@ -14,7 +14,7 @@
 #include <new>
 #include <string>
 
-#include "common/harness/usage.h"
+#include "tools/common/harness/usage.h"
 
 namespace sidestep::common {
 namespace {

@@ -1,4 +1,4 @@
-#include "common/harness/usage.h"
+#include "tools/common/harness/usage.h"
 
 #include <unistd.h>
 

@@ -4,7 +4,7 @@
 #include <chrono>
 #include <utility>
 
-#include "support/json/printable.h"
+#include "sidestep/support/json/printable.h"
 
 namespace sidestep::producer {
 

@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "protocol/decoder.h"
-#include "support/json/printable.h"
+#include "sidestep/protocol/decoder.h"
+#include "sidestep/support/json/printable.h"
 
 namespace sidestep::producer {
 

@@ -6,7 +6,7 @@
 
 #include <boost/system/system_error.hpp>
 
-#include "producer/assertion.h"
+#include "sidestep/producer/assertion.h"
 
 namespace sidestep::producer {
 

@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "network.h"
-#include "producer/intrusive_list.h"
-#include "send_types.h"
+#include "sidestep/producer/intrusive_list.h"
+#include "sidestep/send_types.h"
 
 namespace sidestep::producer {
 

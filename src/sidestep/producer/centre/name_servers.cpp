@@ -9,7 +9,7 @@
 #include <variant>
 
 #include "outcome.h"
-#include "publish_info.h"
+#include "sidestep/publish_info.h"
 
 namespace sidestep::producer {
 

@@ -12,8 +12,8 @@
 #include <string_view>
 #include <vector>
 
-#include "producer/address.h"
-#include "producer/durations.h"
+#include "sidestep/producer/address.h"
+#include "sidestep/producer/durations.h"
 
 namespace sidestep::producer {
 

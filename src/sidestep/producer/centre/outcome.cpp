@@ -4,8 +4,8 @@
 #include <cstddef>
 #include <span>
 
-#include "core/strict/errors.h"
-#include "support/json/printable.h"
+#include "sidestep/core/strict/errors.h"
+#include "sidestep/support/json/printable.h"
 
 namespace sidestep::producer {
 

@@ -5,9 +5,9 @@
 #include <string>
 #include <string_view>
 
-#include "producer/result.h"
-#include "protocol/responses.h"
-#include "send_types.h"
+#include "sidestep/producer/result.h"
+#include "sidestep/protocol/responses.h"
+#include "sidestep/send_types.h"
 
 namespace sidestep::producer {
 

@@ -7,12 +7,12 @@
 #include <iterator>
 #include <utility>
 
-#include "protocol/batch.h"
-#include "protocol/compression.h"
-#include "protocol/message_id.h"
-#include "protocol/names.h"
-#include "protocol/utf8.h"
-#include "support/json/printable.h"
+#include "sidestep/protocol/batch.h"
+#include "sidestep/protocol/compression.h"
+#include "sidestep/protocol/message_id.h"
+#include "sidestep/protocol/names.h"
+#include "sidestep/protocol/utf8.h"
+#include "sidestep/support/json/printable.h"
 
 namespace sidestep::producer {
 

@@ -8,9 +8,9 @@
 #include <string_view>
 #include <variant>
 
-#include "producer/result.h"
-#include "producer/settings.h"
-#include "protocol/requests.h"
+#include "sidestep/producer/result.h"
+#include "sidestep/producer/settings.h"
+#include "sidestep/protocol/requests.h"
 
 namespace sidestep::producer {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include "producer/assertion.h"
+#include "sidestep/producer/assertion.h"
 
 namespace sidestep::producer {
 

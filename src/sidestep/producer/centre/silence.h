@@ -7,7 +7,7 @@
 
 #include <cstdint>
 
-#include "producer/durations.h"
+#include "sidestep/producer/durations.h"
 
 namespace sidestep::producer {
 

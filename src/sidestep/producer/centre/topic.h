@@ -6,7 +6,7 @@
 #include <string>
 
 #include "route_choice.h"
-#include "send_types.h"
+#include "sidestep/send_types.h"
 
 namespace sidestep::producer {
 

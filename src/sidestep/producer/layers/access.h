@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "producer/centre/context.h"
-#include "producer/sockets/openssl.h"
+#include "sidestep/producer/centre/context.h"
+#include "sidestep/producer/sockets/openssl.h"
 
 namespace sidestep::producer {
 

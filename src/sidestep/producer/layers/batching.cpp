@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <chrono>
 
-#include "producer/centre/outcome.h"
-#include "protocol/batch.h"
+#include "sidestep/producer/centre/outcome.h"
+#include "sidestep/protocol/batch.h"
 
 namespace sidestep::producer {
 

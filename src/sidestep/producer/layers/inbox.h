@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "job.h"
-#include "producer/centre/context.h"
+#include "sidestep/producer/centre/context.h"
 
 namespace sidestep::producer {
 

@@ -10,8 +10,8 @@
 #include <string_view>
 
 #include "access.h"
-#include "protocol/compression.h"
-#include "protocol/names.h"
+#include "sidestep/protocol/compression.h"
+#include "sidestep/protocol/names.h"
 
 namespace sidestep::producer {
 

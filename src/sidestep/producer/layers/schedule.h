@@ -3,8 +3,8 @@
 
 #include <boost/intrusive/set.hpp>
 
-#include "producer/assertion.h"
-#include "producer/durations.h"
+#include "sidestep/producer/assertion.h"
+#include "sidestep/producer/durations.h"
 
 namespace sidestep::producer {
 

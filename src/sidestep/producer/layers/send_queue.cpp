@@ -8,9 +8,9 @@
 #include <string_view>
 
 #include "batching.h"
-#include "publish_info.h"
-#include "send_types.h"
-#include "support/json/printable.h"
+#include "sidestep/publish_info.h"
+#include "sidestep/send_types.h"
+#include "sidestep/support/json/printable.h"
 
 namespace sidestep::producer {
 

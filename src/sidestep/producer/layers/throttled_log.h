@@ -8,8 +8,8 @@
 #include <string>
 #include <utility>
 
-#include "producer/durations.h"
-#include "producer/log.h"
+#include "sidestep/producer/durations.h"
+#include "sidestep/producer/log.h"
 
 namespace sidestep::producer {
 

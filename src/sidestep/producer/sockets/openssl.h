@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "producer/settings.h"
+#include "sidestep/producer/settings.h"
 #include "tcp_network.h"
 
 namespace sidestep::producer {

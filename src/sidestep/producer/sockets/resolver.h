@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "producer/centre/network.h"
+#include "sidestep/producer/centre/network.h"
 
 namespace sidestep::producer {
 

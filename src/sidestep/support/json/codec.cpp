@@ -1,9 +1,9 @@
-#include "support/json/codec.h"
+#include "sidestep/support/json/codec.h"
 
 #include <charconv>
 #include <cmath>
 
-#include "support/json/printable.h"
+#include "sidestep/support/json/printable.h"
 
 namespace sidestep {
 namespace {

@@ -1,4 +1,4 @@
-#include "support/json/parse.h"
+#include "sidestep/support/json/parse.h"
 
 #include <boost/json/basic_parser_impl.hpp>
 #include <boost/json/parse.hpp>

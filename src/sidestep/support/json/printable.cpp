@@ -1,4 +1,4 @@
-#include "support/json/printable.h"
+#include "sidestep/support/json/printable.h"
 
 #include <algorithm>
 #include <boost/locale/utf.hpp>
