@@ -27,6 +27,7 @@ build_api_reference() {
   say "building the API reference"
   rm -rf $SITE/api
   doxygen scripts/site/Doxyfile
+  sed -i 's/&amp;zwj;//g' $SITE/api/*.html  # Doxygen garbles a /* comment */ in an example
   if grep -vEf <(grep '^[^#]' scripts/site/allowed_warnings.txt) $SITE/doxygen.log >&2; then
     die "Doxygen has warnings, see above. Each public class and function needs a /// comment"
   fi

@@ -299,7 +299,7 @@ class Site(unittest.TestCase):
     def test_the_api_reference_shows_the_example_of_a_header(self):
         tab = self.api_reference()
         tab.get_by_role("link", name="fault_strategy.h").click()
-        expect(tab.locator(".fragment").first).to_contain_text("strategy.update_fault_item(")
+        expect(tab.locator(".fragment").first).to_contain_text("/*isolation=*/false")
         tab.screenshot(path=SCREENSHOTS / "api.png", full_page=True)
 
     def test_the_api_reference_links_to_the_line_of_a_declaration(self):
