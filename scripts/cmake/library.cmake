@@ -11,7 +11,8 @@ function(sidestep_optimize_for_tests level)
 endfunction()
 
 # sidestep_library(NAME FILE…): a library that other projects use as sidestep::NAME.
-# BUILD_SHARED_LIBS makes it a shared one. Without files it is sidestep::core, which all others link.
+# BUILD_SHARED_LIBS makes it a shared one. Without files it is sidestep::core, which all
+# others link.
 function(sidestep_library name)
   set(target sidestep_${name})
   if(ARGN)

@@ -286,7 +286,9 @@ class Site(unittest.TestCase):
 
     def test_each_local_link_has_a_target(self):
         for page in set(SITE.rglob("*.html")) - {SITE / "404.html"}:
-            links = re.findall(r'<a href="(?!https?:|mailto:|javascript:)([^"#?]+)', page.read_text("utf-8"))
+            links = re.findall(
+                r'<a href="(?!https?:|mailto:|javascript:)([^"#?]+)', page.read_text("utf-8")
+            )
             targets = {page.parent / urllib.parse.unquote(link) for link in links}
             self.assertEqual([path for path in targets if not path.exists()], [], page)
 
