@@ -11,8 +11,7 @@ class MissingGrpc final : public Protocol {
     if (!bytes.starts_with("PRI * HTTP/2")) throw std::runtime_error("not HTTP/2");
     throw UnsupportedProtocol(
         "the program uses gRPC, but this build of sidestep has no gRPC servers. Run ./dev build, "
-        "or "
-        "install nghttp2 and protozero and configure with -DSIDESTEP_GRPC=ON");
+        "or install nghttp2 and protozero and configure with -DSIDESTEP_GRPC=ON");
   }
 };
 
