@@ -49,7 +49,7 @@ foreach(index RANGE ${last})
   # With cmake in between, ctest sees an abort as an exit code.
   add_test(NAME mutants.vectors.${name} CONFIGURATIONS Long
     COMMAND ${CMAKE_COMMAND} -E env SIDESTEP_MUTANT=${name}
-    $<TARGET_FILE:sidestep_mutant_vectors> --gtest_filter=${filter})
+    $<TARGET_FILE:sidestep_mutant_vectors> --gtest_filter=${filter} --gtest_fail_fast)
   set_tests_properties(mutants.vectors.${name}
     PROPERTIES PASS_REGULAR_EXPRESSION "FAILED TEST;Assertion .* failed")
 endforeach()
