@@ -80,7 +80,7 @@ unresponsive-broker-uses-up-the-time async | one-grey | DL-22 weak | of 12 sends
 # [DL-2, DL-3, DL-4] Retries
 isolated-brokers-are-no-last-resort | rolling-restart | DL-2 weak | of 48 sends fail
 *never-retries | one-killed | DL-4 broken | of 24 sends fail
-retry-takes-the-next-queue | one-killed | DL-4 broken | of 24 sends fail
+retry-takes-the-next-queue | one-killed | DL-4 broken | sends fail
 avoids-queues-instead-of-brokers | down-at-start | DL-4 broken | of 120 sends fail
 retry-prefers-the-failed-broker | one-killed | DL-4 broken | of 24 sends fail
 never-retries always-the-first-queue never-avoids-a-broker | down-at-start | DL-4 broken | first 6
@@ -322,7 +322,8 @@ class Bugs(Checking):
     @needs_grpc
     def test_grpc_retry_takes_the_next_queue(self):
         program = grpc_client("retry-takes-the-next-queue")
-        self.expect_caught(program, "one-killed", "DL-4 broken", "of 24 sends fail")
+        # Concurrent sends share the counter, so they may be lucky. Then the next step fails.
+        self.expect_caught(program, "one-killed", "DL-4 broken", "sends fail")
 
     @long
     @needs_grpc
