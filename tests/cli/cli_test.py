@@ -54,11 +54,16 @@ class CommandLine(Scratch):
             ("--timeout: 3 is not a number of ms from 10 to 86400000", "--timeout", "3"),
             ("--linger: 501 is not a number of ms from 0 to 500", "--async", "--linger", "501"),
             ("--group: must not be empty", "--group", ""),
-            ("--namespace: must have at most", "--namespace", "n" * 256),
+            ("--namespace: makes every topic invalid", "--namespace", "n" * 256),
+            ("async", "--async=false", "--linger", "5"),
             ("--broker-address: 'a:1' and 'b'", "--broker-address", "a:1=b"),
             ("--certificate requires --key", "--tls", "--certificate", "client.pem"),
         ]:
             self.expect_refused(words, *send, "127.0.0.1:1", *options)
+
+    def test_the_list_of_cases_refuses_a_report(self):
+        for option in "--json", "--html", "--markdown", "--junit":
+            self.expect_refused("excludes", "check", "--list", option, "report")
 
     def test_help_is_also_a_command(self):
         self.assertEqual(run("help"), run("--help"))

@@ -501,7 +501,7 @@ class Findings(Ports):
 
     def test_an_invalid_rule_or_table_is_refused(self):
         for rule, option, words in [
-            ("strict", "--clock", "ports of this rule cannot be tested"),
+            ("strict", "--clock", "test a port with spec/vectors/strict_selection.json"),
             ("modern", "--tables=550", '"550" is neither'),
             ("modern", "--tables=900:5,failure:9,550:2", "must ascend, but 550 follows 900"),
         ]:

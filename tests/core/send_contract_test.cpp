@@ -153,6 +153,17 @@ TEST(SendContractOfModern, ResendsOnceAfterGoAway) {
   EXPECT_EQ(strategy.isolated(kStart + 1s), std::set{first.broker});
 }
 
+// [SL-61]
+TEST(SendContractOfModern, ResendsOnlyAnOpenAttemptWithinItsTimeLimit) {
+  JavaStrategy<Modern> strategy;
+  strategy.set_route("T", kRoute);
+  auto send = strategy.make_send("T");
+  send.start(kStart);
+  EXPECT_REFUSED(send.report(1, broker_error, 1500, Time::max()), "now");
+  EXPECT_TRUE(send.report(1, broker_error, 1500, kStart + 10s).end);
+  EXPECT_REFUSED(send.report(0, broker_error, 1500, kStart + 10s), "attempt");
+}
+
 // [SL-63] [ST-57] The key "a" has the hash 97, and the list has 12 queues.
 TYPED_TEST(SendContract, AKeyWaitsForTheRouteAndGoesToItsQueue) {
   auto send = this->strategy.make_send("U", {.queries_routes = true, .key = "a"});

@@ -16,11 +16,17 @@ std::string settings_error(producer::Settings settings) {
   return "valid";
 }
 
+TEST(Settings, ANullNetworkIsRefused) {
+  const std::shared_ptr<producer::Network> none;
+  EXPECT_THROW(producer::Producer(none, {.name_servers = "a:1"}), producer::SettingsError);
+}
+
 TEST(Settings, AnErrorNamesTheInvalidSetting) {
   const std::pair<producer::Settings, std::string> cases[] = {
       {{.group = ""}, "group"},
       {{.group = std::string(256, 'g')}, "group"},
       {{.instance = "\xff"}, "instance"},
+      {{.name_space = "a b"}, "name_space"},
       {{.timeout = 9ms}, "timeout"},
       {{.async_timeout = 9ms}, "async_timeout"},
       {{.retries = -1}, "retries"},

@@ -182,7 +182,8 @@ void expect_few_failures(const Situation& situation, const Mode& mode) {
   EXPECT_TRUE(confirmed.empty()) << "a confirmed message is not stored";
 }
 
-// [PR-7] [PR-12] [PR-15] [PR-16] [PR-19] [PR-50] [PR-71] [PR-72] [PR-73] [PR-74] [PR-140]
+// Runs the situation in each mode, and checks its limits. Together, the situations cover
+// [PR-7] [PR-12] [PR-15] [PR-16] [PR-19] [PR-50] [PR-71] [PR-72] [PR-73] [PR-74] [PR-140].
 void check(const Situation& situation) {
   for (const Mode& mode : kModes) {
     SCOPED_TRACE(mode.name);

@@ -186,6 +186,8 @@ int run_check(const CheckArguments& arguments) {
 void add_check(CLI::App& app, int& exit_code) {
   CLI::App* command =
       app.add_subcommand("check", "Check how any client copes with unhealthy brokers");
+  for (const char* report : {"--json", "--html", "--markdown", "--junit"})
+    command->get_option("--list")->excludes(report);
   command->footer(kCheckFooter);
   const auto arguments = std::make_shared<CheckArguments>();
   arguments->timeout = check::ProgramOptions{}.timeout;

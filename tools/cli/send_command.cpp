@@ -245,6 +245,8 @@ void add_rule_options(CLI::App& command, RuleArguments& rule) {
 void add_send(CLI::App& app, int& exit_code) {
   CLI::App* command =
       app.add_subcommand("send", "Send messages, and show which brokers stored them");
+  // Otherwise --tls=false would satisfy the options that need --tls.
+  command->option_defaults()->disable_flag_override();
   const auto arguments = std::make_shared<SendArguments>();
   arguments->message.body = "hello";
   command

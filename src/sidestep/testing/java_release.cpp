@@ -115,7 +115,8 @@ IsolationRule isolation_rule_of(model::Behaviour behaviour) {
 
 PortedRule ported_rule(const std::string& name) {
   if (name == "strict")
-    throw InputError("strict: ports of this rule cannot be tested; " + advice_for_unknown(name));
+    throw InputError("strict: test a port with spec/vectors/strict_selection.json; " +
+                     advice_for_unknown(name));
   if (name == "round-robin") return {java_release("modern"), {}};  // no defect to inherit
   const JavaRelease release = java_release(name);
   return {release, isolation_rule_of(release.behaviour)};

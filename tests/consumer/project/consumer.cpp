@@ -10,7 +10,7 @@
 #include <boost/asio/bind_cancellation_slot.hpp>
 #include <iostream>
 
-#include "sidestep/producer/producer.h"  // the user's own header
+#include "producer/producer.h"  // the user's own header
 
 namespace protocol = sidestep::protocol;
 using sidestep::MessageQueue;
