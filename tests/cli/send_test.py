@@ -187,7 +187,7 @@ class Sends(Scratch):
         process.send_signal(signal.SIGINT)
         out, _ = process.communicate(timeout=20)
         self.assertEqual(process.returncode, 1)
-        sent = int(re.search(r"^(\d+) sent", out, re.MULTILINE)[1])
+        sent = int(re.search(r"^(\d+) messages?:", out, re.MULTILINE)[1])
         left = int(re.search(r"interrupted: (\d+) not sent", out)[1])
         self.assertEqual(sent + left, 100000)
         self.assertGreater(sent, 0)
@@ -218,7 +218,7 @@ class Sends(Scratch):
             self.server.process.send_signal(signal.SIGCONT)
             self.assertEqual(process.returncode, 1)
             self.assertRegex(out, "failed: cancelled(, the last one)?: the send was cancelled")
-            sent = int(re.search(r"^(\d+) sent", out, re.MULTILINE)[1])
+            sent = int(re.search(r"^(\d+) messages?:", out, re.MULTILINE)[1])
             left = int(re.search(r"interrupted: (\d+) not sent", out)[1])
             self.assertEqual(sent + left, 100000)
 

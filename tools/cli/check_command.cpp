@@ -186,8 +186,6 @@ int run_check(const CheckArguments& arguments) {
 void add_check(CLI::App& app, int& exit_code) {
   CLI::App* command =
       app.add_subcommand("check", "Check how any client copes with unhealthy brokers");
-  for (const char* report : {"--json", "--html", "--markdown", "--junit"})
-    command->get_option("--list")->excludes(report);
   command->footer(kCheckFooter);
   const auto arguments = std::make_shared<CheckArguments>();
   arguments->timeout = check::ProgramOptions{}.timeout;
@@ -212,6 +210,8 @@ void add_check(CLI::App& app, int& exit_code) {
       ->type_name("FILE");
   add_file(*command, "--html", arguments->html, "write an HTML report");
   add_file(*command, "--markdown", arguments->markdown, "write a summary for a pull request");
+  for (const char* report : {"--json", "--html", "--markdown", "--junit"})
+    command->get_option("--list")->excludes(report);
   CLI::Option* random = add_random(*command, arguments->random, /*least=*/1, /*most=*/1'000'000,
                                    "run N random sequences of faults, and shrink a failure")
                             ->excludes("--cases", "--only");

@@ -115,7 +115,7 @@ IsolationRule isolation_rule_of(model::Behaviour behaviour) {
 
 PortedRule ported_rule(const std::string& name) {
   if (name == "strict")
-    throw InputError("strict: test a port with spec/vectors/strict_selection.json; " +
+    throw InputError("strict: test a port with spec/vectors/strict_selection.json; here, " +
                      advice_for_unknown(name));
   if (name == "round-robin") return {java_release("modern"), {}};  // no defect to inherit
   const JavaRelease release = java_release(name);

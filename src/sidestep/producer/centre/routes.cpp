@@ -183,7 +183,8 @@ void Routes::apply(Entry& entry, std::span<TopicRoute> offers) {
   if (offers.front().is_from_proxy) {
     // [PR-67] The first of equal proxies wins, so this spreads the producers over them.
     const auto first = context_.network.random_number() % std::ssize(offers);
-    std::ranges::rotate(offers, offers.begin() + first);
+    // Clang 14 cannot compile std::ranges::rotate of libstdc++.
+    std::rotate(offers.begin(), offers.begin() + first, offers.end());
   }
   Topic& topic = entry.topic;
   const std::set<Address> failing = failing_masters();
