@@ -61,10 +61,6 @@ class CommandLine(Scratch):
         ]:
             self.expect_refused(words, *send, "127.0.0.1:1", *options)
 
-    def test_the_list_of_cases_refuses_a_report(self):
-        for option in "--json", "--html", "--markdown", "--junit":
-            self.expect_refused("excludes", "check", "--list", option, "report")
-
     def test_help_is_also_a_command(self):
         self.assertEqual(run("help"), run("--help"))
         self.assertEqual(run("help", "send"), run("send", "--help"))

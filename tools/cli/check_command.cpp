@@ -210,8 +210,6 @@ void add_check(CLI::App& app, int& exit_code) {
       ->type_name("FILE");
   add_file(*command, "--html", arguments->html, "write an HTML report");
   add_file(*command, "--markdown", arguments->markdown, "write a summary for a pull request");
-  for (const char* report : {"--json", "--html", "--markdown", "--junit"})
-    command->get_option("--list")->excludes(report);
   CLI::Option* random = add_random(*command, arguments->random, /*least=*/1, /*most=*/1'000'000,
                                    "run N random sequences of faults, and shrink a failure")
                             ->excludes("--cases", "--only");
