@@ -1,9 +1,9 @@
 """Runs every check of this folder that needs no build."""
 
-from . import citations, dependencies, excerpts, files, tree, vectors
+from . import citations, dependencies, excerpts, files, properties, tree, vectors
 
 if __name__ == "__main__":
-    checks = (citations, dependencies, excerpts, files, vectors)
+    checks = (citations, dependencies, excerpts, files, properties, vectors)
     tree.main(
         "lint", lambda root: [complaint for one in checks for complaint in one.check(root)], __doc__
     )
