@@ -25,15 +25,15 @@ class JavaStrategy {
   class Send {
    public:
     /// [SL-61] With Modern, the first code 1500 of an attempt gives the same step once more: resend
-    /// the request on a new connection. A second one counts as `send_failed`, and one after the
-    /// deadline as `timed_out`.
+    /// the request on a new connection. A second one counts as `send_failed`, and one at or after
+    /// the deadline as `timed_out`.
     Step report(std::int32_t attempt, AttemptOutcome what, std::int32_t code, Time now) {
       const bool is_go_away = std::same_as<Rule, Modern> && latest_.queue &&
                               attempt == latest_.attempt && what == AttemptOutcome::broker_error &&
                               code == core::kGoAway;
       if (!is_go_away) return remember(send_.report(attempt, what, code, now));
       detail::check_not_moved(topic_, "send");
-      if (detail::time_of(detail::millis(now)) > latest_.deadline)
+      if (detail::time_of(detail::millis(now)) >= latest_.deadline)
         return remember(send_.report(attempt, AttemptOutcome::timed_out, 0, now));
       if (std::exchange(resent_, attempt) != attempt) return latest_;
       return remember(send_.report(attempt, AttemptOutcome::send_failed, 0, now));

@@ -164,6 +164,19 @@ TEST(SendContractOfModern, ResendsOnlyAnOpenAttemptWithinItsTimeLimit) {
   EXPECT_REFUSED(send.report(0, broker_error, 1500, kStart + 10s), "attempt");
 }
 
+// [SL-61] A resend without any time left could only store a duplicate.
+TEST(SendContractOfModern, GoAwayAtTheDeadlineCountsAsATimeout) {
+  const auto attempt_after_go_away = [](Duration latency) {
+    JavaStrategy<Modern> strategy;
+    strategy.set_route("T", kRoute);
+    auto send = strategy.make_send("T", {.attempt_timeout = 1s});
+    send.start(kStart);
+    return send.report(1, broker_error, 1500, kStart + latency).attempt;
+  };
+  EXPECT_EQ(attempt_after_go_away(999ms), 1);
+  EXPECT_EQ(attempt_after_go_away(1s), 2);
+}
+
 // [SL-63] [ST-57] The key "a" has the hash 97, and the list has 12 queues.
 TYPED_TEST(SendContract, AKeyWaitsForTheRouteAndGoesToItsQueue) {
   auto send = this->strategy.make_send("U", {.queries_routes = true, .key = "a"});
