@@ -43,6 +43,7 @@ TEST(Settings, AnErrorNamesTheInvalidSetting) {
       {{.max_pending_bytes = 0}, "max_pending_bytes"},
       {{.window = 0}, "window"},
       {{.linger = 501ms}, "linger"},
+      {{.linger = -1ns}, "linger"},
       {{.batch_size = 0}, "batch_size"},
       {{.poll = 0ms}, "poll"},
       {{.heartbeat = 0ms}, "heartbeat"},

@@ -13,6 +13,7 @@
 #include <stdexcept>
 #include <thread>
 
+#include "sidestep/core/strict/fault_table.h"
 #include "sidestep/producer/producer.h"
 #include "sidestep/support/json/printable.h"
 #include "tools/cli/access_options.h"
@@ -221,7 +222,7 @@ void add_rule_options(CLI::App& command, RuleArguments& rule) {
       ->type_name("NAME");
   add_duration(command, "--tolerance", rule.tolerance,
                "strict isolates brokers slower than twice the best latency plus this")
-      ->check(within(1, 1'000'000, "a number of ms"))
+      ->check(within<std::int64_t>(1, core::strict::kMaxCost, "a number of ms"))
       ->default_str(std::to_string(core::kDefaultTolerance));
   const auto enable =
       command.add_flag("--send-latency-fault-enable", rule.send_latency_fault_enable,
@@ -288,7 +289,7 @@ void add_send(CLI::App& app, int& exit_code) {
                                        "do not wait for a response before the next send");
   add_duration(*command, "--linger", arguments->settings.linger,
                "collect async messages for this long and send them as one batch")
-      ->check(within(0, 500, "a number of ms"))
+      ->check(within<std::int64_t>(0, producer::kMaxLinger.count(), "a number of ms"))
       ->needs(async);
   command->add_flag("--oneway", arguments->oneway, "do not request a response")->excludes(async);
   add_rule_options(*command, arguments->rule);
