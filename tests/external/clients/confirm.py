@@ -31,6 +31,10 @@ CLUSTERS = max(os.cpu_count() // 2, 1)  # an idle cluster needs a third of a cor
 UNOBSERVED_REQUIREMENTS = {"DL-11", "DL-14", "DL-15", "DL-20", "DL-30"}
 
 
+def is_in_recovery(failure):
+    return failure.figure.startswith("sends to ")
+
+
 class Suspect(typing.NamedTuple):
     """A client that has failed in a case on emulated servers."""
 
@@ -42,7 +46,7 @@ class Suspect(typing.NamedTuple):
     def steps(self):
         """The recovery phase takes long, so it runs only for a failure in that phase."""
         steps = self.case["steps"]
-        if any(row.figure.startswith("sends to ") for row in self.failures):
+        if any(map(is_in_recovery, self.failures)):
             return steps + recovery_steps(steps)
         return steps
 
@@ -87,6 +91,13 @@ def symptom_of(figure):
     return re.sub(r"\d+|\w*Topic\w*", "", figure)
 
 
+def topics_without_recovery(record):
+    """`sidestep check` makes each topic writable before that phase. A real run skips the topics
+    that have no writable queue."""
+    used = {send["topic"] for send in record["sends"]}
+    return sorted(used - {send["topic"] for send in record["sends"] if send["phase"] == "recovery"})
+
+
 def status_of(failure, case, record):
     """Whether the record confirms this row, and the figure or the reason."""
     if violation := violations_in(case, record).get(failure.requirement):
@@ -97,6 +108,8 @@ def status_of(failure, case, record):
         return "not shown", "the program " + record["failure"]["words"]
     if failure.requirement in violations_in(case, record | {"held_up": []}):
         return "not shown", "the machine was too busy to judge"
+    if is_in_recovery(failure) and (topics := topics_without_recovery(record)):
+        return "not shown", "the recovery phase sent nothing to " + ", ".join(topics)
     could_be_missed = (
         failure.frequency == SOMETIMES
         or case.get("host_names")  # real brokers have no host names here

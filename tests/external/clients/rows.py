@@ -1,7 +1,7 @@
 """The rows of scorecard.tsv, and how new runs compare with them.
 
 Timing and random numbers decide some failures of published clients, so a single run that differs
-from the scorecard proves nothing. A result has changed only if every run differs in the same way.
+from the scorecard proves nothing. A case has changed only if every run differs.
 """
 
 import pathlib
@@ -51,14 +51,17 @@ def combine_runs(runs):
     return combined
 
 
-def changes(recorded, measured):
-    """The rows that have appeared in every run, and the stable ones that no run has shown."""
-    return [
-        row
-        for rows, others in ((measured, recorded), (recorded, measured))
-        for row in rows
-        if row.frequency == ALWAYS and row.name not in names_of(others)
+def changes(recorded, runs):
+    """How these runs of a case differ from its recorded rows: the new rows if every run has one,
+    and the stable rows that no run has shown."""
+    known = names_of(recorded)
+    measured = combine_runs(runs)
+    changed = [
+        row for row in recorded if row.frequency == ALWAYS and row.name not in names_of(measured)
     ]
+    if all(names_of(run) - known for run in runs):
+        changed += [row for row in measured if row.name not in known]
+    return changed
 
 
 def updated(recorded, measured):

@@ -69,18 +69,25 @@ class Measurement:
     def undecided_cases(self):
         # Our own producer must not fail even by chance, so it gets no second run.
         max_runs = 1 if self.client["title"].startswith("sidestep") else MAX_RUNS
-        changed = {row.case for row in changes(self.recorded, self.rows())}
+        changed = {row.case for row in self.changed_rows()}
         return [
             case
             for case, verdicts in self.verdicts.items()
             if not verdicts or (case in changed and len(verdicts) < max_runs)
         ]
 
+    def runs_of(self, case):
+        return [self.rows_of(verdict) for verdict in self.verdicts.get(case, [])]
+
     def rows(self):
-        rows = []
-        for verdicts in self.verdicts.values():
-            rows += combine_runs([self.rows_of(verdict) for verdict in verdicts])
-        return rows
+        return [row for case in self.verdicts for row in combine_runs(self.runs_of(case))]
+
+    def changed_rows(self):
+        changed = []
+        for case in sorted(set(self.verdicts) | {row.case for row in self.recorded}):
+            recorded = [row for row in self.recorded if row.case == case]
+            changed += changes(recorded, self.runs_of(case))
+        return changed
 
     def rows_of(self, verdict):
         row = Row(self.client["name"], verdict["id"], verdict["grade"])
@@ -125,7 +132,7 @@ def compare(measurement):
     for row in rows:
         if row.frequency == SOMETIMES:
             print(f"varies between runs: {row.name}: {row.figure}")
-    changed = changes(measurement.recorded, rows)
+    changed = measurement.changed_rows()
     for row in changed:
         print(f"{'new' if row.name in names_of(rows) else 'gone'}: {row.name}: {row.figure}")
     return len(changed)

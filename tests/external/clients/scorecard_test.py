@@ -13,7 +13,7 @@ from . import confirm, scorecard
 from .page import CASES, page
 from .real_cluster import MAIN_TOPIC, Copy
 from .real_run import Run, Send
-from .rows import ALWAYS, SOMETIMES, Row, changes, updated
+from .rows import ALWAYS, SOMETIMES, Row, updated
 
 STABLE = Row("java", "one-resets", "weak", ALWAYS, "DL-3", "1 of 48 sends fail")
 VARYING = STABLE._replace(frequency=SOMETIMES)
@@ -34,11 +34,15 @@ class ComparisonTest(unittest.TestCase):
         with mock.patch.object(scorecard, "check", side_effect=runs) as check:
             measurement.complete()
         self.assertEqual(check.call_count, len(grades))
-        return changes(recorded, measurement.rows())
+        return measurement.changed_rows()
 
     def test_a_difference_in_every_run_is_a_change(self):
         self.assertEqual(self.changes_after([STABLE], ["good"] * 4), [STABLE])
         self.assertEqual(self.changes_after([], ["weak"] * 4), [STABLE])
+
+    def test_different_new_failures_in_every_run_are_a_change(self):
+        changed = self.changes_after([], ["weak", "broken"] * 2)
+        self.assertEqual([row.grade for row in changed], ["weak", "broken"])
 
     def test_a_difference_in_some_runs_is_no_change(self):
         self.assertEqual(self.changes_after([STABLE], ["good", "good", "good", "weak"]), [])
@@ -120,6 +124,10 @@ class ConfirmationTest(unittest.TestCase):
     def test_a_busy_machine_neither_confirms_nor_refutes(self):
         whole_run = {"begin": 0, "end": 60000}
         self.assertEqual(self.status(self.UNEVEN, held_up=[whole_run]), "not shown")
+
+    def test_a_skipped_topic_refutes_no_failure_of_the_recovery_phase(self):
+        failure = self.UNEVEN._replace(requirement="DL-29", figure="sends to T still fail")
+        self.assertEqual(self.status(failure), "not shown")
 
     def test_a_good_run_does_not_refute_a_varying_result(self):
         varying = self.UNEVEN._replace(frequency=SOMETIMES)
