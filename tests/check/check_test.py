@@ -39,9 +39,9 @@ START = {"do": "start"}
 SEND = {"do": "send", "count": 6, "expect": ["stored"]}
 REST = {"do": "wait", "ms": 2000}  # the start of a process may have waited for a processor
 
-# switches | case | requirement and grade | a part of the figures | option
+# switches | case | requirement and grade | a pattern in the figures | option
 # The bugs that take longest come first. Those with a star show within seconds.
-BUGS = """
+BUGS = r"""
 # [DL-5, DL-6, DL-7, DL-17, DL-18, DL-24, DL-28, DL-29] Routes, name servers and recovery
 stops-refreshing-an-idle-topic | name-server-down | DL-7 broken | to IdleTopic still use the old
 drops-an-idle-topic-for-ever | turns-read-only | DL-29 broken | to IdleTopic still fail
@@ -80,7 +80,7 @@ unresponsive-broker-uses-up-the-time async | one-grey | DL-22 weak | of 12 sends
 # [DL-2, DL-3, DL-4] Retries
 isolated-brokers-are-no-last-resort | rolling-restart | DL-2 weak | of 48 sends fail
 *never-retries | one-killed | DL-4 broken | of 24 sends fail
-retry-takes-the-next-queue | one-killed | DL-4 broken | sends fail
+retry-takes-the-next-queue | one-killed | DL-4 broken | of (24|120) sends fail
 avoids-queues-instead-of-brokers | down-at-start | DL-4 broken | of 120 sends fail
 retry-prefers-the-failed-broker | one-killed | DL-4 broken | of 24 sends fail
 never-retries always-the-first-queue never-avoids-a-broker | down-at-start | DL-4 broken | first 6
@@ -146,9 +146,9 @@ two-results | keys-one-killed | DL-11 broken | 1 of 96 sends have several result
 *retry-storm | outage | DL-15 broken | 74 of 184 sends make more than 30 attempts
 
 # [DL-16] Crashes and hangs
-empty-list-hangs | no-queue | DL-16 broken | prints no result within 15.0 s | --timeout=15000
-connects-without-a-timeout | one-gone | DL-16 broken | no result within 15.0 s | --timeout=15000
-hangs async | one-killed | DL-16 broken | prints no result within 15.0 s | --timeout=15000
+empty-list-hangs | no-queue | DL-16 broken | prints no result within 15\.0 s | --timeout=15000
+connects-without-a-timeout | one-gone | DL-16 broken | no result within 15\.0 s | --timeout=15000
+hangs async | one-killed | DL-16 broken | prints no result within 15\.0 s | --timeout=15000
 empty-list-ends-the-process | no-queue | DL-16 broken | exited with 1
 *crashes | healthy | DL-16 broken | ended by signal 9
 closes-stdout | healthy | DL-16 broken | closed its stdout
@@ -284,7 +284,7 @@ class Checking(Scratch):
     def expect_caught(self, program, case, violation, figure, *options):
         verdict = self.check(1, "--only", case, *options, *program)[case]
         figures = violations_of(verdict)
-        self.assertIn(figure, figures.get(violation, ""), self.out)
+        self.assertRegex(figures.get(violation, ""), figure, self.out)
         self.assertEqual(verdict["grade"], violation.split()[1], self.out)
         self.assertNotRegex(self.out, "Instead: .*\n  \n", "the advice has a foreign paragraph")
 
@@ -323,7 +323,7 @@ class Bugs(Checking):
     def test_grpc_retry_takes_the_next_queue(self):
         program = grpc_client("retry-takes-the-next-queue")
         # Concurrent sends share the counter, so they may be lucky. Then the next step fails.
-        self.expect_caught(program, "one-killed", "DL-4 broken", "sends fail")
+        self.expect_caught(program, "one-killed", "DL-4 broken", "of (24|120) sends fail")
 
     @long
     @needs_grpc
