@@ -6,6 +6,6 @@
 FROM debian:12
 WORKDIR /sidestep
 COPY . .
-RUN ./dev run
+RUN ./dev build && ./dev run
 ENV PATH=/sidestep/build/release/bin:$PATH
 CMD ["./dev", "test"]
