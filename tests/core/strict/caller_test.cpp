@@ -1,6 +1,6 @@
 // The options `key`, `follows_route` and `jitter`, with the examples of spec/strict/caller.md.
-#include "../refused_part.h"
 #include "fixture.h"
+#include "tests/core/refused_part.h"
 
 namespace sidestep::strict::caller_test {
 namespace {
