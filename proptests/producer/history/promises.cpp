@@ -285,14 +285,27 @@ bool waits_for_an_unreachable_broker(const History& run, const SendRecord& send)
   return !send.failed_with(connect_failed, no_response) || send.duration() >= send.timeout / 2;
 }
 
-/// [ST-24] Whether the send has waited for an earlier one that never got its response.
+/// Whether the send had a request open at `time`, whose connection was lost before any response.
+bool awaited_lost_response(const SendRecord& send, Millis time) {
+  const Millis elapsed = time - send.called_at;
+  return std::ranges::any_of(send.result.attempts, [&](const producer::AttemptRecord& attempt) {
+    const bool was_closed = attempt.outcome == core::AttemptOutcome::closed_fresh ||
+                            attempt.outcome == core::AttemptOutcome::closed_reused;
+    return was_closed && attempt.started.count() < elapsed && elapsed <= attempt.ended.count();
+  });
+}
+
+/// [ST-24] Whether the send has waited for an earlier one that never got its response. If that one
+/// has retried afterwards, only its attempts show it.
 bool is_behind_lost_response(const History& run, const SendRecord& send) {
-  return send.failed_with(expired_unsent) &&
-         std::ranges::any_of(run.sends, [&](const SendRecord& other) {
-           return other.topic == send.topic && other.number < send.number &&
-                  other.ended_at > send.called_at && other.failed_with(no_response, cancelled) &&
-                  other.result.may_be_stored;
-         });
+  if (!send.failed_with(expired_unsent)) return false;
+  return std::ranges::any_of(run.sends, [&](const SendRecord& other) {
+    const bool is_ahead =
+        other.topic == send.topic && other.number < send.number && other.ended_at > send.called_at;
+    const bool has_ended_unanswered =
+        other.failed_with(no_response, cancelled) && other.result.may_be_stored;
+    return is_ahead && (has_ended_unanswered || awaited_lost_response(other, send.ended_at));
+  });
 }
 
 /// [PR-153] A send does not wait in vain for 15 s in which the servers of its route work.
