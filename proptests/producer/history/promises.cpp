@@ -285,13 +285,16 @@ bool waits_for_an_unreachable_broker(const History& run, const SendRecord& send)
   return !send.failed_with(connect_failed, no_response) || send.duration() >= send.timeout / 2;
 }
 
-/// Whether the send had a request open at `time`, whose connection was lost before any response.
+/// [PR-153] How long the servers must have worked before a waiting send must succeed.
+constexpr Millis kRecovery = 15000;
+
+/// Whether one request of the send was open throughout the kRecovery ms before `time`. No working
+/// server takes so long, so its response is lost, however the attempt ends later.
 bool awaited_lost_response(const SendRecord& send, Millis time) {
+  if (send.requests == 0) return false;
   const Millis elapsed = time - send.called_at;
   return std::ranges::any_of(send.result.attempts, [&](const producer::AttemptRecord& attempt) {
-    const bool was_closed = attempt.outcome == core::AttemptOutcome::closed_fresh ||
-                            attempt.outcome == core::AttemptOutcome::closed_reused;
-    return was_closed && attempt.started.count() < elapsed && elapsed <= attempt.ended.count();
+    return attempt.started.count() <= elapsed - kRecovery && elapsed <= attempt.ended.count();
   });
 }
 
@@ -310,7 +313,6 @@ bool is_behind_lost_response(const History& run, const SendRecord& send) {
 
 /// [PR-153] A send does not wait in vain for 15 s in which the servers of its route work.
 bool waiting_send_succeeds_after_recovery(const History& run, const SendRecord& send) {
-  constexpr Millis kRecovery = 15000;
   if (!is_patient(run, send) || !follows_route(send)) return true;
   if (!is_eligible(run, send) || !has_time(run, send)) return true;
   if (std::min(send.duration(), send.cluster.healthy_for) < kRecovery) return true;
