@@ -63,6 +63,25 @@ TEST(BackOff, CountsAlsoIfARouteQueryFollowsIt) {
   EXPECT_EQ(finding.kind, Finding::holds) << finding.why;
 }
 
+// [ST-23] [ST-32] Three busy brokers respond later than the attempt timeout. So two hedged requests
+// follow each back-off, which makes six requests a second.
+TEST(BackOff, DoesNotLimitEarlyHedges) {
+  std::vector<Event> events = {SetRoute{"T", detail::queues_of({{"a", 1}, {"b", 1}, {"c", 1}})},
+                               Begin{.topic = "T",
+                                     .timeout = 30000,
+                                     .attempt_timeout = 10,
+                                     .blocking = false,
+                                     .retry_until_timeout = true}};
+  const Report busy{.what = AttemptOutcome::broker_error, .code = 2};
+  for (Millis round = 500; round < 15000; round += 500) {
+    events.insert(events.end(), {busy, busy, busy});
+    for (const Millis delay : {0, 40, 80})
+      events.insert(events.end(), {SetClock{round + delay}, Timer{}});
+  }
+  const Finding finding = finding_of("request_rate_is_bounded", {{}, events});
+  EXPECT_EQ(finding.kind, Finding::holds) << finding.why;
+}
+
 TEST(Scenarios, HaveListsOfUpTo1000Queues) {
   std::size_t longest = 0;
   for (std::size_t k = 0; k < 300; ++k) {
