@@ -130,11 +130,28 @@ bool requests_are_bounded(const History& run, const SendRecord& send) {
   return send.requests <= starts * kQuickAttempts + send.duration() * kPerSecond / 1000;
 }
 
+/// [ST-4] By broker: how long the user has waited for responses before cancelling. The rule adds up
+/// these waits, because it cannot tell such a broker from a hung one.
+std::map<std::string, Millis> cancelled_waits(const History& run) {
+  std::map<std::string, Millis> waits;
+  for (const SendRecord& send : run.sends) {
+    if (!send.failed_with(cancelled)) continue;
+    for (const producer::AttemptRecord& attempt : send.result.attempts) {
+      if (attempt.outcome == core::AttemptOutcome::cancelled)
+        waits[attempt.queue.broker_name] += (attempt.ended - attempt.started).count();
+    }
+  }
+  return waits;
+}
+
 /// [PR-56] [ST-4] Neither a burst nor up to seven illegal messages count against a broker.
 bool strict_isolates_only_faulty_brokers(const History& run) {
   std::set<std::string> faulty = run.faulty;
   for (const auto& [broker, refusals] : run.refusals_as_illegal) {
     if (refusals > 7) faulty.insert(broker);
+  }
+  for (const auto& [broker, wait] : cancelled_waits(run)) {
+    if (wait > core::kDefaultTolerance) faulty.insert(broker);
   }
   return run.setup.rule != Rule::strict || std::ranges::includes(faulty, run.isolated);
 }
