@@ -150,8 +150,9 @@ bool strict_isolates_only_faulty_brokers(const History& run) {
   for (const auto& [broker, refusals] : run.refusals_as_illegal) {
     if (refusals > 7) faulty.insert(broker);
   }
+  const Millis round_trip = 2 * run.setup.latency;  // the cost of a broker before those waits
   for (const auto& [broker, wait] : cancelled_waits(run)) {
-    if (wait > core::kDefaultTolerance) faulty.insert(broker);
+    if (round_trip + wait > core::kDefaultTolerance) faulty.insert(broker);
   }
   return run.setup.rule != Rule::strict || std::ranges::includes(faulty, run.isolated);
 }
