@@ -88,7 +88,8 @@ Finding copies_are_bounded(const Transition& m);
 
 /// 7. While all its results are throttled, a send returns to brokers at most 5 times a second,
 /// after a burst of 12. In its last 2 s, where back-offs shrink, it may do so 24 more times.
-/// With a per-attempt timeout below 200 ms, hedged requests do not count.
+/// With a per-attempt timeout below 200 ms, that limit holds for each broker, and in the total a
+/// hedged request takes one such timeout instead of 200 ms.
 Finding request_rate_is_bounded(const Transition& m);
 
 /// 7. A send backs off before it tries again at the broker that has just failed, but for half of

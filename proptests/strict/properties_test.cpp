@@ -65,7 +65,7 @@ TEST(BackOff, CountsAlsoIfARouteQueryFollowsIt) {
 
 // [ST-23] [ST-32] Three busy brokers respond later than the attempt timeout. So two hedged requests
 // follow each back-off, which makes six requests a second.
-TEST(BackOff, DoesNotLimitEarlyHedges) {
+TEST(BackOff, AllowsEarlyHedgesToOtherBrokers) {
   std::vector<Event> events = {SetRoute{"T", detail::queues_of({{"a", 1}, {"b", 1}, {"c", 1}})},
                                Begin{.topic = "T",
                                      .timeout = 30000,
@@ -79,6 +79,36 @@ TEST(BackOff, DoesNotLimitEarlyHedges) {
       events.insert(events.end(), {SetClock{round + delay}, Timer{}});
   }
   const Finding finding = finding_of("request_rate_is_bounded", {{}, events});
+  EXPECT_EQ(finding.kind, Finding::holds) << finding.why;
+}
+
+// [ST-23] [ST-32] One broker hangs, and the other is busy at once. So a hedge is always due, and
+// only the back-off protects the busy broker. Random scenarios miss this.
+TEST(BackOff, LimitsEarlyHedgesToOneBroker) {
+  History history;
+  strict::Driver driver(history.settings);
+  const auto step = [&](Event event) {
+    return driver.step(history.events.emplace_back(std::move(event))).action;
+  };
+  step(SetRoute{"T", detail::queues_of({{"a", 1}, {"b", 1}})});
+  step(Begin{.topic = "T",
+             .timeout = 30000,
+             .attempt_timeout = 10,
+             .blocking = false,
+             .retry_until_timeout = true});
+  int hedges = 0;
+  Action action;
+  for (Millis now = 20; now < 10000; now += 20) {
+    step(SetClock{now});
+    if (std::holds_alternative<Attempt>(action)) {
+      ++hedges;
+      action = step(Report{.what = AttemptOutcome::broker_error, .code = 2});
+    } else {
+      action = step(Timer{});
+    }
+  }
+  EXPECT_GT(hedges, 12) << "the scenario must outlast the burst";
+  const Finding finding = finding_of("request_rate_is_bounded", history);
   EXPECT_EQ(finding.kind, Finding::holds) << finding.why;
 }
 
