@@ -5,13 +5,6 @@
 
 namespace sidestep::producer {
 
-namespace {
-
-/// [PR-15] A send that starts so long after its call has waited behind a backlog.
-constexpr Duration kBacklogWait = 5s;
-
-}  // namespace
-
 Client::Client(Context& context, Rule& rule, const std::vector<Address>& name_servers,
                std::string client_id)
     : context_(context),
@@ -41,11 +34,6 @@ awaitable<SendResult> Client::send(const Submission& submission, SendHandle& han
     if (error && topic->route.masters.empty()) co_return SendResult{error};
   }
   const Time now = context_.now();
-  // [PR-153] A backlog can expire before the next poll, at a slow broker that has left the route.
-  // The rule does not notice that as long as each attempt succeeds in time.
-  if (rule_.is_patient(submission.mode) && now - submission.called_at >= kBacklogWait)
-    Routes::refresh(topic);
-
   Attempts attempts(context_, routes_, brokers_, *topic, submission, std::get<Request>(request),
                     handle);
   if (mailbox.is_cancelled()) co_return attempts.finish({SendOutcome::cancelled});

@@ -19,6 +19,10 @@ namespace {
 /// [PR-63] Keys wait at least so long for a request whose queue has left the route.
 constexpr std::chrono::seconds kWaitForLastResponse{5};
 
+/// [PR-15] A lane has a backlog once a job has waited so long. Its route is then polled so often.
+constexpr std::chrono::seconds kBacklogWait{5};
+constexpr std::chrono::seconds kBacklogPoll{1};
+
 LaneId unrouted_id(std::string_view topic) { return {topic, LaneKind::unrouted}; }
 
 /// Whether the job chooses its queue from the route. [PR-25] A key does so again after each change,
@@ -303,7 +307,7 @@ Time SendQueue::start_flights(Lane& lane, Time now) {
   while (lane.has_waiting()) {
     if (!lane.has_room()) {
       const Time next_try = make_room(lane, now);
-      if (!lane.has_room()) return next_try;
+      if (!lane.has_room()) return std::min(next_try, poll_for_backlog(lane, now));
     }
     const bool is_flushed = lane.first().number <= last_flushed_;
     if (!is_flushed && now < lane.lingers_until()) return lane.lingers_until();
@@ -334,6 +338,17 @@ Time SendQueue::make_room(Lane& lane, Time now) {
     }
     default: return Time::max();  // the jobs need the same broker as the flights
   }
+}
+
+/// [PR-153] A backlog can expire before the next regular poll, at a slow broker that has left the
+/// route. The rule asks for no route while each attempt succeeds. Returns when to call it again.
+Time SendQueue::poll_for_backlog(const Lane& lane, Time now) {
+  const Job& oldest = lane.first();
+  if (!oldest.is_patient) return Time::max();
+  const Time backlog_from = oldest.submission.called_at + kBacklogWait;
+  if (now < backlog_from) return backlog_from;
+  driver_.poll_early(lane.topic);
+  return now + kBacklogPoll;
 }
 
 void SendQueue::take_all(Lane& lane, Jobs& into, Time now) {
