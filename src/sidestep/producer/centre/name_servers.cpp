@@ -15,8 +15,8 @@ namespace sidestep::producer {
 
 namespace {
 
-/// How long an urgent query waits for the other servers after one has offered queues, and how long
-/// any query does after any response.
+/// How long a query waits for the other servers after one has offered queues, and after any other
+/// response.
 constexpr Duration kWaitAfterQueues = 100ms;
 constexpr Duration kWaitAfterResponse = 1s;
 
@@ -79,7 +79,6 @@ class NameServers::Query {
 
   Mailbox mailbox;
   Time deadline;
-  Time urgent_deadline = Time::max();  ///< ends the query only if it is urgent by then
 
  private:
   struct Server {
@@ -122,8 +121,7 @@ class NameServers::Query {
     // [PR-142] A proxy adds this field to every route, and a name server never does. No document
     // promises that, so `./dev slow interop` checks it.
     offer.is_from_proxy = exchange.fields.trace_on.has_value();
-    if (!offer.list.queues.empty())
-      urgent_deadline = std::min(urgent_deadline, context.now() + kWaitAfterQueues);
+    if (!offer.list.queues.empty()) deadline = std::min(deadline, context.now() + kWaitAfterQueues);
     return "";
   }
 
@@ -146,8 +144,7 @@ NameServers::NameServers(Context& context, const std::vector<Address>& addresses
   for (const Address& address : addresses) hosts_.push_back({address});
 }
 
-awaitable<RouteResponses> NameServers::query(std::string topic, bool is_template,
-                                             const std::function<bool()>& is_urgent) {
+awaitable<RouteResponses> NameServers::query(std::string topic, bool is_template) {
   // A query uses the known addresses meanwhile, so a slow DNS server delays only the first one.
   for (Host& host : hosts_) {
     if (host.is_resolving || context_.now() < host.expires) continue;
@@ -157,13 +154,8 @@ awaitable<RouteResponses> NameServers::query(std::string topic, bool is_template
   Query query(*this, topic, is_template);
   while (!is_stopped_ && query.ask_all()) {
     resolved_.add(query.mailbox);
-    const Time until = std::min(query.deadline, query.urgent_deadline);
-    const Event event = co_await query.mailbox.receive(until);
-    if (is_stopped_) break;
-    if (event.kind == Event::deadline) {
-      if (until == query.deadline || is_urgent()) break;
-      query.urgent_deadline = context_.now() + kWaitAfterQueues;
-    }
+    const Event event = co_await query.mailbox.receive(query.deadline);
+    if (event.kind == Event::deadline || is_stopped_) break;
     if (event.kind == Event::request && event.what != AttemptOutcome::written) query.record(event);
   }
   co_return query.finish();

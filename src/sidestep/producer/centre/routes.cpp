@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <utility>
 
 #include "sidestep/producer/assertion.h"
 
@@ -57,12 +56,6 @@ void Routes::refresh(const Lease& topic) {
   Entry& entry = *topic.entry_;
   if (!entry.needs_refresh) entry.poller.notify();
   entry.needs_refresh = true;
-}
-
-void Routes::poll_early(const Lease& topic) {
-  Entry& entry = *topic.entry_;
-  if (!entry.polls_early) entry.poller.notify();
-  entry.polls_early = true;
 }
 
 awaitable<std::optional<SendError>> Routes::find_queues(const Lease& topic, Mailbox& mailbox,
@@ -128,6 +121,7 @@ awaitable<void> Routes::poll(std::shared_ptr<Entry> entry) {
   Topic& topic = entry->topic;
   Duration pause = kShortPause;
   while (!is_stopped_ && is_in_use(*entry)) {
+    entry->needs_refresh = false;
     co_await update(*entry);
     topic.is_outdated = false;
     entry->queried_at = context_.now();
@@ -151,24 +145,17 @@ bool Routes::is_in_use(const Entry& entry) const {
 /// `pause` applies if a send waits for the query.
 Time Routes::next_query(const Entry& entry, Duration pause) const {
   if (!entry.waiting.empty()) return entry.queried_at + pause;
-  const bool is_early = entry.needs_refresh || entry.polls_early || !entry.has_route;
-  return entry.queried_at + (is_early ? kLongPause : context_.settings.poll);
+  const bool is_urgent = entry.needs_refresh || !entry.has_route;
+  return entry.queried_at + (is_urgent ? kLongPause : context_.settings.poll);
 }
 
 awaitable<void> Routes::update(Entry& entry) {
-  entry.polls_early = false;
-  const bool is_refresh = std::exchange(entry.needs_refresh, false);
-  // [PR-12] A poll becomes urgent as soon as a send needs its result.
-  const std::function<bool()> is_urgent = [&entry, is_refresh] {
-    return is_refresh || entry.needs_refresh || !entry.waiting.empty() || !entry.topic.is_usable();
-  };
-  RouteResponses responses =
-      co_await name_servers_.query(entry.topic.name, /*is_template=*/false, is_urgent);
+  RouteResponses responses = co_await name_servers_.query(entry.topic.name, /*is_template=*/false);
   if (!responses.offers.empty()) entry.has_own_route = true;
   // [PR-17] [RT-3] The brokers in the route of the template topic create a topic on demand.
   if (responses.is_unknown && !entry.has_own_route) {
     RouteResponses of_template =
-        co_await name_servers_.query(core::kTemplateTopic, /*is_template=*/true, is_urgent);
+        co_await name_servers_.query(core::kTemplateTopic, /*is_template=*/true);
     if (of_template.has_response)
       responses.offers = std::move(of_template.offers);
     else

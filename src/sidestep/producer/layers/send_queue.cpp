@@ -347,7 +347,7 @@ Time SendQueue::poll_for_backlog(const Lane& lane, Time now) {
   if (!oldest.is_patient) return Time::max();
   const Time backlog_from = oldest.submission.called_at + kBacklogWait;
   if (now < backlog_from) return backlog_from;
-  driver_.poll_early(lane.topic);
+  driver_.refresh(lane.topic);
   return now + kBacklogPoll;
 }
 
