@@ -64,16 +64,26 @@ void Attempts::start(const Step& step) {
     return handle_.mailbox.post({Event::request, step.attempt, AttemptOutcome::no_address});
 
   attempt.endpoint.address = master->second;
+  if (topic_.route.is_from_proxy) attempt.proxy_step = step;
+  enqueue(attempt, step);
+}
+
+/// Passes the attempt's request to a connection.
+void Attempts::enqueue(Attempt& attempt, const Step& step) {
   Exchange& exchange = attempt.exchange.emplace(handle_.mailbox, step.attempt);
   exchange.body = request_.body(submission_);
   exchange.is_oneway = submission_.mode == core::Mode::oneway;
   // [ST-22] The write of a first attempt only postpones the send's deadline.
   exchange.write_can_wait = step.attempt == 1 && !exchange.is_oneway;
-  if (!exchange.is_oneway) routes_.suspect(master->second, context_.now() + kSuspectAfter);
+  if (!exchange.is_oneway)
+    routes_.suspect(attempt.endpoint.address, context_.now() + kSuspectAfter);
 
-  const bool is_to_proxy = topic_.route.is_from_proxy;
+  const bool is_to_proxy = attempt.proxy_step.has_value();
   const bool is_bulk = is_to_proxy && submission_.is_batch && submission_.mode == core::Mode::async;
-  if (is_to_proxy) exchange.response_bytes = proxy_response_bytes(submission_.parts.size());
+  if (is_to_proxy) {
+    exchange.response_bytes = proxy_response_bytes(submission_.parts.size());
+    exchange.on_sent = [this] { hold_unsent(); };
+  }
   if (is_bulk) attempt.progressed_at = context_.now();
   Connection& connection = is_bulk ? brokers_.for_batch(attempt.endpoint, exchange.response_bytes)
                                    : brokers_.to(attempt.endpoint);
@@ -91,6 +101,7 @@ std::optional<Step> Attempts::report(const Event& event, RuleSend& rule) {
   const bool pins_key = outcome.may_be_stored && submission_.key && !submission_.queue;
   const std::int32_t code = pins_key ? outcome.code : rule.code_of(outcome);
   close(attempt, outcome, code);
+  if (!is_delivered_) release_held();
   return rule.report(event.number, outcome.what, code, context_.now());
 }
 
@@ -104,6 +115,27 @@ std::optional<Step> Attempts::report_progress(RuleSend& rule) {
     return rule.report(attempt.number, AttemptOutcome::written, /*code=*/0, responded_at);
   }
   return std::nullopt;
+}
+
+/// [PR-142] A request may be hedged while it still waits for a proxy's buffer. Once one of the two
+/// is written, the other would only store a duplicate, so it leaves its connection for now.
+void Attempts::hold_unsent() {
+  // It loses its place there, so later a timeout is a greater risk than a duplicate.
+  if (age() >= max_optional_wait(submission_.timeout)) return;
+  for (Attempt& attempt : open_) {
+    if (!attempt.proxy_step || attempt.was_sent()) continue;
+    if (!attempt.exchange->connection->withdraw(*attempt.exchange)) continue;
+    attempt.is_held = true;
+    held_until_ = context_.now() + kSuspectAfter;
+    handle_.mailbox.post({Event::ready});  // so that the send loop sees the new time
+  }
+}
+
+void Attempts::release_held() {
+  held_until_ = Time::max();
+  for (Attempt& attempt : open_) {
+    if (std::exchange(attempt.is_held, false)) enqueue(attempt, *attempt.proxy_step);
+  }
 }
 
 void Attempts::abandon(std::int32_t number, AttemptOutcome what) {
@@ -134,7 +166,7 @@ void Attempts::leave_replaced_masters() {
     if (!is_replaced || !attempt.exchange) continue;
     if (attempt.was_sent() && topic_.worth_waiting.contains(endpoint.address)) continue;
     Exchange& exchange = *attempt.exchange;
-    if (exchange.connection->withdraw(exchange))
+    if (std::exchange(attempt.is_held, false) || exchange.connection->withdraw(exchange))
       exchange.fail(AttemptOutcome::connect_timed_out, "the broker has a new master");
   }
 }

@@ -54,6 +54,11 @@ class Attempts {
   /// no such progress.
   std::optional<Step> report_progress(RuleSend& rule);
 
+  /// [PR-142] When to call release_held(), because the written request is overdue by then.
+  Time held_until() const { return held_until_; }
+  /// Enqueues the requests again that hold_unsent() has taken from their connections.
+  void release_held();
+
   /// Gives up an open attempt without a response.
   void abandon(std::int32_t number, AttemptOutcome what = AttemptOutcome::timed_out);
   /// [PR-19] Ends the attempts that wait at a master which the route has replaced.
@@ -73,9 +78,13 @@ class Attempts {
     Endpoint endpoint;
     std::optional<Exchange> exchange;   ///< absent if the broker has no address
     std::optional<Time> progressed_at;  ///< only for an async batch to a proxy
+    std::optional<Step> proxy_step;     ///< only for a proxy, to enqueue the request again
+    bool is_held = false;               ///< see hold_unsent()
   };
   using Open = std::list<Attempt>;
 
+  void enqueue(Attempt& attempt, const Step& step);
+  void hold_unsent();
   Outcome read_outcome(Attempt& attempt, AttemptOutcome what);
   void record_confirmation(const std::string& broker, protocol::SendResponse&& response);
   void close(Open::iterator attempt, const Outcome& outcome, std::int32_t code);
@@ -90,6 +99,7 @@ class Attempts {
   const Request& request_;
   SendHandle& handle_;
 
+  Time held_until_ = Time::max();
   Open open_;
   SendResult result_;
   bool is_delivered_ = false;

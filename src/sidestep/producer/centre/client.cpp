@@ -1,5 +1,6 @@
 #include "client.h"
 
+#include <algorithm>
 #include <utility>
 #include <variant>
 
@@ -60,8 +61,12 @@ awaitable<SendResult> Client::send(const Submission& submission, SendHandle& han
 
     std::optional<Step> next;
     while (!next) {
-      const Event event = co_await mailbox.receive(step.deadline);
-      next = report(event, *topic, attempts, rule);
+      const Time until = std::min(step.deadline, attempts.held_until());
+      const Event event = co_await mailbox.receive(until);
+      if (event.kind == Event::deadline && until < step.deadline)
+        attempts.release_held();
+      else
+        next = report(event, *topic, attempts, rule);
     }
     step = std::move(*next);
   }

@@ -211,6 +211,7 @@ void Connection::gather(std::string& bytes) {
     bytes.append(exchange.head).append(exchange.body);
     exchange.was_sent = true;
     last_sent_ = exchange.opaque;
+    if (exchange.on_sent) exchange.on_sent();
     if (exchange.is_oneway)
       expect_acknowledgement();
     else
