@@ -13,12 +13,14 @@ def table(head, rows):
 
 def of_kinds(record, tally):
     """Lists the kinds of send whose messages were stored, and those that were refused."""
+    # The record is in the order of completion, which varies between runs.
+    sends = sorted((line for line in record if "kind" in line), key=lambda send: send["n"])
 
     def kinds(failed):
         names = [
             "named queue" if send["kind"].startswith("queue ") else send["kind"]
-            for send in record
-            if "kind" in send and (send["outcome"] == "failed") == failed
+            for send in sends
+            if (send["outcome"] == "failed") == failed
         ]
         return "; ".join(dict.fromkeys(names))
 
