@@ -14,8 +14,6 @@ struct Topic {
   bool has_queues() const { return !route.list.queues.empty(); }
   /// Whether a send can choose its queue without a query.
   bool is_usable() const { return has_queues() && !is_outdated; }
-  /// [PR-66] Whether the latest query has shown that waiting for a route will not help.
-  bool has_final_error() const { return failure == RouteQueryFailure::unknown_topic; }
 
   /// Why the topic has no queues.
   SendError error() const {
@@ -26,9 +24,9 @@ struct Topic {
 
   std::string name;
   TopicRoute route{};
-  /// What the rule gets if the latest query has failed: `unknown_topic` if that is final, and
-  /// `bad_response` if it may pass.
-  std::optional<RouteQueryFailure> failure{};
+  std::optional<RouteQueryFailure> failure{};  ///< of the latest query
+  /// [PR-66] The latest query has shown that waiting for a route will not help.
+  bool has_final_error = false;
   std::optional<SendError> query_error{};  ///< of the latest query, also if it found no queues
   bool is_outdated = false;  ///< the route dates from before a long time without sends
   bool has_stored = false;   ///< a broker has confirmed one of its messages
