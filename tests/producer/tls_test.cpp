@@ -34,11 +34,14 @@ const std::string& certificates() {
   return made.folder;
 }
 
-/// A name server and a broker, each behind a TlsProxy with the certificate `name`.
+/// A name server and a broker, each behind a TlsProxy with the certificate `name`, unless the
+/// broker has one of its own.
 struct TlsCluster {
-  explicit TlsCluster(const std::string& name = "server", bool wants_certificate = false)
+  explicit TlsCluster(const std::string& name = "server", bool wants_certificate = false,
+                      const std::optional<std::string>& broker_name = std::nullopt)
       : names_proxy(context, certificates(), name, wants_certificate, names.address()),
-        broker_proxy(context, certificates(), name, wants_certificate, broker.address()) {
+        broker_proxy(context, certificates(), broker_name.value_or(name), wants_certificate,
+                     broker.address()) {
     names.set_route("T", test_cluster::make_route({{"a", broker_proxy.address()}}, 2));
     thread = std::thread([this] { context.run(); });
   }
@@ -98,6 +101,14 @@ TEST(Tls, AnUnusualNameDoesNotTurnTheCheckOff) {
     EXPECT_CONTAINS(send_result(servers.names_proxy.address(), named),
                     name.starts_with("fe80") ? "IP address mismatch" : "name is invalid");
   }
+}
+
+// [PR-33] [PR-59]
+TEST(Tls, TheErrorOfARejectedBrokerNamesOnlyItsCertificate) {
+  TlsCluster servers("server", /*wants_certificate=*/false, "expired");
+  const std::string text = send_result(servers.names_proxy.address(), trusting_test_ca());
+  EXPECT_CONTAINS(text, "it has expired or is not valid yet; renew it");
+  EXPECT_FALSE(contains(text, "broker_addresses")) << text;
 }
 
 TEST(Tls, NamesTheServerInTheHandshake) {
