@@ -1,6 +1,6 @@
 #!/bin/sh
 # Writes certificates for tests to a folder: an authority, and what it has signed. All keys are PEM
-# files without a password, except locked.key.
+# files without a password, except locked.key and rc4.key.
 #   tests/certificates.sh FOLDER
 set -eu
 mkdir -p "$1"
@@ -25,4 +25,6 @@ signed server -days 30
 signed expired -days -1 || signed expired -not_before 20200101000000Z -not_after 20200102000000Z
 signed client -days 30
 openssl pkey -in client.key -aes128 -passout pass:opensesame -out locked.key
+openssl pkcs8 -topk8 -provider legacy -provider default -v1 PBE-SHA1-RC4-128 -in client.key \
+  -passout pass:opensesame -out rc4.key
 openssl genpkey -quiet -algorithm ED25519 -out ed25519.key

@@ -103,6 +103,20 @@ TEST(Tls, AnUnusualNameDoesNotTurnTheCheckOff) {
   }
 }
 
+// [PR-33] The name server and the broker have certificates for different names.
+TEST(Tls, CanVerifyTheAuthorityWithoutTheName) {
+  TlsCluster servers("server", /*wants_certificate=*/false, "client");
+  const producer::Address name_server{"localhost", servers.names_proxy.address().port};
+  Tls tls = trusting_test_ca();
+  EXPECT_CONTAINS(send_result(name_server, tls), "turn Tls::verify_name off");
+  tls.verify_name = false;
+  EXPECT_EQ(send_result(name_server, tls), "stored");
+  EXPECT_CONTAINS(send_result(TlsCluster("expired").names_proxy.address(), tls), "it has expired");
+  tls.ca_file = certificates() + "/client.pem";
+  EXPECT_CONTAINS(send_result(name_server, tls), "no trusted authority has signed it");
+  EXPECT_THROW(send_result(name_server, Tls{.verify_name = false}), producer::SettingsError);
+}
+
 // [PR-33] [PR-59]
 TEST(Tls, TheErrorOfARejectedBrokerNamesOnlyItsCertificate) {
   TlsCluster servers("server", /*wants_certificate=*/false, "expired");
@@ -239,6 +253,23 @@ TEST(Tls, FilesThatCannotBeLoadedAreRejected) {
                                           .key_password = "hidden"});
   EXPECT_CONTAINS(locked, "tls.key_file: ");
   EXPECT_EQ(locked.find("hidden"), std::string::npos);
+}
+
+// [PR-33]
+TEST(Tls, TheErrorForAKeyInAnOldEncryptionNamesACommandThatConvertsIt) {
+  const std::string folder = certificates();
+  Tls tls{.certificate_file = folder + "/client.pem",
+          .key_file = folder + "/rc4.key",
+          .key_password = "opensesame"};
+  const std::string convert = "openssl pkcs8 -topk8 -provider legacy -provider default";
+  EXPECT_CONTAINS(load_result(tls), convert + " -in OLD -out NEW");
+
+  const std::string converted = folder + "/converted.key";
+  const std::string command = convert + " -in " + tls.key_file + " -out " + converted +
+                              " -passin pass:opensesame -passout pass:opensesame";
+  ASSERT_EQ(std::system(command.c_str()), 0);
+  tls.key_file = converted;
+  EXPECT_EQ(load_result(tls), "valid");
 }
 
 }  // namespace

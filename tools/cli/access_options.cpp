@@ -86,13 +86,19 @@ void add_access_options(CLI::App& command, AccessArguments& arguments) {
         ->needs(tls)
         ->type_name("FILE");
   };
-  file("--ca", arguments.tls.ca_file, "trust the CAs in this PEM file instead of the defaults");
+  const auto authorities =
+      file("--ca", arguments.tls.ca_file, "trust the CAs in this PEM file instead of the defaults");
   command
       .add_option("--server-name", arguments.tls.server_name,
                   "the name in the servers' certificates, if it is not the host's name")
       ->check(not_empty())
       ->needs(tls)
       ->type_name("NAME");
+  command
+      .add_flag_callback(
+          "--any-server-name", [&arguments] { arguments.tls.verify_name = false; },
+          "accept any certificate that a CA of --ca has signed, whatever its name")
+      ->needs(authorities);
   const auto certificate = file("--certificate", arguments.tls.certificate_file,
                                 "the client certificate, if the servers require one");
   const auto key =

@@ -17,6 +17,9 @@ struct Tls {
   std::string certificate_file{};
   std::string key_file{};      ///< the private key of the producer's own certificate
   std::string key_password{};  ///< empty: the key is not encrypted
+  /// [PR-33] If false, a certificate that an authority in `ca_file` has signed is accepted for any
+  /// server. Use it only with a private authority. It needs `ca_file`.
+  bool verify_name = true;
 };
 
 }  // namespace sidestep::producer

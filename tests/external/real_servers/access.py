@@ -59,6 +59,12 @@ CASES = [
         host="localhost",
         options=lambda protection: [*protection.client(), "--server-name", "server"],
     ),
+    Case(
+        "a certificate for another host and --any-server-name",
+        STORED,
+        host="localhost",
+        options=lambda protection: [*protection.client(), "--any-server-name"],
+    ),
     Case("an expired certificate", "has expired or is not valid yet; renew it", expired=True),
     Case(
         "an expired certificate and --insecure",

@@ -1,5 +1,6 @@
 // Loads the user's certificates, and encrypts connections with them.
 
+#include <boost/asio/ip/address.hpp>
 #include <boost/asio/ssl/stream.hpp>
 #include <cstddef>
 #include <memory>
@@ -17,13 +18,18 @@ namespace ssl = asio::ssl;
 
 namespace {
 
-/// Sets the name that the server's certificate must have. Without a name, OpenSSL would accept the
-/// certificate of any host [PR-33].
-void expect_name(SSL* session, std::string name) {
-  X509_VERIFY_PARAM* const expected = SSL_get0_param(session);
+/// Tells the server its name. If `verifies`, its certificate must have that name. Otherwise OpenSSL
+/// accepts the certificate of any host [PR-33].
+void set_server_name(SSL* session, std::string name, bool verifies) {
   // Certificates have no scope, as in fe80::1%eth0.
-  if (X509_VERIFY_PARAM_set1_ip_asc(expected, name.substr(0, name.find('%')).c_str()) == 1) return;
-  SSL_set_tlsext_host_name(session, name.data());
+  const std::string ip = name.substr(0, name.find('%'));
+  error_code is_no_ip;
+  asio::ip::make_address(ip, is_no_ip);
+  if (is_no_ip) SSL_set_tlsext_host_name(session, name.data());
+  if (!verifies) return;
+
+  X509_VERIFY_PARAM* const expected = SSL_get0_param(session);
+  if (X509_VERIFY_PARAM_set1_ip_asc(expected, ip.c_str()) == 1) return;
   if (name.starts_with('\0') || !X509_VERIFY_PARAM_set1_host(expected, name.data(), name.size()))
     throw std::runtime_error("the server's name is invalid");
 }
@@ -35,7 +41,9 @@ const char* explain_rejection(long verified) {
     case X509_V_ERR_CERT_NOT_YET_VALID:
       return "it has expired or is not valid yet; renew it, or check this machine's clock";
     case X509_V_ERR_HOSTNAME_MISMATCH:
-    case X509_V_ERR_IP_ADDRESS_MISMATCH: return "it is for another host; set Tls::server_name";
+    case X509_V_ERR_IP_ADDRESS_MISMATCH:
+      return "it is for another host; set Tls::server_name, or turn Tls::verify_name off if each "
+             "server has a name of its own";
     default: return "no trusted authority has signed it; set Tls::ca_file";
   }
 }
@@ -58,18 +66,27 @@ const char* explain_refusal(error_code error) {
   }
 }
 
+/// [PR-33] RocketMQ's TLS guide makes such keys. OpenSSL 3 cannot read them, and does not say why.
+constexpr const char* kConvertOldKey =
+    "; if key_password is right, the key may have an old encryption such as PBE-SHA1-RC4-128, "
+    "which "
+    "this command replaces: openssl pkcs8 -topk8 -provider legacy -provider default -in OLD -out "
+    "NEW";
+
 class TlsStream final : public TcpStream {
  public:
   TlsStream(const asio::any_io_executor& executor, std::shared_ptr<ssl::context> context,
-            std::string server_name)
+            std::string server_name, bool verifies_name)
       : TcpStream(executor),
         context_(std::move(context)),
         server_name_(std::move(server_name)),
+        verifies_name_(verifies_name),
         stream_(socket_, *context_) {}
 
   awaitable<void> connect(const Address& server, const std::string& ip) override {
     co_await TcpStream::connect(server, ip);
-    expect_name(stream_.native_handle(), server_name_.empty() ? server.host : server_name_);
+    set_server_name(stream_.native_handle(), server_name_.empty() ? server.host : server_name_,
+                    verifies_name_);
     error_code error;
     co_await stream_.async_handshake(ssl::stream_base::client, error_into(error));
     const long verified = SSL_get_verify_result(stream_.native_handle());
@@ -105,6 +122,7 @@ class TlsStream final : public TcpStream {
 
   std::shared_ptr<ssl::context> context_;  ///< a renewal may replace the producer's
   std::string server_name_;
+  bool verifies_name_;
   ssl::stream<Socket&> stream_;
 };
 
@@ -113,6 +131,9 @@ class TlsStream final : public TcpStream {
 MakeStream load_tls(const Tls& tls) {
   if (tls.certificate_file.empty() != tls.key_file.empty())
     throw SettingsError("tls.key_file", "set both certificate_file and key_file, or neither");
+  // Anybody can get a certificate from one of the system's authorities.
+  if (tls.verify && !tls.verify_name && tls.ca_file.empty())
+    throw SettingsError("tls.verify_name", "may be off only with your own authority in ca_file");
   const auto loaded = std::make_shared<ssl::context>(ssl::context::tls_client);
   ssl::context& context = *loaded;
   context.set_options(ssl::context::no_tlsv1 | ssl::context::no_tlsv1_1);
@@ -121,10 +142,11 @@ MakeStream load_tls(const Tls& tls) {
   context.set_password_callback([password = tls.key_password](auto...) { return password; });
   error_code error;
   if (tls.verify && tls.ca_file.empty()) context.set_default_verify_paths(error);
-  const auto check = [&error](const char* setting, const std::string& file) {
+  const auto check = [&error](const char* setting, const std::string& file,
+                              const char* remedy = "") {
     if (error)
-      throw SettingsError(setting,
-                          "'" + file + "' could not be loaded as a PEM file: " + error.message());
+      throw SettingsError(
+          setting, "'" + file + "' could not be loaded as a PEM file: " + error.message() + remedy);
   };
   if (!tls.ca_file.empty()) {
     context.load_verify_file(tls.ca_file, error);
@@ -134,13 +156,14 @@ MakeStream load_tls(const Tls& tls) {
     context.use_certificate_chain_file(tls.certificate_file, error);
     check("tls.certificate_file", tls.certificate_file);
     context.use_private_key_file(tls.key_file, ssl::context::pem, error);
-    check("tls.key_file", tls.key_file);
+    check("tls.key_file", tls.key_file, tls.key_password.empty() ? "" : kConvertOldKey);
     // Loading compares the two only if they use the same algorithm.
     if (SSL_CTX_check_private_key(context.native_handle()) != 1)
       throw SettingsError("tls.key_file", "'" + tls.key_file + "' is not the certificate's key");
   }
-  return [loaded, name = tls.server_name](const asio::any_io_executor& executor) {
-    return std::make_unique<TlsStream>(executor, loaded, name);
+  return [loaded, name = tls.server_name,
+          verifies_name = tls.verify_name](const asio::any_io_executor& executor) {
+    return std::make_unique<TlsStream>(executor, loaded, name, verifies_name);
   };
 }
 
