@@ -92,6 +92,7 @@ void Server::perform(const Session& session, const protocol::Command& request,
     case Reaction::Kind::garbage:
       if (session->socket) session->socket->write("\xff\xff\xff\xff no frame");
       return;
+    case Reaction::Kind::serve_and_refuse: serve(request); [[fallthrough]];
     case Reaction::Kind::refuse:
       return respond(session,
                      response_to(request, protocol::ResponseCode{reaction.code}, reaction.remark),

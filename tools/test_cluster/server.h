@@ -15,12 +15,13 @@ namespace sidestep::test_cluster {
 /// How a server reacts to a request.
 struct Reaction {
   enum class Kind : std::uint8_t {
-    serve,    ///< responds like a working server
-    refuse,   ///< responds with `code` and `remark`
-    silence,  ///< never responds
-    close,    ///< closes the connection
-    garbage,  ///< responds with bytes that are not a valid frame
-    half,     ///< responds with the first half of a frame, then closes the connection
+    serve,             ///< responds like a working server
+    refuse,            ///< responds with `code` and `remark`
+    serve_and_refuse,  ///< does the work of the request, but responds like `refuse`
+    silence,           ///< never responds
+    close,             ///< closes the connection
+    garbage,           ///< responds with bytes that are not a valid frame
+    half,              ///< responds with the first half of a frame, then closes the connection
   };
   Kind kind = Kind::serve;
   Millis delay = 0;  ///< ms to wait first

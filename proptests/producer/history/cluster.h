@@ -3,7 +3,6 @@
 
 #include <cstddef>
 #include <map>
-#include <random>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -44,12 +43,14 @@ class Cluster {
   void record_copies() const;
 
  private:
-  void set_fault(test_cluster::Server& server, Fault fault);
+  void set_fault(test_cluster::Server& server, const SetFault& step);
   Fault fault_at(const producer::Address& address) const;
   test::IoFault network_fault(test::IoStep step, const producer::Address& peer) const;
   test_cluster::Reaction react(const test_cluster::Server& server,
                                const protocol::Command& request);
-  test_cluster::Reaction random_reaction();
+  test_cluster::Reaction respond_with(Response response, const protocol::Command& request);
+  void count_refusal_as_illegal(const protocol::Command& request);
+  test_cluster::Reaction random_reaction(const protocol::Command& request);
   std::vector<std::pair<std::string, producer::Address>> masters_of_ab() const;
   void publish_routes(test_cluster::NameServer& server) const;
 
@@ -63,11 +64,11 @@ class Cluster {
   test_cluster::Broker new_a_{environment_, "a", {"new-a", 10911}};
   test::SimProxy proxy_{environment_, {"proxy", 8080}, second_names_.address()};
 
-  std::map<producer::Address, Fault> faults_;
+  std::map<producer::Address, SetFault> faults_;
   SetRoute routes_;
   ClusterState state_;
   Millis changed_at_ = 0;
-  std::minstd_rand random_;
+  support::SeededRandom random_{/*seed=*/1, /*stream=*/0};
 };
 
 }  // namespace sidestep::proptests::history
