@@ -20,6 +20,7 @@ from . import (
     processes,
     proxy,
     proxy_load,
+    proxy_stops,
     release as releases,
     servers as cluster,
     service,
@@ -55,6 +56,8 @@ class Run:
         self.folder = tempfile.mkdtemp(prefix="run-", dir=self.release.folder)
         try:
             with_faults = faults.run_all(self)
+            if not self.release.version.startswith("4."):
+                with_faults.append(proxy_stops.run_all(self))
             protection = guard.Guard(self.folder)
             guarded = self.with_guarded_servers(protection)
             with (
@@ -253,7 +256,7 @@ def arguments():
     parser.add_argument(
         "--limit",
         type=int,
-        default=900,
+        default=1200,
         metavar="SECONDS",
         help="time limit for each release; default: %(default)s",
     )

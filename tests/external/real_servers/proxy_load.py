@@ -55,10 +55,13 @@ def accepts_connections(port):
 
 
 def verify(run, admin, load, max_copies):
-    tally = run.read(admin, load.topic, load.stop(), {}, max_copies)
+    """Ends the load, and checks what is stored. Returns how many sends a fault has delayed."""
+    record = load.stop()
+    tally = run.read(admin, load.topic, record, {}, max_copies)
     where = f"{run.release.version}, {load.topic}"
     run.complain(where, tally.complaints)
     print(f"interop: {where}: {tally.stored} of {tally.sent} stored", file=sys.stderr)
+    return sum(send.get("delayed", False) for send in record)
 
 
 def pause_behind(run, admin, proxies, broker):

@@ -1,4 +1,4 @@
-"""Starts and stops a name server and two brokers of one release on 127.0.0.1."""
+"""Starts and stops a name server and the brokers of one release on 127.0.0.1."""
 
 import os
 import random
@@ -9,9 +9,9 @@ import time
 from . import guard, processes
 from .admin import until
 
-BROKERS = ("broker-a", "broker-b")
+BROKERS = ("broker-a", "broker-b", "broker-c")
 # The name server and a second server, then the fast, the main and the HA port of each broker.
-PORT_OFFSETS = (0, 2, 8, 10, 11, 18, 20, 21)
+PORT_OFFSETS = (0, 2, 8, 10, 11, 18, 20, 21, 28, 30, 31)
 START = 90  # s to wait for the start of a server; a busy machine is slow
 
 
@@ -76,12 +76,12 @@ class Servers:
     """The name server and the brokers. As a context manager it starts all of them and kills them at
     the end."""
 
-    def __init__(self, release, folder, access=lambda version, home: {}):
+    def __init__(self, release, folder, access=lambda version, home: {}, count=2):
         first = free_ports()
         self.name_server = name_server(release, folder, "namesrv", first)
         self.brokers = [
             broker(release, folder, name, first + 10 * (i + 1), first, access)
-            for i, name in enumerate(BROKERS)
+            for i, name in enumerate(BROKERS[:count])
         ]
 
     def all(self):
