@@ -12,7 +12,7 @@ target_link_libraries(sidestep_bench_client
   PRIVATE sidestep::producer CLI11::CLI11 sidestep_warnings)
 
 add_executable(sidestep_bench_bare EXCLUDE_FROM_ALL clients/bare_client.cpp)
-target_link_libraries(sidestep_bench_bare PRIVATE sidestep::producer CLI11::CLI11 sidestep_warnings)
+target_link_libraries(sidestep_bench_bare PRIVATE sidestep::protocol CLI11::CLI11 sidestep_warnings)
 
 # The comparison of the rules in docs/rule.md. A build with sanitizers has no fleet.
 if(NOT SIDESTEP_SANITIZE)

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "measure.h"
-#include "sidestep/producer/address.h"
+#include "sidestep/protocol/address.h"
 #include "sidestep/protocol/batch.h"
 #include "sidestep/protocol/decoder.h"
 #include "sidestep/protocol/frame.h"
@@ -27,7 +27,7 @@ constexpr std::size_t kBatchBytes = 65536;  ///< the default of sidestep
 class BareLink {
  public:
   BareLink(asio::io_context& context, const std::string& address) : socket_(context) {
-    const producer::Address to = producer::parse_address(address).value();
+    const protocol::Address to = protocol::parse_address(address).value();
     socket_.connect({asio::ip::make_address(to.host), to.port});
     socket_.set_option(asio::ip::tcp::no_delay(true));
   }

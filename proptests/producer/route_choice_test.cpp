@@ -6,8 +6,8 @@
 namespace sidestep::proptests {
 namespace {
 
-using producer::Address;
 using producer::TopicRoute;
+using protocol::Address;
 
 /// Each of three brokers may be absent, read-only or without a master, and has two machines.
 TopicRoute any_route() {

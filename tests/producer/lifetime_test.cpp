@@ -162,7 +162,7 @@ TEST(Process, InAChildSendsFailAndTheDestructorReturns) {
 // [PR-69]
 TEST(Process, AChildProgramInheritsNoSocketOfTheProducer) {
   RealCluster servers;
-  std::set<std::uint16_t> ports{producer::parse_address(servers.name_servers())->port};
+  std::set<std::uint16_t> ports{protocol::parse_address(servers.name_servers())->port};
   servers.with(
       [&](test_cluster::Cluster& cluster) { ports.insert(cluster.broker(0).address().port); });
   Producer producer(servers.settings());

@@ -87,7 +87,7 @@ void SimProxy::rewrite_route(protocol::Command& response) {
   for (auto& [broker, addresses] : *route->broker_datas) {
     if (!broker || !addresses || !addresses->contains(0)) continue;
     std::optional<std::string>& master = addresses->at(0);
-    masters_[*broker] = producer::parse_address(master.value_or("")).value_or(Address());
+    masters_[*broker] = protocol::parse_address(master.value_or("")).value_or(Address());
     master = text(address());
   }
   response.body = test_cluster::write_route(*route);

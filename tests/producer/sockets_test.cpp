@@ -83,7 +83,7 @@ struct Relayed : testing::Test {
   Time stalled_until{};  ///< the relay does not read the first connection before then
   // Without hedges, only a closed connection can cause a duplicate.
   Producer producer{context,
-                    {.name_servers = producer::text(names.address()),
+                    {.name_servers = protocol::text(names.address()),
                      .attempt_timeout = 30s,
                      .compress_above = INT64_MAX}};
 };

@@ -25,7 +25,7 @@ class TlsProxy {
   /// proxy that `requires_certificate` refuses clients without one. All proxies of a context need a
   /// single thread.
   TlsProxy(boost::asio::io_context& context, const std::string& folder, const std::string& name,
-           bool requires_certificate, const producer::Address& backend)
+           bool requires_certificate, const protocol::Address& backend)
       : acceptor_(context, {boost::asio::ip::make_address("127.0.0.1"), 0}),
         backend_(boost::asio::ip::make_address(backend.host), backend.port) {
     tls_.use_certificate_chain_file(folder + "/" + name + ".pem");
@@ -36,7 +36,7 @@ class TlsProxy {
                            boost::asio::ssl::verify_fail_if_no_peer_cert);
     boost::asio::co_spawn(context, accept(), boost::asio::detached);
   }
-  producer::Address address() const { return {"127.0.0.1", acceptor_.local_endpoint().port()}; }
+  protocol::Address address() const { return {"127.0.0.1", acceptor_.local_endpoint().port()}; }
   /// From now on, refuses clients that do not name a server in their handshake.
   void require_server_name() {
     const auto check = [](SSL* session, void*) {

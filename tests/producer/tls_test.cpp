@@ -63,10 +63,10 @@ struct TlsCluster {
 };
 
 /// Sends a message and returns "stored", or the error's text.
-std::string send_result(const producer::Address& name_server, std::optional<Tls> tls,
+std::string send_result(const protocol::Address& name_server, std::optional<Tls> tls,
                         std::string body = "hello") {
   Producer producer(
-      {.name_servers = producer::text(name_server), .timeout = 10s, .tls = std::move(tls)});
+      {.name_servers = protocol::text(name_server), .timeout = 10s, .tls = std::move(tls)});
   producer.start();
   const producer::SendResult result = producer.send({.topic = "T", .body = std::move(body)});
   return result.ok() ? "stored" : result.error->text;
@@ -80,7 +80,7 @@ TEST(Tls, SendsToServersThatItTrusts) {
   EXPECT_EQ(send_result(servers.names_proxy.address(), trusting_test_ca()), "stored");
   EXPECT_EQ(send_result(servers.names_proxy.address(), trusting_test_ca(), random_body(3000000)),
             "stored");
-  const producer::Address by_name{"localhost", servers.names_proxy.address().port};
+  const protocol::Address by_name{"localhost", servers.names_proxy.address().port};
   EXPECT_CONTAINS(send_result(by_name, trusting_test_ca()),
                   "it is for another host; set Tls::server_name");
   Tls named = trusting_test_ca();
@@ -106,7 +106,7 @@ TEST(Tls, AnUnusualNameDoesNotTurnTheCheckOff) {
 // [PR-33] The name server and the broker have certificates for different names.
 TEST(Tls, CanVerifyTheAuthorityWithoutTheName) {
   TlsCluster servers("server", /*wants_certificate=*/false, "client");
-  const producer::Address name_server{"localhost", servers.names_proxy.address().port};
+  const protocol::Address name_server{"localhost", servers.names_proxy.address().port};
   Tls tls = trusting_test_ca();
   EXPECT_CONTAINS(send_result(name_server, tls), "turn Tls::verify_name off");
   tls.verify_name = false;
@@ -142,7 +142,7 @@ TEST(Tls, TrustsTheAuthoritiesOfTheSystem) {
 // [PR-23]
 TEST(Tls, AGlobalProducerSendsItsMessagesAtTheEndOfTheProgram) {
   TlsCluster servers;
-  EXPECT_EQ(std::system((GLOBAL_PRODUCER " " + producer::text(servers.names_proxy.address()) + " " +
+  EXPECT_EQ(std::system((GLOBAL_PRODUCER " " + protocol::text(servers.names_proxy.address()) + " " +
                          trusting_test_ca().ca_file)
                             .c_str()),
             0);
@@ -192,7 +192,7 @@ TEST(Tls, LaterConnectionsUseARenewedCertificate) {
     return tls;
   };
   TlsCluster servers("server", true);
-  Producer producer({.name_servers = producer::text(servers.names_proxy.address()),
+  Producer producer({.name_servers = protocol::text(servers.names_proxy.address()),
                      .tls = identity("expired", "expired")});
   producer.start();
   EXPECT_CONTAINS(error_of(producer.send(kMessage)).text, "the client certificate has expired");

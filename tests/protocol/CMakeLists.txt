@@ -1,6 +1,7 @@
 # Tests of src/sidestep/protocol, including frames recorded from real clients and servers.
 
 add_executable(protocol_test
+  address_test.cpp
   responses_test.cpp
   decoder_test.cpp
   header_test.cpp

@@ -165,6 +165,31 @@ TEST(Compression, LimitsTheMemoryForABodyThatExpandsEnormously) {
   EXPECT_LT(largest.bytes(), 200000U);
 }
 
+TEST(MessageProperties, HaveTheTagTheKeysTheIdAndWait) {
+  const std::vector<std::string> keys{"k1", "k2"};
+  std::string text = "old";
+  const auto all = user_properties({{"colour", "red"}}, "paid", keys, {});
+  EXPECT_EQ(write_message_properties(*all, "ID", false, text), std::nullopt);
+  EXPECT_EQ(text, "KEYS\1k1 k2\2TAGS\1paid\2colour\1red\2UNIQ_KEY\1ID\2WAIT\1false\2");
+}
+
+TEST(MessageProperties, RefuseWhatNoBrokerAcceptsOrNoConsumerGets) {
+  const std::string_view members[] = {"WAIT"};
+  for (const std::string name : {"WAIT", "REAL_TOPIC", "__RMQ.TRANSIENT.x"})
+    EXPECT_EQ(error_of(user_properties({{name, "1"}}, "", {}, members)),
+              "illegal properties." + name);
+  EXPECT_EQ(error_of(user_properties({{"a", "\xff"}}, "", {}, {})), "not_utf8 properties.a");
+  for (const char* tag : {"*", "a||b", " a", "a|"})
+    EXPECT_EQ(error_of(user_properties({}, tag, {}, {})), "illegal tags") << tag;
+  for (const std::string key : {"", "two words"})
+    EXPECT_EQ(error_of(user_properties({}, "", {&key, 1}, {})), "illegal keys") << key;
+
+  std::string text;
+  EXPECT_FALSE(write_message_properties({{"a", std::string(32742, 'x')}}, "ID", true, text));
+  EXPECT_EQ(text.size(), 32767U);
+  EXPECT_TRUE(write_message_properties({{"a", std::string(32743, 'x')}}, "ID", true, text));
+}
+
 TEST(MessageId, EqualsJavasIdForTheSameValues) {
   // The values and the id are from a recorded send.
   EXPECT_EQ(*message_id({.address = {192, 0, 2, 2}, .pid = 0x16BE9, .instance = 0x30946E09},

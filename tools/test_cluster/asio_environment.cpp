@@ -132,7 +132,7 @@ std::unique_ptr<Listener> AsioEnvironment::listen(const Address& at, Accepted ac
   try {
     return std::make_unique<AsioListener>(context_, at, std::move(accepted));
   } catch (const boost::system::system_error& error) {
-    throw std::system_error(error.code(), producer::text(at));
+    throw std::system_error(error.code(), protocol::text(at));
   }
 }
 

@@ -26,7 +26,7 @@ class Cluster {
   Cluster& operator=(const Cluster&) = delete;
 
   /// The name server's address as `host:port`: the value for Settings::name_servers.
-  std::string name_servers() const { return producer::text(name_server_.address()); }
+  std::string name_servers() const { return protocol::text(name_server_.address()); }
   /// Runs `work` on the servers' thread and waits until it is done. Call the functions below only
   /// from inside `work`.
   void with(const std::function<void(Cluster&)>& work);

@@ -6,12 +6,12 @@
 #include <memory>
 
 #include "sidestep/core/common/types.h"
-#include "sidestep/producer/address.h"
+#include "sidestep/protocol/address.h"
 
 namespace sidestep::test_cluster {
 
 using core::Millis;
-using producer::Address;
+using protocol::Address;
 
 /// The server's end of a connection. Destroying it closes the connection after the pending writes.
 class Socket {

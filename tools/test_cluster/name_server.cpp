@@ -47,7 +47,7 @@ RouteData make_route(const std::vector<std::pair<std::string, Address>>& brokers
                                   .read_queue_nums = queues,
                                   .write_queue_nums = queues,
                                   .perm = kReadAndWrite});
-    route.broker_datas->push_back({name, {{{kMasterId, producer::text(address)}}}});
+    route.broker_datas->push_back({name, {{{kMasterId, protocol::text(address)}}}});
   }
   return route;
 }

@@ -44,14 +44,14 @@ class Cluster {
 
  private:
   void set_fault(test_cluster::Server& server, const SetFault& step);
-  Fault fault_at(const producer::Address& address) const;
-  test::IoFault network_fault(test::IoStep step, const producer::Address& peer) const;
+  Fault fault_at(const protocol::Address& address) const;
+  test::IoFault network_fault(test::IoStep step, const protocol::Address& peer) const;
   test_cluster::Reaction react(const test_cluster::Server& server,
                                const protocol::Command& request);
   test_cluster::Reaction respond_with(Response response, const protocol::Command& request);
   void count_refusal_as_illegal(const protocol::Command& request);
   test_cluster::Reaction random_reaction(const protocol::Command& request);
-  std::vector<std::pair<std::string, producer::Address>> masters_of_ab() const;
+  std::vector<std::pair<std::string, protocol::Address>> masters_of_ab() const;
   void publish_routes(test_cluster::NameServer& server) const;
 
   test::SimEnvironment& environment_;
@@ -64,7 +64,7 @@ class Cluster {
   test_cluster::Broker new_a_{environment_, "a", {"new-a", 10911}};
   test::SimProxy proxy_{environment_, {"proxy", 8080}, second_names_.address()};
 
-  std::map<producer::Address, SetFault> faults_;
+  std::map<protocol::Address, SetFault> faults_;
   SetRoute routes_;
   ClusterState state_;
   Millis changed_at_ = 0;

@@ -2,7 +2,6 @@
 # it, and `sockets` is the real network.
 
 sidestep_library(producer
-  address.cpp
   centre/attempts.cpp
   centre/client.cpp
   centre/connection.cpp

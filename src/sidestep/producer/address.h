@@ -1,29 +1,24 @@
-// The address of a server: a host and a port.
+// The addresses of servers.
 #pragma once
 
-#include <cstdint>
-#include <optional>
-#include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
+
+#include "settings.h"
+#include "sidestep/protocol/address.h"
 
 namespace sidestep::producer {
 
-struct Address {
-  std::string host;  ///< a host name, an IPv4 address, or an IPv6 address without brackets
-  std::uint16_t port = 0;
-  auto operator<=>(const Address&) const = default;
-};
+using protocol::Address;
+using protocol::parse_address;
+using protocol::text;
 
-/// Returns `host:port`, or `[address]:port` for IPv6.
-std::string text(const Address& address);
-
-/// Reads `host:port`. For an IPv6 address, both `[address]:port` and `address:port` are accepted.
-/// Returns nothing for any other text.
-std::optional<Address> parse_address(std::string_view text);
-
-/// Reads Settings::name_servers. Ignores spaces, empty entries and repeated addresses. Throws
-/// SettingsError, which quotes the invalid address.
-std::vector<Address> parse_name_servers(std::string_view list);
+/// Reads Settings::name_servers. Throws SettingsError, which quotes the invalid address.
+inline std::vector<Address> parse_name_servers(std::string_view list) {
+  auto addresses = protocol::parse_addresses(list);
+  if (!addresses) throw SettingsError("name_servers", addresses.error().text);
+  return std::move(*addresses);
+}
 
 }  // namespace sidestep::producer

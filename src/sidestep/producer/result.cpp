@@ -30,16 +30,6 @@ class SendCategory final : public boost::system::error_category {
 
 }  // namespace
 
-const char* name_of(SendStatus status) {
-  switch (status) {
-    using enum SendStatus;
-    case flush_disk_timeout: return "flush_disk_timeout";
-    case slave_not_available: return "slave_not_available";
-    case flush_slave_timeout: return "flush_slave_timeout";
-    default: return "ok";
-  }
-}
-
 const char* name_of(SendErrorKind kind) { return name_of_kind(static_cast<int>(kind)); }
 
 const boost::system::error_category& send_category() {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "../enum_names.h"
+#include "../protocol/send_status.h"
 #include "message.h"
 
 namespace sidestep::producer {
@@ -16,17 +17,8 @@ namespace sidestep::producer {
 using core::AttemptOutcome;
 using core::name_of;
 using core::operator<<;
-
-/// How safely the message is stored; the numbers are the broker's codes.
-enum class SendStatus : std::int32_t {
-  ok = 0,
-  flush_disk_timeout = 10,
-  slave_not_available = 11,
-  flush_slave_timeout = 12
-};
-
-/// The name of the enumerator.
-const char* name_of(SendStatus status);
+using protocol::name_of;
+using protocol::SendStatus;
 
 /// Why a send failed. It converts to an error code: `error == SendErrorKind::queue_full`.
 enum class SendErrorKind : std::uint8_t {

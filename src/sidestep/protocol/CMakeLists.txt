@@ -2,6 +2,7 @@
 # sockets, no clock.
 
 sidestep_library(protocol
+  address.cpp
   responses.cpp
   batch.cpp
   binary_header.cpp
@@ -22,7 +23,14 @@ sidestep_library(protocol
 target_link_libraries(sidestep_protocol
   PUBLIC sidestep_support
   PRIVATE ZLIB::ZLIB)
-sidestep_use_boost(sidestep_protocol algorithm endian locale)
+sidestep_use_boost(sidestep_protocol algorithm asio endian locale)
 sidestep_public_headers(protocol
-  responses.h batch.h codes.h command.h compression.h decoder.h error.h frame.h message_id.h
-  properties.h requests.h route_document.h signature.h)
+  address.h batch.h codes.h command.h compression.h decoder.h error.h frame.h message_id.h
+  properties.h requests.h responses.h route_document.h send_status.h signature.h)
+if(OPENSSL_FOUND)
+  sidestep_public_headers(protocol hmac.h)
+  target_link_libraries(sidestep_protocol_headers INTERFACE OpenSSL::Crypto)
+endif()
+if(WIN32)
+  target_link_libraries(sidestep_protocol PUBLIC ws2_32)  # for reading IPv6 addresses
+endif()

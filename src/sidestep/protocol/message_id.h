@@ -19,6 +19,13 @@ struct ClientOrigin {
   std::uint32_t instance = 0;
 };
 
+/// An origin made of two numbers from `random()`. They tell producers apart better than the
+/// addresses and process ids of containers.
+ClientOrigin random_origin(auto&& random) {
+  return {
+      .address = {127, 0, 0, 1}, .pid = random(), .instance = static_cast<std::uint32_t>(random())};
+}
+
 /// Builds a message id in upper-case hex: address, pid, instance, milliseconds since the month
 /// began (UTC), counter. The id has 32 digits, or 56 with an IPv6 address. `now` is Unix time in
 /// ms. `counter` counts messages and may wrap around: an id repeats only after 65536 messages

@@ -1,4 +1,4 @@
-// Reserved property names, and namespace prefixes for topics and groups.
+// Reserved names of properties and topics, and namespace prefixes for topics and groups.
 #pragma once
 
 #include <string>
@@ -8,6 +8,10 @@ namespace sidestep::protocol {
 
 /// [PR-44] Whether servers or consumers set or interpret a property with this name.
 bool is_internal_property(std::string_view name);
+
+/// Whether this is the topic of the broker's timer. Brokers and the Java client accept a message to
+/// it, which then stops the broker's timed delivery for all clients.
+inline bool is_timer_topic(std::string_view topic) { return topic == "rmq_sys_wheel_timer"; }
 
 /// Returns the name that servers know for a topic or a group: `namespace%name`. The Java client
 /// builds the same names. RocketMQ's own topics belong to no namespace. [PR-35]

@@ -4,6 +4,8 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -44,5 +46,21 @@ Result<std::string> write_properties(const Properties& properties);
 
 /// Appends one property, without the checks of write_properties().
 void append_property(std::string& text, std::string_view name, std::string_view value);
+
+/// Appends the property WAIT.
+void append_wait(std::string& text, bool wait_stored);
+
+/// Returns a user's own properties together with the tag and the search keys. `members` has the
+/// names that the caller sets from other members of its message. Errors: `illegal` or `not_utf8`,
+/// naming `properties.NAME`, `tags` or `keys`, for a reserved name, a tag that no subscription can
+/// select, and a key that is not one word.
+Result<Properties> user_properties(Properties own, std::string_view tags,
+                                   std::span<const std::string> keys,
+                                   std::span<const std::string_view> members);
+
+/// Sets `text` to all that a message carries: these properties, its id, and WAIT. The memory of
+/// `text` is reused. Errors: as write_properties(), and `out_of_range` above 32767 bytes.
+std::optional<Error> write_message_properties(const Properties& properties, std::string_view id,
+                                              bool wait_stored, std::string& text);
 
 }  // namespace sidestep::protocol

@@ -1,5 +1,5 @@
 // What a client signs for servers with access control. The signature itself needs a cryptographic
-// library, which this library does not use.
+// library, so it has a header of its own: hmac.h.
 #pragma once
 
 #include <string>

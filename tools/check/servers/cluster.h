@@ -1,7 +1,7 @@
 // What the servers of one run know and decide, whatever protocol the client speaks. No I/O.
 #pragma once
 
-#include "sidestep/producer/address.h"
+#include "sidestep/protocol/address.h"
 #include "tools/check/record.h"
 
 namespace sidestep::check {
@@ -61,7 +61,7 @@ class Cluster {
   Reply receive(const std::string& topic, const MessageQueue& queue,
                 const std::vector<Arrival>& messages);
 
-  std::map<std::string, producer::Address> addresses;  ///< by server
+  std::map<std::string, protocol::Address> addresses;  ///< by server
 
  private:
   void record_change(const std::string& server);

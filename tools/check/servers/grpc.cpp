@@ -77,7 +77,7 @@ std::string route_response(Cluster& cluster, const std::string& request) {
   if (entries == nullptr) return status(kTopicNotFound, "No topic route info of " + topic);
   std::string response = status(kOk);
   for (const RouteEntry& entry : *entries) {
-    const producer::Address& address =
+    const protocol::Address& address =
         cluster.addresses.at(entry.role == Role::slave ? slave_of(entry.broker) : entry.broker);
     const std::string host_and_port =
         field(pb::Address::host, address.host) + field(pb::Address::port, address.port);

@@ -201,7 +201,7 @@ void Sockets::choose_addresses() {
   }
 }
 
-producer::Address Sockets::next_address() {
+protocol::Address Sockets::next_address() {
   const int index = hosts_++;
   if (!shares_host_) return {network_ + "." + std::to_string(1 + index % kHostsOfNetwork), port_};
   const int offset = index * kPortsOfServer % kPortsOfBlock + kVipOffset;

@@ -41,7 +41,7 @@ class Sockets {
   using Acceptor = std::shared_ptr<boost::asio::ip::tcp::acceptor>;
 
   void choose_addresses();
-  producer::Address next_address();
+  protocol::Address next_address();
   void close(const std::string& server);
   void listen(const std::string& server);
   void listen_at(const std::string& server, const boost::asio::ip::address& host);

@@ -1,7 +1,6 @@
 #include "request.h"
 
 #include <algorithm>
-#include <boost/algorithm/string/join.hpp>
 #include <chrono>
 #include <cstddef>
 #include <iterator>
@@ -30,25 +29,6 @@ void require(bool condition, std::string_view part, const char* problem) {
   if (!condition) throw invalid(std::string(part), problem);
 }
 
-void require_utf8(std::string_view text, std::string_view part) {
-  require(protocol::is_utf8(text), part, "must be valid UTF-8");
-}
-
-/// [PR-46] Subscriptions list tags as `a || b`, and consumers remove the blanks around each tag.
-bool can_be_subscribed(std::string_view tag) {
-  const auto is_trimmed = [](char c) { return c == '|' || static_cast<unsigned char>(c) <= ' '; };
-  return tag != "*" && tag.find("||") == tag.npos && !is_trimmed(tag.front()) &&
-         !is_trimmed(tag.back());
-}
-
-void check_user_property(const std::string& name, const std::string& value) {
-  const std::string part = "properties." + name;
-  // [PR-44] With a reserved property, a broker might store the message but never deliver it.
-  require(!std::ranges::count(kMembers, name), part, "is reserved; set its member of Message");
-  require(!protocol::is_internal_property(name), part, "is reserved for RocketMQ; leave it out");
-  require_utf8(name + "=" + value, part);
-}
-
 void add_delay(protocol::Properties& properties, const Message& message) {
   const auto add = [&](const char* member, std::int64_t amount, std::string_view name) {
     require(amount >= 0, member, "must not be negative");
@@ -64,47 +44,27 @@ void add_delay(protocol::Properties& properties, const Message& message) {
 
 /// The properties that only some messages have.
 protocol::Properties optional_properties(const Message& message, std::string_view key) {
-  protocol::Properties all = message.properties;
-  for (const auto& [name, value] : all) check_user_property(name, value);
-  if (!message.tags.empty()) {
-    require(
-        can_be_subscribed(message.tags), "tags",
-        "no subscription can select a tag that is *, contains ||, or has | or a blank at an end");
-    require_utf8(message.tags, "tags");
-    all.emplace(property::kTags, message.tags);
-  }
-  for (const std::string& word : message.keys) {
-    require(!word.empty() && word.find(' ') == word.npos, "keys", "each key must be one word");
-    require_utf8(word, "keys");
-  }
-  if (!message.keys.empty()) all.emplace(property::kKeys, boost::join(message.keys, " "));
+  // [PR-44] [PR-46] A broker might store such a message, but no consumer would get it.
+  auto checked =
+      protocol::user_properties(message.properties, message.tags, message.keys, kMembers);
+  if (!checked) throw invalid(checked.error().part, checked.error().text);
+  protocol::Properties all = std::move(*checked);
   add_delay(all, message);
   require(key.empty() || all.emplace(property::kShardingKey, key).second,
           "properties.__SHARDINGKEY", "is set by by_key(); leave it out");
-  require_utf8(key, "selector");
+  require(protocol::is_utf8(key), "selector", "must be valid UTF-8");
   return all;
-}
-
-void append_wait(std::string& properties, const Message& message) {
-  protocol::append_property(properties, property::kWait, message.wait_stored ? "true" : "false");
 }
 
 /// Checks what a message has besides its topic and body, and sets `text` to its encoded properties.
 /// The messages of a batch reuse the memory of `text`.
 void encode_properties(const Submission::Part& part, std::string& text) {
-  constexpr std::size_t kRoomForIdAndWait = 80;
   const Message& message = *part.message;
   require(part.has_generated_id || protocol::is_message_id(message.id), "id",
           "must be empty, or the id of an earlier send: 32 or 56 upper-case hex digits");
-  const auto optional = protocol::write_properties(optional_properties(message, part.key));
-  if (!optional) throw invalid(optional.error().part, optional.error().text);
-  text.reserve(optional->size() + kRoomForIdAndWait);
-  text.assign(*optional);
-  protocol::append_property(text, property::kUniqueKey, message.id);
-  append_wait(text, message);
-  // Brokers store the length in two bytes.
-  require(text.size() <= INT16_MAX, "properties",
-          "must take at most 32767 bytes, with names, keys and tags");
+  if (const auto error = protocol::write_message_properties(optional_properties(message, part.key),
+                                                            message.id, message.wait_stored, text))
+    throw invalid(error->part, error->text);
 }
 
 Request single_request(const Submission& submission) {
@@ -147,7 +107,7 @@ Request batch_request(const Submission& submission) {
   }
   // Brokers copy the request's properties over those of each message, so it has only what they
   // share, and no id. [PR-67] A proxy looks for the key there.
-  append_wait(request.fields.properties, first);
+  protocol::append_wait(request.fields.properties, first.wait_stored);
   if (!common_key.empty())
     protocol::append_property(request.fields.properties, property::kShardingKey, common_key);
   return request;
@@ -162,7 +122,7 @@ void check_envelope(const Submission& submission, const std::string& body,
   if (const auto error = validate_message(submission.topic, std::ssize(body), max_message_size))
     throw invalid(std::string(error->part), error->problem);
   // [PR-45] Such a message would stop the broker's timed delivery for all clients.
-  require(submission.topic != "rmq_sys_wheel_timer", "topic",
+  require(!protocol::is_timer_topic(submission.topic), "topic",
           "is reserved for the broker's timer; set `delay` or `deliver_at` instead");
 }
 

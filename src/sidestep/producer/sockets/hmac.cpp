@@ -1,4 +1,4 @@
-#include <openssl/hmac.h>
+#include "sidestep/protocol/hmac.h"
 
 #include "openssl.h"
 
@@ -18,13 +18,7 @@ namespace {
 }  // namespace
 
 Hmac hmac_sha1(const std::string& key) {
-  return [key](std::string_view text) {
-    unsigned char code[20], encoded[29];
-    if (!HMAC(EVP_sha1(), key.data(), static_cast<int>(key.size()),
-              reinterpret_cast<const unsigned char*>(text.data()), text.size(), code, nullptr))
-      throw std::bad_alloc();
-    return std::string(encoded, encoded + EVP_EncodeBlock(encoded, code, sizeof code));
-  };
+  return [key](std::string_view text) { return protocol::signature_of(text, key); };
 }
 
 }  // namespace sidestep::producer

@@ -1,4 +1,4 @@
-#include "address.h"
+#include "sidestep/protocol/address.h"
 
 #include <algorithm>
 #include <boost/algorithm/string.hpp>
@@ -6,9 +6,7 @@
 #include <charconv>
 #include <cstddef>
 
-#include "settings.h"
-
-namespace sidestep::producer {
+namespace sidestep::protocol {
 
 std::string text(const Address& address) {
   const bool is_v6 = address.host.find(':') != std::string::npos;
@@ -32,7 +30,7 @@ std::optional<Address> parse_address(std::string_view text) {
   return Address{std::string(host), port};
 }
 
-std::vector<Address> parse_name_servers(std::string_view list) {
+Result<std::vector<Address>> parse_addresses(std::string_view list) {
   std::vector<std::string> parts;
   std::vector<Address> addresses;
   for (std::string& part : boost::split(parts, list, boost::is_any_of(";,"))) {
@@ -40,11 +38,23 @@ std::vector<Address> parse_name_servers(std::string_view list) {
     if (part.empty()) continue;
     const auto address = parse_address(part);
     if (!address)
-      throw SettingsError("name_servers", "'" + part + "' is not of the form host:port");
+      return Error{ErrorKind::illegal, "addresses", "'" + part + "' is not of the form host:port"};
     if (std::ranges::count(addresses, *address) == 0) addresses.push_back(*address);
   }
-  if (addresses.empty()) throw SettingsError("name_servers", "needs at least one host:port");
+  if (addresses.empty())
+    return Error{ErrorKind::missing, "addresses", "needs at least one host:port"};
   return addresses;
 }
 
-}  // namespace sidestep::producer
+std::map<std::string, std::string> masters_of(const RouteData& route) {
+  constexpr std::int64_t kMasterId = 0;
+  std::map<std::string, std::string> masters;
+  if (!route.broker_datas) return masters;
+  for (const auto& [broker, addresses] : *route.broker_datas) {
+    if (broker && addresses && addresses->contains(kMasterId))
+      masters.emplace(*broker, addresses->at(kMasterId).value_or(""));
+  }
+  return masters;
+}
+
+}  // namespace sidestep::protocol
