@@ -39,8 +39,6 @@ nav:
       - docs/building.md
       - docs/use-the-core.md
       - docs/rule.md
-      - docs/producer.md
-      - docs/producer-reference.md
       - docs/test-your-port.md
       - docs/test-in-cpp.md
       - docs/test-your-client.md
@@ -61,14 +59,18 @@ nav:
       - spec/strict/caller.md
       - spec/route.md
       - spec/validation.md
-      - spec/producer.md
       - docs/wire-format.md
       - spec/check.md
+  - Client:
+      - client/README.md
+      - client/docs/reference.md
+      - client/spec.md
+      - client/docs/real-servers.md
+      - client/docs/speed.md
+      - client/docs/internals.md
   - Results:
       - docs/clients.md
       - docs/java-bugs.md
-      - docs/real-servers.md
-      - docs/speed.md
   - Verification:
       - docs/testing.md
       - docs/properties.md
@@ -81,5 +83,4 @@ nav:
       - formal/strict/README.md
       - spec/reports.md
       - CONTRIBUTING.md
-      - docs/producer-internals.md
       - SECURITY.md

@@ -1,22 +1,7 @@
-# Benchmarks of a selection, an update of the fault table, and a send: see docs/speed.md.
+# Benchmarks of a selection, an update of the fault table, and a send: see client/docs/speed.md.
 find_package(benchmark QUIET)  # only ./dev bench needs it
 if(benchmark_FOUND)
   add_executable(sidestep_bench EXCLUDE_FROM_ALL allocations.cpp bench.cpp protocol.cpp world.cpp)
   target_link_libraries(sidestep_bench
     PRIVATE sidestep::core sidestep::protocol sidestep_warnings benchmark::benchmark)
-endif()
-
-# Two of the clients that bench/clients/run.py measures.
-add_executable(sidestep_bench_client EXCLUDE_FROM_ALL clients/sidestep_client.cpp)
-target_link_libraries(sidestep_bench_client
-  PRIVATE sidestep::producer CLI11::CLI11 sidestep_warnings)
-
-add_executable(sidestep_bench_bare EXCLUDE_FROM_ALL clients/bare_client.cpp)
-target_link_libraries(sidestep_bench_bare PRIVATE sidestep::protocol CLI11::CLI11 sidestep_warnings)
-
-# The comparison of the rules in docs/rule.md. A build with sanitizers has no fleet.
-if(NOT SIDESTEP_SANITIZE)
-  add_executable(sidestep_bench_faults EXCLUDE_FROM_ALL faults.cpp)
-  target_link_libraries(sidestep_bench_faults
-    PRIVATE sidestep_fleet sidestep_common sidestep_warnings)
 endif()

@@ -2,6 +2,7 @@
 # SIDESTEP_FUZZING_ENGINE is set, each also becomes a fuzzer: .clusterfuzzlite/build.sh does this.
 sidestep_optimize_for_tests(1)
 set(CMAKE_UNITY_BUILD OFF)
+set(SIDESTEP_CORPORA ${CMAKE_CURRENT_SOURCE_DIR}/corpus)
 add_library(sidestep_replay_main OBJECT support/replay_main.cpp)
 target_link_libraries(sidestep_replay_main PRIVATE sidestep_warnings)
 
@@ -9,7 +10,7 @@ target_link_libraries(sidestep_replay_main PRIVATE sidestep_warnings)
 # tests replay its corpus, or only this folder of the corpus.
 function(sidestep_fuzz subject library)
   cmake_parse_arguments(PARSE_ARGV 2 test "" "INPUTS;ENVIRONMENT" "")
-  set(corpus ${PROJECT_SOURCE_DIR}/fuzz/corpus/${subject}/${test_INPUTS})
+  set(corpus ${SIDESTEP_CORPORA}/${subject}/${test_INPUTS})
   add_library(sidestep_${subject}_harness OBJECT ${test_UNPARSED_ARGUMENTS})
   target_link_libraries(sidestep_${subject}_harness PUBLIC ${library} PRIVATE sidestep_warnings)
 
@@ -80,13 +81,13 @@ if(SIDESTEP_SANITIZE AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
   sidestep_fuzz_options("-fsanitize=fuzzer-no-link;-ffunction-sections"
     protocol server_protocol support producer properties testing public_classes strict_model_harness
     classic_invariant_harness modern_invariant_harness strict_invariant_harness java_model_harness
-    guarantees_harness protocol_harness session_harness sockets_harness)
+    guarantees_harness protocol_harness)
 endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang
   AND (SIDESTEP_SANITIZE OR CMAKE_CXX_FLAGS MATCHES "fuzzer-no-link"))
   sidestep_fuzz_options(
     "-fsanitize-coverage-ignorelist=${CMAKE_CURRENT_SOURCE_DIR}/support/not_covered.txt"
-    support producer properties java_model_harness session_harness sockets_harness)
+    support producer properties java_model_harness)
   sidestep_fuzz_options("-O2"
     model_producer strict_model properties)
 endif()
@@ -94,5 +95,5 @@ endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang AND NOT MSVC)
   sidestep_fuzz_options("-fno-sanitize-coverage=trace-cmp"
     producer properties strict_model_harness strict_invariant_harness java_model_harness
-    classic_invariant_harness modern_invariant_harness session_harness sockets_harness)
+    classic_invariant_harness modern_invariant_harness)
 endif()

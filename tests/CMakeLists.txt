@@ -1,8 +1,6 @@
 # The folders mirror src and tools, and their tests run offline. `core` belongs to the reference, so
 # the top folder adds it. `external` needs downloads: ctest runs only the scorecard's unit tests,
 # and ./dev builds the other programs when it needs them.
-sidestep_optimize_for_tests(1)
-add_subdirectory(producer)
 sidestep_optimize_for_tests(0)
 add_subdirectory(cli)
 add_subdirectory(common)
@@ -12,8 +10,6 @@ if(SIDESTEP_SANITIZE)
 endif()
 add_subdirectory(check)
 add_subdirectory(consumer)
-add_subdirectory(fleet)
 add_subdirectory(harm)
 add_subdirectory(external/clients)
 add_subdirectory(external/jars)
-add_subdirectory(external/real_servers)

@@ -28,7 +28,7 @@ jobs:
       - run: brew install boost cli11 googletest libnghttp2 openssl@3 protozero pugixml
       - run: cmake -S tests/portable -B build && cmake --build build -j 3
       - run: ctest --test-dir build --output-on-failure
-      - run: tests/portable/sends.sh build/sidestep/bin/sidestep build/bin/producer_test
+      - run: client/tests/portable/sends.sh build/sidestep/bin/sidestep build/bin/client_test
       - run: build/sidestep/bin/sidestep conform --rule modern --clock -- python3 examples/port/adapter.py
   windows:
     runs-on: windows-latest

@@ -20,10 +20,15 @@ REPORT = Path("build/report/fuzz")
 SLOWEST_INPUT = 60  # s
 
 
+def home_of(name):
+    """The folder with the corpus and the options of a harness."""
+    return "client/fuzz" if Path("client/fuzz/corpus", name).exists() else "fuzz"
+
+
 def libfuzzer(name, log, *arguments):
     """Runs the fuzzer with the options that ClusterFuzzLite reads, too. Returns its exit code."""
     settings = configparser.ConfigParser()
-    settings.read(f"fuzz/support/{name}.options")
+    settings.read(f"{home_of(name)}/support/{name}.options")
     options = [f"-{key}={value}" for key, value in settings["libfuzzer"].items()]
     if Path(f"fuzz/support/{name}.dict").exists():
         options.append(f"-dict=fuzz/support/{name}.dict")
@@ -83,14 +88,14 @@ def explain(programs, name, found, log):
 
 {scenario}The input is {kept}, and the fuzzer's output is {log}.
 To replay it:          ./dev fuzz {name} {kept}
-To keep it as a test:  cp {kept} fuzz/corpus/{name}/WHAT-IT-BROKE
+To keep it as a test:  cp {kept} {home_of(name)}/corpus/{name}/WHAT-IT-BROKE
                        Then ./dev test {test} fails until the bug is repaired.
 """
 
 
 def fuzz(programs, name, seconds, merges):
     """Returns the report of a finding, or None."""
-    corpus = Path("fuzz/corpus", name)
+    corpus = Path(home_of(name), "corpus", name)
     folder = REPORT / name
     new = folder / "new-inputs"
     log = folder / "fuzzer.log"

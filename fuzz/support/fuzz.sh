@@ -1,16 +1,18 @@
 # ./dev fuzz. Sourced by ./dev.
 # shellcheck shell=bash
 
-harnesses() (cd fuzz/corpus && echo *)
-is_harness() { [ -f "fuzz/support/$1.options" ]; }
+# The folder of a harness: the client's are in client/fuzz.
+home_of() { if [ -d "client/fuzz/corpus/$1" ]; then echo client/fuzz; else echo fuzz; fi; }
+harnesses() { { ls fuzz/corpus; ! has_client || ls client/fuzz/corpus; } | xargs; }
+is_harness() { [ -f "$(home_of "$1")/support/$1.options" ]; }
 
-# prepare_harnesses NAME…: installs what they need, and sets `preset`. Only those of fuzz/outer need
-# the producer.
+# prepare_harnesses NAME…: installs what they need, and sets `preset`. Only those of fuzz/outer and
+# client/fuzz need the protocol.
 prepare_harnesses() {
   local name groups=(reference python sanitizers)
   preset=core-asan
   for name; do
-    if [ -f "fuzz/outer/${name}_fuzz.cpp" ]; then preset=asan groups=(build test sanitizers); fi
+    if [ ! -f "fuzz/${name}_fuzz.cpp" ]; then preset=asan groups=(build test sanitizers); fi
   done
   need "${groups[@]}"
   find_clang
@@ -35,12 +37,12 @@ fuzz_coverage() {
   local out=build/fuzz/cover name folder objects=()
   for name in $(harnesses); do
     LLVM_PROFILE_FILE=$out/$name.profraw "$out/${name}_fuzz" \
-      -runs=0 "fuzz/corpus/$name" >"$out/$name.log" 2>&1 \
-      || die "an input of fuzz/corpus/$name breaks a property; see $out/$name.log"
+      -runs=0 "$(home_of "$name")/corpus/$name" >"$out/$name.log" 2>&1 \
+      || die "an input of the corpus $name breaks a property; see $out/$name.log"
     objects+=(-object "$out/${name}_fuzz")
   done
   "$(llvm_tool llvm-profdata)" merge -o $out/all.profdata $out/*.profraw
-  for folder in src/sidestep/*/; do
+  for folder in src/sidestep/*/ $(has_client && echo client/src/); do
     "$(llvm_tool llvm-cov)" report -instr-profile=$out/all.profdata "${objects[@]:1}" \
       -sources "$folder" 2>/dev/null \
       | awk -v folder="$folder" '/^TOTAL/ { print folder, "the corpora reach", $10,
@@ -70,6 +72,7 @@ cmd_fuzz() {
   say "building the fuzzers: ${names[*]}"
   configure "$preset"
   # Shares the libraries with ./dev test --asan.
+  [ "$preset" = asan ] || export SIDESTEP_CLIENT=OFF
   SIDESTEP_TESTS=ON WORK=$PWD/build/$preset CXXFLAGS="" fuzzers out "${names[@]}"
   JOBS=$JOBS python3 -B fuzz/support/fuzz.py $merge "build/$preset/bin" "$seconds" "${names[@]}"
 }

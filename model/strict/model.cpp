@@ -57,7 +57,7 @@ Action perform(Producer& producer, const auto& event_of_send) {
   return adjust(producer, event_of_send.slot, resume(producer, send->second, event_of_send));
 }
 
-/// [PR-52] The fault item of any other broker is forgotten.
+/// The fault item of any other broker is forgotten.
 bool is_in_use(const Producer& producer, const std::string& broker) {
   if (is_in_a_route(producer, broker)) return true;
   for (const auto& [slot, send] : producer.sends)

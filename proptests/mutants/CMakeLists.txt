@@ -2,19 +2,23 @@
 add_executable(sidestep_inject inject.cpp)
 target_link_libraries(sidestep_inject PRIVATE sidestep_common sidestep_warnings)
 
-# The copies are outputs, too. Otherwise a change of one needs a second build.
-set(changed ${PROJECT_BINARY_DIR}/mutants/sidestep)
-file(GLOB_RECURSE sources RELATIVE ${PROJECT_SOURCE_DIR}/src/sidestep CONFIGURE_DEPENDS
-  ${PROJECT_SOURCE_DIR}/src/sidestep/*.h ${PROJECT_SOURCE_DIR}/src/sidestep/*.cpp)
-list(TRANSFORM sources PREPEND ${changed}/ OUTPUT_VARIABLE copies)
-list(TRANSFORM sources PREPEND ${PROJECT_SOURCE_DIR}/src/sidestep/)
-add_custom_command(OUTPUT ${changed}/stale.txt BYPRODUCTS ${copies}
-  COMMAND sidestep_inject ${CMAKE_CURRENT_SOURCE_DIR}/mutants.json
-  ${PROJECT_SOURCE_DIR}/src/sidestep ${changed}
-  DEPENDS sidestep_inject mutants.json ${sources} VERBATIM)
-add_custom_target(sidestep_mutated_source DEPENDS ${changed}/stale.txt)
-add_test(NAME mutants.match_the_source COMMAND ${CMAKE_COMMAND} -E cat ${changed}/stale.txt)
-set_tests_properties(mutants.match_the_source PROPERTIES FAIL_REGULAR_EXPRESSION "mutant")
+# sidestep_mutate(TARGET TEST SOURCE COPY): TARGET copies the folder SOURCE, with the mutants of the
+# file mutants.json of the caller's folder. TEST fails if one of them does not match the source.
+function(sidestep_mutate target test source changed)
+  # The copies are outputs, too. Otherwise a change of one needs a second build.
+  file(GLOB_RECURSE sources RELATIVE ${source} CONFIGURE_DEPENDS ${source}/*.h ${source}/*.cpp)
+  list(TRANSFORM sources PREPEND ${changed}/ OUTPUT_VARIABLE copies)
+  list(TRANSFORM sources PREPEND ${source}/)
+  add_custom_command(OUTPUT ${changed}/stale.txt BYPRODUCTS ${copies}
+    COMMAND sidestep_inject ${CMAKE_CURRENT_SOURCE_DIR}/mutants.json ${source} ${changed}
+    DEPENDS sidestep_inject mutants.json ${sources} VERBATIM)
+  add_custom_target(${target} DEPENDS ${changed}/stale.txt)
+  add_test(NAME ${test} COMMAND ${CMAKE_COMMAND} -E cat ${changed}/stale.txt)
+  set_tests_properties(${test} PROPERTIES FAIL_REGULAR_EXPRESSION "mutant")
+endfunction()
+
+sidestep_mutate(sidestep_mutated_source mutants.match_the_source
+  ${PROJECT_SOURCE_DIR}/src/sidestep ${PROJECT_BINARY_DIR}/mutants/sidestep)
 
 # Only the driver includes the rule, so only it is compiled with the copy.
 add_library(sidestep_mutant_driver OBJECT ../strict/driver.cpp)
@@ -39,34 +43,35 @@ target_include_directories(sidestep_mutant_proptests
   BEFORE PRIVATE ${PROJECT_BINARY_DIR}/mutants)
 target_link_libraries(sidestep_mutant_proptests PRIVATE rapidcheck GTest::gtest_main)
 
-# One test for the `test` of each mutant, and one for each of its `corpora`.
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS mutants.json)
-file(READ mutants.json mutants)
-string(JSON count LENGTH "${mutants}")
-math(EXPR last "${count} - 1")
-foreach(index RANGE ${last})
-  string(JSON mutant GET "${mutants}" ${index})
-  string(JSON name GET "${mutant}" name)
-  string(JSON test ERROR_VARIABLE absent GET "${mutant}" test)
-  set(program sidestep_mutant_proptests)
-  if(test MATCHES "^(Wire|RouteChoice|Histories)\\.")
-    set(program sidestep_mutant_producer_proptests)
-  endif()
-  if(test AND (SIDESTEP_TOOLS OR program STREQUAL sidestep_mutant_proptests))
-    add_test(NAME mutants.${name} CONFIGURATIONS Long
-      COMMAND ${program} --gtest_filter=${test})
-    set_tests_properties(mutants.${name} PROPERTIES PASS_REGULAR_EXPRESSION "Falsifiable"
-      ENVIRONMENT "SIDESTEP_MUTANT=${name};RC_PARAMS=seed=1 max_success=10000 noshrink=1")
-  endif()
-  string(JSON corpora ERROR_VARIABLE absent GET "${mutant}" corpora)
-  if(corpora)
-    separate_arguments(corpora)
-    # These need a whole build of the copy, which ./dev slow mutants makes.
-    foreach(corpus IN LISTS corpora)
-      add_test(NAME fuzz.${corpus}.${name} CONFIGURATIONS Mutated COMMAND ${CMAKE_CTEST_COMMAND}
-        --test-dir ${PROJECT_BINARY_DIR}/fuzz --output-on-failure -R "^fuzz.${corpus}$")
-      set_tests_properties(fuzz.${corpus}.${name}
-        PROPERTIES PASS_REGULAR_EXPRESSION "found: " ENVIRONMENT SIDESTEP_MUTANT=${name})
-    endforeach()
-  endif()
-endforeach()
+# sidestep_test_mutants(PROGRAM FUZZERS): one test for the `test` of each mutant of the caller's
+# folder, which PROGRAM has, and one for each of its `corpora`, which the build folder FUZZERS has.
+function(sidestep_test_mutants program fuzzers)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS mutants.json)
+  file(READ mutants.json mutants)
+  string(JSON count LENGTH "${mutants}")
+  math(EXPR last "${count} - 1")
+  foreach(index RANGE ${last})
+    string(JSON mutant GET "${mutants}" ${index})
+    string(JSON name GET "${mutant}" name)
+    string(JSON test ERROR_VARIABLE absent GET "${mutant}" test)
+    if(test)
+      add_test(NAME mutants.${name} CONFIGURATIONS Long
+        COMMAND ${program} --gtest_filter=${test})
+      set_tests_properties(mutants.${name} PROPERTIES PASS_REGULAR_EXPRESSION "Falsifiable"
+        ENVIRONMENT "SIDESTEP_MUTANT=${name};RC_PARAMS=seed=1 max_success=10000 noshrink=1")
+    endif()
+    string(JSON corpora ERROR_VARIABLE absent GET "${mutant}" corpora)
+    if(corpora)
+      separate_arguments(corpora)
+      # These need a whole build of the copy, which ./dev slow mutants makes.
+      foreach(corpus IN LISTS corpora)
+        add_test(NAME fuzz.${corpus}.${name} CONFIGURATIONS Mutated COMMAND ${CMAKE_CTEST_COMMAND}
+          --test-dir ${fuzzers} --output-on-failure -R "^fuzz.${corpus}$")
+        set_tests_properties(fuzz.${corpus}.${name}
+          PROPERTIES PASS_REGULAR_EXPRESSION "found: " ENVIRONMENT SIDESTEP_MUTANT=${name})
+      endforeach()
+    endif()
+  endforeach()
+endfunction()
+
+sidestep_test_mutants(sidestep_mutant_proptests ${PROJECT_BINARY_DIR}/fuzz)

@@ -14,7 +14,7 @@ namespace sidestep::proptests {
 struct Outcome {
   events::Action action{};
   std::set<std::string> isolated{};   ///< the topic's isolated brokers, if the rule may choose
-  std::set<std::string> forgotten{};  ///< [PR-52] tried brokers that nothing uses any more
+  std::set<std::string> forgotten{};  ///< tried brokers that nothing uses any more
   /// for a Report: the number of its attempt, which the event may leave open
   std::int32_t reported_attempt = 0;
 };

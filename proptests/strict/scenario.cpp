@@ -196,7 +196,7 @@ class Environment {
     if (during_send) wait_for(slot);
   }
 
-  /// [PR-70] [PR-71] Async sends get the producer's defaults.
+  /// Async sends get the producer's defaults.
   void set_mode(Mode mode) {
     mode_ = mode;
     if (mode != Mode::async) return;

@@ -30,6 +30,16 @@ function(sidestep_default_for_producer result)
   endif()
 endfunction()
 
+# The presets ask for the client, and must also work in a copy of the project without it.
+function(sidestep_check_client)
+  if(SIDESTEP_CLIENT AND NOT EXISTS ${PROJECT_SOURCE_DIR}/client/CMakeLists.txt)
+    message(NOTICE "sidestep: the client is left out, because the folder client/ is missing.")
+    set(SIDESTEP_CLIENT OFF PARENT_SCOPE)
+  elseif(SIDESTEP_CLIENT AND NOT SIDESTEP_PRODUCER)
+    message(FATAL_ERROR "SIDESTEP_CLIENT needs Boost.JSON, zlib and -DSIDESTEP_PRODUCER=ON.")
+  endif()
+endfunction()
+
 # Adds a line to `missing` unless the variable `found` is true. `package` is Debian's name.
 macro(sidestep_require found name package)
   if(NOT ${found})
@@ -169,7 +179,7 @@ macro(sidestep_find_dependencies)
   endif()
 
   if(SIDESTEP_PRODUCER)
-    # TLS and access control need OpenSSL. Without a value for SIDESTEP_TLS, the producer has them
+    # TLS and access control need OpenSSL. Without a value for SIDESTEP_TLS, the client has them
     # if CMake finds OpenSSL. The full command always needs it.
     find_package(OpenSSL 1.1.1 QUIET COMPONENTS SSL Crypto)
     if(NOT DEFINED SIDESTEP_TLS)

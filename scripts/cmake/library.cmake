@@ -1,5 +1,5 @@
-# Users include <sidestep/producer/producer.h>. The public headers include each other by relative
-# paths, so that they never find a user's header of the same name.
+# Users include <sidestep/fault_strategy.h>. The public headers of one library include each other by
+# relative paths, so that they never find a user's header of the same name.
 set(SIDESTEP_INCLUDE ${PROJECT_SOURCE_DIR}/src)
 
 # sidestep_optimize_for_tests(LEVEL): the later targets of this folder are tests or their tools.

@@ -12,8 +12,9 @@ endfunction()
 message(STATUS "sidestep ${PROJECT_VERSION}:")
 message(STATUS "  built:    the core and its classes, which are only headers")
 sidestep_summarize("the producer" "SIDESTEP_PRODUCER, Boost.JSON and zlib" SIDESTEP_PRODUCER)
-sidestep_summarize("TLS and access control" "the producer, SIDESTEP_TLS and OpenSSL"
-  SIDESTEP_PRODUCER AND SIDESTEP_TLS)
+sidestep_summarize("the full client" "the producer and SIDESTEP_CLIENT" SIDESTEP_CLIENT)
+sidestep_summarize("its TLS and access control" "the client, SIDESTEP_TLS and OpenSSL"
+  SIDESTEP_CLIENT AND SIDESTEP_TLS)
 if(SIDESTEP_TOOLS OR SIDESTEP_TESTS OR (SIDESTEP_INSTALL AND SIDESTEP_INSTALL_TESTING))
   message(STATUS "  built:    sidestep::testing")
 else()

@@ -14,9 +14,8 @@ PREFIXES = "ST|RT|QL|IX|SE|FT|DT|SL|VA|PR|DL|GU"
 ID = re.compile(rf"\b(?:{PREFIXES})-\d+\b")
 REQUIREMENT = re.compile(rf"^- \*\*((?:{PREFIXES})-\d+)\*\*", re.MULTILINE)
 CITATION = re.compile(rf"\[((?:{PREFIXES})-\d+(?:, (?:{PREFIXES})-\d+)*)\]")
-CODE = tuple(
-    "src/ spec/vectors/ model/ proptests/ fuzz/ tests/ bench/ formal/ tools/ scripts/".split()
-)
+FOLDERS = "src spec/vectors model proptests fuzz tests bench formal tools scripts client"
+CODE = tuple(f"{folder}/" for folder in FOLDERS.split())
 TEXT = (".cpp", ".h", ".py", ".md", ".v", ".ml", ".txt", ".json", ".java")
 
 
@@ -25,7 +24,7 @@ def requirements(root):
     found = {}
     complaints = []
     for file in tree.files(root):
-        if re.fullmatch(r"spec/.+\.md", file):
+        if re.fullmatch(r"spec/.+\.md|client/spec\.md", file):
             for name in REQUIREMENT.findall(tree.text(root, file)):
                 if name in found:
                     complaints.append(f"{file}: {name} is defined in {found[name]} too")
@@ -38,13 +37,11 @@ def cited(content):
 
 
 def home_of(name):
-    """Where a requirement is implemented: the producer's in the producer, those of the check in the
+    """Where a requirement is implemented: the client's in the client, those of the check in the
     check, the guarantees in their judge, the rule's in the core."""
-    return {
-        "PR": "src/sidestep/producer/",
-        "DL": "tools/check/",
-        "GU": "src/sidestep/testing/",
-    }.get(name[:2], "src/")
+    return {"PR": "client/src/", "DL": "tools/check/", "GU": "src/sidestep/testing/"}.get(
+        name[:2], "src/"
+    )
 
 
 def is_checked(file):
@@ -61,8 +58,14 @@ def check(root):
         content = tree.text(root, file)
         mentions = set(ID.findall(content))
         in_code |= {name for name in cited(content) if file.startswith(home_of(name))}
-        if file.startswith(("tests/", "proptests/")):
+        if file.startswith(("tests/", "proptests/", "client/tests/", "client/proptests/")):
             in_tests |= cited(content)
+        if not file.startswith("client/"):
+            complaints += [
+                f"{file}: mentions {name}, which is a requirement of the client"
+                for name in sorted(mentions)
+                if name.startswith("PR-")
+            ]
         complaints += [
             f"{file}: mentions {name}, which no file of spec/ defines"
             for name in sorted(mentions - known.keys())

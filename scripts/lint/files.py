@@ -10,7 +10,7 @@ import re
 
 from . import tree
 
-BUILT = tuple("src/ spec/ model/ tests/ proptests/ fuzz/ bench/ tools/ scripts/".split())
+BUILT = tuple("src/ spec/ model/ tests/ proptests/ fuzz/ bench/ tools/ scripts/ client/".split())
 
 FOREIGN = {
     "a path of a particular machine": re.compile(

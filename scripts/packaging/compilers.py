@@ -18,7 +18,7 @@ WORK = os.path.join(ROOT, "build/compilers")
 PAGE = os.path.join(ROOT, "docs/building.md")
 TABLE = re.compile(r"(?<=\n)\| compiler \| Boost \|\n\|---\|---\|\n(?:\|.*\n)*")
 # to build the library and the programs
-NEEDED = ("CMakeLists.txt", "scripts/cmake", "src", "tests/consumer", "examples/core")
+NEEDED = ("CMakeLists.txt", "scripts/cmake", "src", "client")
 
 COMPILERS = [("GCC", version) for version in ("11", "12", "13", "14")] + [
     ("Clang", version) for version in ("14", "16", "17", "18", "19")
@@ -92,7 +92,7 @@ def compiler_options(folder, compiler):
 
 
 def build_here(log, folder, compiler):
-    """Builds tests/consumer/project with the compiler and the libraries of this folder, and runs
+    """Builds client/tests/consumer with the compiler and the libraries of this folder, and runs
     it."""
     build = os.path.join(folder, "sidestep")
     libraries = os.path.join(folder, "libraries/lib")
@@ -100,7 +100,7 @@ def build_here(log, folder, compiler):
         run(
             log,
             *"cmake -G Ninja -S".split(),
-            f"{ROOT}/tests/consumer/project",
+            f"{ROOT}/client/tests/consumer",
             "-B",
             build,
             f"-DSIDESTEP_SOURCE={ROOT}",
@@ -165,10 +165,10 @@ def try_debian(release, boost, package, compiler):
             "sh",
             "-ec",
             (
-                "cmake -G Ninja -S /sidestep/tests/consumer/project -B /build"
+                "cmake -G Ninja -S /sidestep/client/tests/consumer -B /build"
                 " -DSIDESTEP_SOURCE=/sidestep"
                 f" -DCMAKE_CXX_COMPILER={compiler} -DCMAKE_UNITY_BUILD=ON && cmake --build /build"
-                " && /build/consumer"
+                " && /build/client_consumer"
             ),
         )
 

@@ -63,9 +63,6 @@ try_packages() {
     || die "$empty is not empty: a program with shared libraries runs there"
   inside "$empty" "${emulator[@]}" /bin/sidestep check --list >/dev/null \
     || die "sidestep needs more than its own file"
-  [[ $(inside "$empty" "${emulator[@]}" /bin/sidestep send --name-server 127.0.0.1:1 --topic T \
-    --tls --ca /bin/true 2>&1) == *"as a PEM file"* ]] \
-    || die "the packaged sidestep has no TLS; build it with SIDESTEP_TLS=ON"
   for release in bookworm trixie; do
     try_in_debian "$release" "$PACKAGES"/sidestep_*_"$2".deb "${emulator[@]}" /usr/bin/sidestep
   done

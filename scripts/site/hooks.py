@@ -51,7 +51,7 @@ def on_files(files, config):
 
     def is_served(path):
         return path.endswith((".md", ".png", ".svg")) and not path.startswith(
-            ("tests/", ".github/")
+            ("tests/", "client/tests/", ".github/")
         )
 
     return Files(

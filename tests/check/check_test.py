@@ -1,7 +1,7 @@
 """`sidestep check` accepts good clients, catches each injected bug in the right case, and blames no
 client for the machine.
 
-    python3 -m tests.check.check_test SIDESTEP PRODUCER [-k PATTERN]
+    python3 -m tests.check.check_test SIDESTEP [-k PATTERN]
 
 The tests mostly wait, so they all run at once. Those with the mark `long`, and the bugs without a
 star, run only if the variable SIDESTEP_LONG_TESTS is set.
@@ -27,7 +27,6 @@ from tests.cli.running import ROOT, SIDESTEP, Scratch, content, eventually, long
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 
-PRODUCER = sys.argv.pop(1)
 CASES = json.loads(content(os.path.join(ROOT, "tools", "check", "cases.json")))
 MORE_CASES = ["--cases", os.path.join(HERE, "cases")]
 STARTING = threading.Lock()
@@ -378,17 +377,6 @@ class AllGood(Checking):
         expected = {one["id"]: "not judged" if one["id"] in not_judged else "good" for one in CASES}
         self.assertEqual(grades, expected, self.out)
 
-    def test_our_producer_in_short_cases(self):
-        self.expect_good(*only("one-killed", "one-busy", "keys"), "--", PRODUCER)
-
-    @long
-    def test_our_producer(self):
-        self.expect_good_in_every_case("--", PRODUCER)
-
-    @long
-    def test_our_producer_with_async_sends(self):
-        self.expect_good_in_every_case("--", PRODUCER, "--async")
-
     @long
     def test_the_plain_client(self):
         self.expect_good_in_every_case(*client())
@@ -408,7 +396,6 @@ class AllGood(Checking):
 
     @long
     def test_the_cases_that_are_not_built_in(self):
-        self.expect_good(*MORE_CASES, "--", PRODUCER)
         self.expect_good(*MORE_CASES, *client())
 
     @needs_grpc
@@ -485,7 +472,7 @@ class NoFalseAlarms(Checking):
             case_of(*steps, START, SEND, id=f"own-{number}")
             for number, steps in enumerate([returns * 400, [START | {"warm_up": 0}] * 20] * 6)
         ]
-        self.check(0, "--allow-skips", "--jobs", "8", *self.own_cases(*cases), "--", PRODUCER)
+        self.check(0, "--allow-skips", "--jobs", "8", *self.own_cases(*cases), *client())
 
     @long
     def test_a_program_that_waits_for_a_processor_is_not_judged(self):

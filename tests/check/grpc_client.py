@@ -9,6 +9,7 @@ import struct
 
 import h2.connection
 import h2.events
+
 from client import BUSY, Client, Failed, Queue, Tls, main
 
 

@@ -11,6 +11,7 @@ import threading
 import time
 
 from bugs import Accident
+
 from client import Client, Failed, main
 
 MARKUP = (

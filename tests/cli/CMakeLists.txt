@@ -1,5 +1,5 @@
 # The command `sidestep`, as a user runs it. tests/check has the tests of `sidestep check`.
-foreach(name IN ITEMS cli conform send)
+foreach(name IN ITEMS cli conform serve)
   add_test(NAME cli.${name}
     COMMAND ${RUN_MODULE} tests.cli.${name}_test $<TARGET_FILE:sidestep>)
   set_tests_properties(cli.${name} PROPERTIES LABELS cli)

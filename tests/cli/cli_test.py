@@ -14,7 +14,7 @@ import unittest
 
 from .running import ROOT, SIDESTEP, Scratch, adapter, run
 
-COMMANDS = ["check", "conform", "demo", "send", "serve"]
+COMMANDS = ["check", "conform", "demo", "serve"]
 
 
 class CommandLine(Scratch):
@@ -45,26 +45,11 @@ class CommandLine(Scratch):
                 self.assertNotRegex(out, r"[A-Z]=[a-z0-9]|Excludes:|Needs:|Env:|REQUIRED|:\{")
         self.assertIn("(default: strict; not with --steps)", run("demo", "--help")[1])
         self.assertIn("(default: 1; needs --random)", run("check", "--help")[1])
-        self.assertIn("(required; also read from $NAMESRV_ADDR)", run("send", "--help")[1])
-
-    def test_errors_of_send_name_the_option_instead_of_the_setting(self):
-        send = "send", "--topic", "T", "--name-server"
-        self.expect_refused("--name-server: 'localhost' is not", *send, "localhost")
-        for words, *options in [
-            ("--timeout: 3 is not a number of ms from 10 to 86400000", "--timeout", "3"),
-            ("--linger: 501 is not a number of ms from 0 to 500", "--async", "--linger", "501"),
-            ("--group: must not be empty", "--group", ""),
-            ("--namespace: makes every topic invalid", "--namespace", "n" * 256),
-            ("async", "--async=false", "--linger", "5"),
-            ("--broker-address: 'a:1' and 'b'", "--broker-address", "a:1=b"),
-            ("--certificate requires --key", "--tls", "--certificate", "client.pem"),
-        ]:
-            self.expect_refused(words, *send, "127.0.0.1:1", *options)
 
     def test_help_is_also_a_command(self):
         self.assertEqual(run("help"), run("--help"))
-        self.assertEqual(run("help", "send"), run("send", "--help"))
-        self.assertIn("did you mean send?", run("help", "sent")[2])
+        self.assertEqual(run("help", "serve"), run("serve", "--help"))
+        self.assertIn("did you mean serve?", run("help", "servo")[2])
 
     def test_check_writes_only_json_to_stdout(self):
         client = adapter(os.path.join(ROOT, "tests/check/client.py"))
@@ -176,22 +161,14 @@ class CommandLine(Scratch):
         ]:
             self.expect_refused(words, *arguments, "--", "true")
 
-    def test_invalid_arguments_of_send_and_serve_are_refused(self):
-        send = ["send", "--name-server", "127.0.0.1:1", "--topic", "T"]
+    def test_invalid_arguments_of_serve_are_refused(self):
         with socket.create_server(("127.0.0.1", 0)) as taken:
             port = taken.getsockname()[1]
             for arguments, words in [
-                ([*send, "--rate", "nan"], "nan is neither"),
-                ([*send, "--rate", "1e-300"], "1e-300 is neither"),
-                ([*send, "--rate", "5x"], "5x is neither"),
-                ([*send, "--count", "0"], "0 is not a number of messages"),
-                ([*send, "--size", "99999999999999"], "--size"),
                 (["serve", "--topic", ""], "'' is not a valid topic: it must not be blank"),
                 (["serve", "--topic", "a b"], "'a b' is not a valid topic"),
                 (["serve", "--topic", "T", "--port", "99999"], "not a port from 0 to 65535"),
                 (["serve", "--topic", "T", "--queues", "010"], "010 must not have a leading zero"),
-                ([*send, "--count", "010"], "010 must not have a leading zero"),
-                ([*send, "--count", "0x10"], "0x10 is not a number"),
                 (
                     ["serve", "--topic", "T", "--port", str(port)],
                     "cannot listen on 127.0.0.1:%d: Address already in use" % port,
@@ -205,6 +182,7 @@ class CommandLine(Scratch):
             (["conform", "--", "true"], "--rule is required"),
             (["conform", "--rule", "modern", "--", "no-such-command"], "command not found"),
             (["conform", "--rule", "9.9", "--", "true"], "the newest known release is"),
+            (["demo", "--rule", "4.5"], "4.5: no such rule"),
             (["demo", "--rule", ""], "--rule: must not be empty"),
             (["serve"], "--topic is required"),
             (["fly"], "fly"),

@@ -17,7 +17,7 @@ ROOT = os.path.dirname(os.path.dirname(HERE))
 long = unittest.skipUnless(os.environ.get("SIDESTEP_LONG_TESTS"), "needs SIDESTEP_LONG_TESTS")
 
 
-def run(*arguments, limits=(), cwd=None):
+def run(*arguments, limits=(), cwd=None, program=SIDESTEP):
     """(exit code, stdout, stderr). `limits`: pairs of a resource and its limit. Without `cwd` the
     command runs in a new folder, so that it finds no failures that another test has saved."""
 
@@ -28,7 +28,7 @@ def run(*arguments, limits=(), cwd=None):
 
     with tempfile.TemporaryDirectory() as empty:
         done = subprocess.run(
-            [SIDESTEP, *arguments],
+            [program, *arguments],
             cwd=cwd or empty,
             capture_output=True,
             text=True,

@@ -47,14 +47,6 @@ set_tests_properties(consumer.pkg_config PROPERTIES FIXTURES_REQUIRED installed 
 set_tests_properties(consumer.pkg_config_shared
   PROPERTIES FIXTURES_REQUIRED installed_shared LABELS consumer)
 
-# Builds the examples with the installed package, and runs them.
-add_test(NAME consumer.example CONFIGURATIONS Long COMMAND ${CMAKE_CTEST_COMMAND}
-  --build-and-test ${PROJECT_SOURCE_DIR}/examples ${work}/example
-  --build-generator ${CMAKE_GENERATOR}
-  --build-options -DCMAKE_PREFIX_PATH=${work}/prefix ${compiler}
-  --test-command ${RUN_MODULE} tests.consumer.run_example $<TARGET_FILE:sidestep> ${work}/example)
-set_tests_properties(consumer.example PROPERTIES FIXTURES_REQUIRED installed LABELS consumer)
-
 # docs/use-the-core.md, as on a machine without Boost: the core is built alone and installed, or
 # fetched. The page's commands then run.
 set(bare ${compiler} ${without} -DCMAKE_DISABLE_FIND_PACKAGE_Boost=ON

@@ -40,7 +40,7 @@ def adapter_of(software):
         return [f"{JAVA}/run.sh", version]
     if software.startswith("rocketmq-client-go"):
         # The benchmark's module pins the client and its dependencies.
-        module = ROOT / "bench/clients/go"
+        module = ROOT / "client/bench/clients/go"
         program = ROOT / "build/go-selector"
         if f"rocketmq-client-go/v2 v{version}\n" not in (module / "go.mod").read_text():
             sys.exit(f"{module}/go.mod does not have {software}")

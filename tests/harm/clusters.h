@@ -1,4 +1,4 @@
-// The clusters of both grids.
+// The clusters of a grid.
 #pragma once
 
 #include <vector>

@@ -1,5 +1,5 @@
 // One producer and a small cluster, in virtual time. The brokers have unlimited capacity;
-// tests/fleet covers overloads.
+// client/tests/fleet covers overloads.
 #pragma once
 
 #include <chrono>

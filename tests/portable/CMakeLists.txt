@@ -15,18 +15,17 @@ else()
 endif()
 
 set(SIDESTEP_PRODUCER ON)
+set(SIDESTEP_CLIENT ON)
 set(SIDESTEP_TLS ON)
 set(SIDESTEP_TOOLS "${APPLE}")
 add_subdirectory(${root} sidestep)
 get_directory_property(options DIRECTORY ${root} COMPILE_OPTIONS)
 add_compile_options(${options})
 
-# Its sends need servers, so sends.sh runs them instead of ctest.
-add_executable(producer_test producer_test.cpp)
-target_link_libraries(producer_test PRIVATE sidestep::producer GTest::gtest_main)
-
 enable_testing()
-add_test(NAME platform COMMAND producer_test --gtest_filter=Platform.*)
+if(TARGET sidestep::client)
+  add_subdirectory(${root}/client/tests/portable client)
+endif()
 add_executable(corpus ${root}/examples/testing/corpus.cpp)
 target_link_libraries(corpus PRIVATE sidestep::testing)
 add_test(NAME corpus COMMAND corpus)

@@ -44,8 +44,9 @@ portable_windows() (
   done
   # Wine's heap checks find a use after free at a thread's exit, but are too slow for all tests.
   WINEDEBUG=-all,warn+heap wine "$PORTABLE/Windows/bin/core_threads_test.exe"
+  has_client || return 0
   build release sidestep
-  tests/portable/sends.sh "$BIN/sidestep" wine "$PORTABLE/Windows/bin/producer_test.exe"
+  client/tests/portable/sends.sh "$BIN/sidestep" wine "$PORTABLE/Windows/bin/client_test.exe"
 )
 
 # Compiles and links with Zig's Clang, which comes with the system headers of macOS. Nothing is run.

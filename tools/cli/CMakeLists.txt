@@ -17,10 +17,7 @@ endif()
 
 # The subcommands that need the producer or the test servers.
 target_sources(sidestep PRIVATE
-  access_options.cpp
   check_command.cpp
-  send_command.cpp
-  send_tally.cpp
   serve_command.cpp)
 sidestep_embed(sidestep tools/cli/built_in.h cli::built_in_check_cases tools/check/cases.json)
 sidestep_embed(sidestep tools/cli/built_in.h cli::built_in_pages spec/*.md)

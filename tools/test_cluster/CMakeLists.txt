@@ -10,4 +10,4 @@ add_library(sidestep_test_cluster STATIC
   name_server.cpp
   server.cpp)
 target_link_libraries(sidestep_test_cluster
-  PUBLIC sidestep_producer sidestep_server_protocol PRIVATE sidestep_warnings)
+  PUBLIC sidestep_server_protocol Threads::Threads PRIVATE sidestep_warnings)

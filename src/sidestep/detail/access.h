@@ -10,7 +10,7 @@ struct Access {
   /// The state behind a strict::Strategy or a strict::Send. It is not locked.
   static auto& state_of(const auto& object) { return *object.state_; }
 
-  /// Starts a send of a producer::Producer, and does not wait even if it is a blocking one.
+  /// Starts a send of a client::Producer, and does not wait even if it is a blocking one.
   static void submit(auto& producer, auto callback, auto call) {
     producer.submit(std::move(callback), std::move(call));
   }

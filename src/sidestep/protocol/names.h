@@ -6,7 +6,7 @@
 
 namespace sidestep::protocol {
 
-/// [PR-44] Whether servers or consumers set or interpret a property with this name.
+/// Whether servers or consumers set or interpret a property with this name.
 bool is_internal_property(std::string_view name);
 
 /// Whether this is the topic of the broker's timer. Brokers and the Java client accept a message to
@@ -14,7 +14,7 @@ bool is_internal_property(std::string_view name);
 inline bool is_timer_topic(std::string_view topic) { return topic == "rmq_sys_wheel_timer"; }
 
 /// Returns the name that servers know for a topic or a group: `namespace%name`. The Java client
-/// builds the same names. RocketMQ's own topics belong to no namespace. [PR-35]
+/// builds the same names. RocketMQ's own topics belong to no namespace.
 std::string in_namespace(const std::string& name_space, const std::string& name);
 
 }  // namespace sidestep::protocol

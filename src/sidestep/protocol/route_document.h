@@ -12,11 +12,11 @@
 
 namespace sidestep::protocol {
 
-/// [PR-51] The largest document that read_route() accepts, in bytes. It has room for more than
+/// The largest document that read_route() accepts, in bytes. It has room for more than
 /// 10,000 brokers. Reading a document takes many times its size in memory, so a larger one could
 /// harm the client.
 inline constexpr std::size_t kRouteLimit = 4194304;
-/// [PR-51] The longest name of a broker, in bytes. Each message queue of a topic repeats the name
+/// The longest name of a broker, in bytes. Each message queue of a topic repeats the name
 /// of its broker.
 inline constexpr std::size_t kNameLimit = 255;
 

@@ -1,13 +1,10 @@
 // A small program that uses the library. One of two brokers is failing, so the rule `strict` must
-// select a message queue of the other one. Then the program encodes a send request for this queue,
-// and asks a producer that was not started to send.
-#include <sidestep/producer/producer.h>
+// select a message queue of the other one. Then the program encodes a send request for this queue.
 #include <sidestep/protocol/decoder.h>
 #include <sidestep/protocol/requests.h>
 #include <sidestep/publish_info.h>
 #include <sidestep/strict.h>
 
-#include <boost/asio/bind_cancellation_slot.hpp>
 #include <iostream>
 
 #include "producer/producer.h"  // the user's own header
@@ -46,22 +43,6 @@ bool can_send(const MessageQueue& queue) {
   return command && *command && **command == protocol::to_command(request);
 }
 
-bool refuses_to_send() {
-  sidestep::producer::Producer producer({.name_servers = "127.0.0.1:1"});
-  const sidestep::producer::SendResult result =
-      producer.send({.topic = own_topic(), .body = "hello"});
-  return result.error && result.error->kind == sidestep::producer::SendErrorKind::not_started;
-}
-
-/// producer.h includes enough of Asio that a wrapped handler keeps its executor.
-struct OwnHandler {
-  struct executor_type {};
-  executor_type get_executor() const { return {}; }
-};
-using Wrapped = boost::asio::cancellation_slot_binder<OwnHandler, boost::asio::cancellation_slot>;
-static_assert(
-    std::is_same_v<boost::asio::associated_executor_t<Wrapped>, OwnHandler::executor_type>);
-
 }  // namespace
 
 int main() {
@@ -78,10 +59,6 @@ int main() {
   }
   if (!can_send(*chosen)) {
     std::cerr << "expected to decode the same send request that was encoded\n";
-    return 1;
-  }
-  if (!refuses_to_send()) {
-    std::cerr << "expected the error not_started\n";
     return 1;
   }
   std::cout << "chose " << chosen->broker_name << " " << chosen->queue_id << "\n";

@@ -39,7 +39,7 @@ def run(command, folder, **environment):
 
 def cmake(_client, _program, _out):
     """./dev has built our own producer."""
-    return [SIDESTEP.with_name("check_producer")]
+    return [SIDESTEP.with_name("client_check_program")]
 
 
 def go(client, program, out):

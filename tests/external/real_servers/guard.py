@@ -70,7 +70,7 @@ class Guard:
         ]
 
     def variables(self):
-        """The same for examples/service.cpp."""
+        """The same for client/examples/service.cpp."""
         return {
             "ACCESS_KEY": ACCESS_KEY,
             "SECRET_KEY": SECRET_KEY,

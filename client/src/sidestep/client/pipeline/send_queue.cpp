@@ -1,0 +1,432 @@
+#include "send_queue.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <exception>
+#include <iterator>
+#include <string_view>
+
+#include "batching.h"
+#include "sidestep/publish_info.h"
+#include "sidestep/send_types.h"
+#include "sidestep/support/json/printable.h"
+
+namespace sidestep::client {
+
+namespace {
+
+/// [PR-63] Keys wait at least so long for a request whose queue has left the route.
+constexpr std::chrono::seconds kWaitForLastResponse{5};
+
+LaneId unrouted_id(std::string_view topic) { return {topic, LaneKind::unrouted}; }
+
+/// [PR-43] Sets the queue that the user's selector chooses, or returns what is wrong.
+std::optional<SendError> run_selector(Job& job, const std::vector<MessageQueue>& queues) {
+  std::size_t index = 0;
+  try {
+    index = job.call.options.selector(queues);
+  } catch (const std::exception& thrown) {
+    return invalid("selector", std::string("threw: ") + thrown.what());
+  } catch (...) {
+    return invalid("selector", "threw an exception");
+  }
+  if (index >= queues.size()) return invalid("selector", "returned an index beyond the last queue");
+  job.submission.queue = queues[index];
+  return std::nullopt;
+}
+
+bool has_pending_job(const Flight& flight) {
+  return std::ranges::any_of(flight.jobs,
+                             [](const JobPtr& job) { return job->state == Job::State::pending; });
+}
+
+/// Takes a job out of its flight, so that it can wait again.
+void take_back(JobPtr job, std::vector<AttemptRecord> attempts, Jobs& into, Time now) {
+  std::ranges::move(attempts, std::back_inserter(job->earlier_attempts));
+  job->flight = nullptr;
+  job->lingers_until = now;
+  const std::uint64_t number = job->number;
+  into.emplace(number, std::move(job));
+}
+
+/// [PR-63] Whether the job waits behind a single request that has had its third of the timeout.
+/// That may never get a response, and would otherwise fail all jobs behind it.
+bool is_held_up(const Job& job, Time now) {
+  if (job.lane->kind != LaneKind::ordered || job.lane->flights().empty()) return false;
+  const Flight& flight = job.lane->flights().front();
+  return !flight.is_given_up && job.submission.deadline() >= flight.timing->deadline() &&
+         now - flight.started_at >= max_optional_wait(flight.timing->timeout);
+}
+
+SendError given_up_at(const MessageQueue& queue) {
+  return {SendErrorKind::no_response, 0, "",
+          printable_line("broker " + queue.broker_name +
+                         ": no confirmation, and later messages were waiting for the queue")};
+}
+
+SendError expired_in(const Lane& lane) {
+  const std::string text = "the send timed out in the send queue, because ";
+  if (lane.kind == LaneKind::batches || lane.kind == LaneKind::ordered)
+    return {SendErrorKind::expired_unsent, 0, "linger",
+            text + "earlier batches were still in flight"};
+  return {SendErrorKind::expired_unsent, 0, "window",
+          text + "too many sends were awaiting a response"};
+}
+
+}  // namespace
+
+// ---- The events ----
+
+void SendQueue::add(JobPtr job, Time now) {
+  SIDESTEP_ASSERT(job->number > last_added_);
+  last_added_ = job->number;
+  if (has_linger()) {
+    const Submission& own = job->submission;
+    if (now >= own.deadline()) return end(*job, {no_time_error()});  // a batch would take it along
+    job->max_batch = max_batch_of(*job);
+    if (job->max_batch > 1 && !job->call.blocks)
+      job->lingers_until =
+          own.called_at + std::min(settings_.linger, max_optional_wait(own.timeout));
+  }
+  place(std::move(job), now);
+}
+
+void SendQueue::cancel(Job& job, Time now) {
+  SIDESTEP_ASSERT((job.lane == nullptr) != (job.flight == nullptr));
+  job.state = Job::State::cancelling;
+  if (job.lane)
+    fail_waiting(job, cancelled_error());
+  else if (has_pending_job(*job.flight))
+    fail_in_flight(job, cancelled_error());
+  else
+    driver_.cancel(*job.flight);
+  advance(now);
+}
+
+void SendQueue::cancel_all(Time now) {
+  for (const auto& [id, lane] : lanes_) {
+    while (lane->has_waiting()) fail_waiting(lane->first(), cancelled_error());
+    for (Flight& flight : lane->flights()) {
+      for (const JobPtr& job : flight.jobs) {
+        if (job->state == Job::State::pending) job->state = Job::State::cancelling;
+      }
+      driver_.cancel(flight);
+    }
+  }
+  advance(now);
+}
+
+void SendQueue::flush(Time now) {
+  last_flushed_ = last_added_;
+  for (const auto& [id, lane] : lanes_) serve_soon(*lane);
+  advance(now);
+}
+
+void SendQueue::on_route_change(const Topic& topic, Time now) {
+  Jobs jobs;
+  for (auto entry = lanes_.lower_bound(unrouted_id(topic.name));
+       entry != lanes_.end() && entry->first.topic == topic.name; ++entry) {
+    Lane& lane = *entry->second;
+    if (lane.kind == LaneKind::ordered && !lane.flights().empty())
+      pin_moved_keys(lane.flights().front(), topic.route.list.queues, now);
+    take_all(lane, jobs);
+  }
+  place_all(jobs, now);
+  advance(now);
+}
+
+void SendQueue::on_query_end(const Topic& topic, Time now) {
+  Lane& lane = use_lane(unrouted_id(topic.name));
+  SIDESTEP_ASSERT(lane.awaits_query);
+  lane.awaits_query = false;
+  if (!topic.has_queues()) {
+    std::vector<Job*> failed;
+    for (const auto& [number, job] : lane.waiting()) {
+      if (!job->is_patient || topic.has_final_error) failed.push_back(job.get());
+    }
+    for (Job* job : failed) fail_waiting(*job, topic.error());
+  }
+  advance(now);
+}
+
+void SendQueue::on_result(Flight& flight, SendResult&& result, Time now) {
+  Lane& lane = *flight.lane;
+  lane.end_flight(flight, result.ok(), now);
+  serve_soon(lane);
+  if (flight.has_moved_keys) unpin_keys(flight);
+
+  Jobs jobs;  // to be placed anew
+  if (result.ok())
+    confirm(flight, std::move(result));
+  else
+    jobs = fail_or_take_back(flight, result, now);
+
+  if (flight.has_moved_keys) take_all(lane, jobs);  // the jobs behind a key follow it
+  place_all(jobs, now);
+  advance(now);
+}
+
+void SendQueue::advance(Time now) {
+  while (true) {
+    // Lanes come first, so that a job which can start does not expire.
+    if (agenda_.next_time() <= now)
+      serve(agenda_.next(), now);
+    else if (expiries_.next_time() <= now)
+      expire(expiries_.next(), now);
+    else
+      break;
+  }
+  SIDESTEP_ASSERT(!lanes_.empty() ||
+                  (pinned_keys_.empty() && expiries_.next_time() == Time::max()));
+  driver_.wake_at(std::min(agenda_.next_time(), expiries_.next_time()));
+}
+
+void SendQueue::abandon() {
+  for (const auto& [id, lane] : lanes_) {
+    while (lane->has_waiting()) lane->take(lane->first());
+  }
+}
+
+// ---- 1. A job enters a lane ----
+
+/// Puts the job into its lane, and sets the end of its wait. If its selector fails, it ends.
+void SendQueue::place(JobPtr job, Time now) {
+  const Submission& own = job->submission;
+  const Topic& topic = driver_.topic(job->topic);
+  LaneId id = unrouted_id(job->topic);
+  if (topic.is_usable()) {
+    if (auto error = choose_queue(*job, topic)) return end(*job, {std::move(error)});
+    id = lane_id_of(*job);
+    expiries_.set(*job, now + max_wait(own.deadline() - now));
+  } else {
+    // [PR-141] With an outdated route to fall back on, most of the time is left for the attempts.
+    expiries_.set(
+        *job, own.called_at + (topic.has_queues() ? max_optional_wait(own.timeout) : own.timeout));
+  }
+  Lane& lane = use_lane(id);
+  lane.insert(std::move(job));
+}
+
+void SendQueue::place_all(Jobs& jobs, Time now) {
+  for (auto& [number, job] : jobs) place(std::move(job), now);
+}
+
+/// Sets the queue of a job with a key or another selector, or returns why the selector has failed.
+/// [PR-25] A key chooses again after each change of the route, but any other selector only once.
+std::optional<SendError> SendQueue::choose_queue(Job& job, const Topic& topic) {
+  if (!job.call.options.selector || (job.submission.queue && !job.submission.key))
+    return std::nullopt;
+  if (job.submission.key && !pinned_keys_.empty()) {
+    const auto pinned = pinned_keys_.find({job.topic, *job.submission.key});
+    if (pinned != pinned_keys_.end()) {
+      job.submission.queue = pinned->second;
+      return std::nullopt;
+    }
+  }
+  return run_selector(job, topic.route.list.queues);
+}
+
+LaneId SendQueue::lane_id_of(const Job& job) const {
+  const std::optional<MessageQueue>& queue = job.submission.queue;
+  if (queue && has_linger())
+    return {job.topic, LaneKind::ordered, queue->broker_name, queue->queue_id};
+  if (job.call.mode != core::Mode::async) return {job.topic, LaneKind::direct};
+  if (queue) return {job.topic, LaneKind::broker, queue->broker_name};
+  return {job.topic, job.max_batch > 1 ? LaneKind::batches : LaneKind::singles};
+}
+
+/// Finds or creates the lane. The next advance() serves it.
+Lane& SendQueue::use_lane(const LaneId& id) {
+  auto found = lanes_.find(id);
+  if (found == lanes_.end()) {
+    auto lane = std::make_unique<Lane>(settings_, id);
+    const LaneId own_id = lane->id();
+    found = lanes_.emplace(own_id, std::move(lane)).first;
+  }
+  serve_soon(*found->second);
+  return *found->second;
+}
+
+// ---- 2. It leaves the lane ----
+
+/// Lets the jobs go that need not wait any longer. Destroys the lane if it is no longer in use.
+void SendQueue::serve(Lane& lane, Time now) {
+  Time next = Time::max();
+  if (lane.kind != LaneKind::unrouted) {
+    next = start_flights(lane, now);
+  } else if (lane.has_waiting() && !lane.awaits_query) {
+    lane.awaits_query = true;  // [PR-14] the jobs share one query
+    driver_.query(lane.topic);
+  }
+  SIDESTEP_ASSERT(next > now);
+
+  if (lane.is_unused())
+    lanes_.erase(lanes_.find(lane.id()));
+  else if (next == Time::max())
+    lane.unschedule();
+  else
+    agenda_.set(lane, next);
+}
+
+/// Returns when the next flight may start without another event, or Time::max().
+Time SendQueue::start_flights(Lane& lane, Time now) {
+  while (lane.has_waiting()) {
+    if (!lane.has_room()) {
+      const Time next_try = make_room(lane, now);
+      if (!lane.has_room()) return next_try;
+    }
+    const bool is_flushed = lane.first().number <= last_flushed_;
+    if (!is_flushed && now < lane.lingers_until()) return lane.lingers_until();
+
+    std::unique_ptr<Flight> flight = lane.start_flight(now);
+    for (const JobPtr& job : flight->jobs) {
+      if (job->submission.deadline() < flight->timing->deadline())
+        expiries_.set(*job, job->submission.deadline());
+      else
+        job->unschedule();  // the flight ends in time
+    }
+    driver_.start(std::move(flight));
+  }
+  return Time::max();
+}
+
+/// Deals with the flights that hold up the jobs of a full lane. Returns when to try again.
+Time SendQueue::make_room(Lane& lane, Time now) {
+  switch (lane.kind) {
+    case LaneKind::singles:
+    case LaneKind::batches: return lane.discount_overtaken(now);
+    case LaneKind::ordered: {
+      Flight& flight = lane.flights().front();
+      if (now < flight.gives_up_at) return flight.gives_up_at;
+      give_up(flight);
+      return Time::max();
+    }
+    default: return Time::max();  // the jobs need the same broker as the flights
+  }
+}
+
+/// [PR-63] Ends a request for the sake of the jobs behind it.
+void SendQueue::give_up(Flight& flight) {
+  flight.is_given_up = true;
+  driver_.cancel(flight);
+}
+
+void SendQueue::take_all(Lane& lane, Jobs& into) {
+  serve_soon(lane);
+  while (lane.has_waiting()) {
+    const std::uint64_t number = lane.first().number;
+    into.emplace(number, lane.take(lane.first()));
+  }
+}
+
+void SendQueue::place_anew(Lane& lane, Time now) {
+  Jobs jobs;
+  take_all(lane, jobs);
+  place_all(jobs, now);
+}
+
+// ---- 3. Meanwhile, the route may move its key ----
+
+/// Keeps the flight's keys in its lane until it has ended, and tries to end it soon.
+void SendQueue::pin_moved_keys(Flight& flight, const std::vector<MessageQueue>& queues, Time now) {
+  const MessageQueue& queue = flight.lane->queue;
+  for (const JobPtr& job : flight.jobs) {
+    const std::optional<std::string>& key = job->submission.key;
+    if (key && (queues.empty() || queues[position_of_key(*key, queues.size())] != queue)) {
+      pinned_keys_[{job->topic, *key}] = queue;
+      flight.has_moved_keys = true;
+    }
+  }
+  if (!flight.has_moved_keys) return;
+  driver_.withdraw(flight);
+
+  // If the flight may be stored, only its broker can end it, and that may be gone. Half of the
+  // timeout gives a restart its time, and limits the backlog behind the flight.
+  const Time half_time = flight.timing->called_at + flight.timing->timeout / 2;
+  const Time limit = std::max<Time>(now + kWaitForLastResponse, half_time);
+  const bool has_left_route = !queues.empty() && std::ranges::count(queues, queue) == 0;
+  flight.gives_up_at = has_left_route ? std::min(flight.gives_up_at, limit) : Time::max();
+}
+
+void SendQueue::unpin_keys(const Flight& flight) {
+  for (const JobPtr& job : flight.jobs) {
+    if (job->submission.key) pinned_keys_.erase({job->topic, *job->submission.key});
+  }
+}
+
+// ---- 4. It gets its result ----
+
+/// The response to a batch has the first offset, and the ids of all messages.
+void SendQueue::confirm(const Flight& flight, SendResult&& result) {
+  if (flight.jobs.size() == 1) return end(*flight.jobs.front(), std::move(result));
+  const std::string all_ids = std::exchange(result.offset_message_id, {});
+  std::string_view ids = all_ids;
+  for (const JobPtr& job : flight.jobs) {
+    SendResult own = result_for(*job, flight, result);
+    own.offset_message_id = detail::take_piece(ids, ',');
+    if (job->state != Job::State::ended) end(*job, std::move(own));
+    ++result.queue_offset;
+  }
+}
+
+/// Ends the jobs of a failed request. But if nothing is stored, it returns those that another
+/// flight may help: a key has moved [PR-25], one message may be to blame, or the request was given
+/// up early [PR-63].
+Jobs SendQueue::fail_or_take_back(Flight& flight, const SendResult& result, Time now) {
+  const bool is_split = flight.jobs.size() > 1 && may_succeed_in_halves(*result.error);
+  Jobs taken;
+  for (JobPtr& job : flight.jobs) {
+    if (job->state == Job::State::ended) continue;
+    SendResult own = result_for(*job, flight, result);
+    const bool is_pending = job->state == Job::State::pending;
+    const bool may_succeed = flight.has_moved_keys || is_split || flight.is_given_up;
+    if (is_pending && may_succeed && !result.may_be_stored) {
+      if (is_split) job->max_batch = (flight.jobs.size() + 1) / 2;
+      take_back(std::move(job), std::move(own.attempts), taken, now);
+    } else {
+      if (is_pending && flight.is_given_up) own.error = given_up_at(flight.lane->queue);
+      end(*job, std::move(own));
+    }
+  }
+  return taken;
+}
+
+void SendQueue::expire(Job& job, Time now) {
+  if (job.flight)
+    return fail_in_flight(job, {SendErrorKind::no_response, 0, "",
+                                "the send timed out while its batch was still in flight"});
+  Lane& lane = *job.lane;
+  if (lane.kind == LaneKind::unrouted) {
+    Topic& topic = driver_.topic(job.topic);
+    if (!topic.has_queues()) return fail_waiting(job, topic.error());
+    topic.is_outdated = false;  // [PR-141] an outdated route is better than none
+  } else {
+    if (!is_held_up(job, now)) return fail_waiting(job, expired_in(lane));
+    give_up(lane.flights().front());
+  }
+  place_anew(lane, now);
+}
+
+void SendQueue::fail_waiting(Job& job, SendError error) {
+  serve_soon(*job.lane);
+  const JobPtr taken = job.lane->take(job);
+  end(*taken, {std::move(error)});
+}
+
+/// The message stays in its batch, so it may yet be stored.
+void SendQueue::fail_in_flight(Job& job, SendError error) {
+  end(job, {.error = std::move(error), .may_be_stored = true});
+  if (!has_pending_job(*job.flight)) driver_.cancel(*job.flight);
+}
+
+void SendQueue::end(Job& job, SendResult&& result) {
+  SIDESTEP_ASSERT(job.state != Job::State::ended && !job.lane);
+  job.state = Job::State::ended;
+  job.unschedule();
+  result.attempts.insert(result.attempts.begin(), job.earlier_attempts.begin(),
+                         job.earlier_attempts.end());
+  driver_.end(job, std::move(result));
+}
+
+}  // namespace sidestep::client

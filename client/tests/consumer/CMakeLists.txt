@@ -1,0 +1,17 @@
+# A project of its own, as a user has one. It uses the installed package, or SIDESTEP_SOURCE.
+cmake_minimum_required(VERSION 3.25)
+project(client_consumer LANGUAGES CXX)
+
+if(SIDESTEP_SOURCE)
+  set(SIDESTEP_CLIENT ON CACHE BOOL "")
+  add_subdirectory(${SIDESTEP_SOURCE} sidestep)
+else()
+  find_package(sidestep 0.8 CONFIG REQUIRED COMPONENTS client)
+endif()
+
+add_executable(client_consumer consumer.cpp)
+target_link_libraries(client_consumer PRIVATE sidestep::client)
+
+add_executable(tokens tokens.cpp)
+target_link_libraries(tokens PRIVATE sidestep::client)
+add_custom_command(TARGET tokens POST_BUILD COMMAND tokens)

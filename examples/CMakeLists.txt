@@ -1,9 +1,0 @@
-# A project of its own, as a user has one.
-cmake_minimum_required(VERSION 3.25)
-project(examples LANGUAGES CXX)
-set(CMAKE_CXX_STANDARD 20)
-find_package(sidestep 0.8 CONFIG REQUIRED COMPONENTS producer)
-foreach(name await hello manual send service)
-  add_executable(${name} ${name}.cpp)
-  target_link_libraries(${name} PRIVATE sidestep::producer)
-endforeach()
