@@ -238,7 +238,7 @@ bool has_time(const History& run, const SendRecord& send) {
 }
 
 /// [PR-71] Whether the send waits for its brokers, with the default timeout.
-bool is_patient(const History& run, const SendRecord& send) {
+bool retries_until_timeout(const History& run, const SendRecord& send) {
   return run.setup.retries > 0 && send.is_async() && send.call.timeout == 0;
 }
 
@@ -278,7 +278,7 @@ bool succeeds_beside_another_topics_fault(const History& run, const SendRecord& 
 /// [PR-152] A drain, a new master, or another number of queues.
 bool succeeds_across_a_route_change(const History& run, const SendRecord& send) {
   if (send.cluster.faults > 0 || send.cluster.route_changes != 1) return true;
-  if (!is_patient(run, send) || !follows_route(send)) return true;
+  if (!retries_until_timeout(run, send) || !follows_route(send)) return true;
   return !is_eligible(run, send) || !has_time(run, send) || send.result.ok();
 }
 
@@ -305,7 +305,7 @@ bool hung_broker_leaves_the_window(const History& run, const SendRecord& send) {
 
 /// [PR-71] A batch may leave a message only two thirds of its timeout.
 bool waits_for_an_unreachable_broker(const History& run, const SendRecord& send) {
-  if (!is_patient(run, send) || send.result.may_be_stored) return true;
+  if (!retries_until_timeout(run, send) || send.result.may_be_stored) return true;
   return !send.failed_with(connect_failed, no_response) || send.duration() >= send.timeout / 2;
 }
 
@@ -337,7 +337,7 @@ bool is_behind_lost_response(const History& run, const SendRecord& send) {
 
 /// [PR-153] A send does not wait in vain for 15 s in which the servers of its route work.
 bool waiting_send_succeeds_after_recovery(const History& run, const SendRecord& send) {
-  if (!is_patient(run, send) || !follows_route(send)) return true;
+  if (!retries_until_timeout(run, send) || !follows_route(send)) return true;
   if (!is_eligible(run, send) || !has_time(run, send)) return true;
   if (std::min(send.duration(), send.cluster.healthy_for) < kRecovery) return true;
   return send.result.ok() || send.result.may_be_stored || is_behind_lost_response(run, send);

@@ -6,11 +6,11 @@
 namespace sidestep::test {
 namespace {
 
-using client::Flight;
+using client::InFlightRequest;
 using client::Job;
 
 /// The topic has one queue on each of a and b, so key "0" is on a. A job is known by its number,
-/// and a flight by that of its first job.
+/// and a request by that of its first job.
 class SendQueueTest : public testing::Test, client::SendQueue::Driver {
  protected:
   Job& add(const std::string& key = "", Duration timeout = 30s) {
@@ -18,7 +18,7 @@ class SendQueueTest : public testing::Test, client::SendQueue::Driver {
                                      client::Callback<SendResult>{});
     Job& added = *job;
     job->number = ++last_number_;
-    job->is_patient = true;
+    job->retries_until_timeout = true;
     job->topic = "T";
     job->submission = {.called_at = now, .timeout = timeout};
     if (!key.empty()) {
@@ -41,9 +41,9 @@ class SendQueueTest : public testing::Test, client::SendQueue::Driver {
   }
 
   void respond(std::uint64_t first_job, SendResult result = {}) {
-    const std::unique_ptr<Flight> flight = std::move(flights_.at(first_job));
-    flights_.erase(first_job);
-    queue.on_result(*flight, std::move(result), now);
+    const std::unique_ptr<InFlightRequest> request = std::move(requests_.at(first_job));
+    requests_.erase(first_job);
+    queue.on_result(*request, std::move(result), now);
   }
 
   void set_queues(std::vector<MessageQueue> queues) {
@@ -62,9 +62,9 @@ class SendQueueTest : public testing::Test, client::SendQueue::Driver {
 
  private:
   void note(const std::string& action) { actions_ += (actions_.empty() ? "" : "; ") + action; }
-  static std::string numbers_of(const Flight& flight) {
+  static std::string numbers_of(const InFlightRequest& request) {
     std::string numbers;
-    for (const auto& job : flight.jobs) numbers += " " + std::to_string(job->number);
+    for (const auto& job : request.jobs) numbers += " " + std::to_string(job->number);
     return numbers;
   }
 
@@ -74,18 +74,18 @@ class SendQueueTest : public testing::Test, client::SendQueue::Driver {
     results[job.number] = std::move(result);
   }
   void wake_at(Time time) override { wakes_at_ = time; }
-  void start(std::unique_ptr<Flight> flight) override {
-    const auto& chosen = flight->timing->queue;
-    note("start" + numbers_of(*flight) + (chosen ? " at " + chosen->broker_name : ""));
-    const std::uint64_t first_job = flight->jobs.front()->number;
-    flights_[first_job] = std::move(flight);
+  void start(std::unique_ptr<InFlightRequest> request) override {
+    const auto& chosen = request->timing->queue;
+    note("start" + numbers_of(*request) + (chosen ? " at " + chosen->broker_name : ""));
+    const std::uint64_t first_job = request->jobs.front()->number;
+    requests_[first_job] = std::move(request);
   }
-  void cancel(Flight& flight) override { note("cancel" + numbers_of(flight)); }
-  void withdraw(Flight& flight) override { note("withdraw" + numbers_of(flight)); }
+  void cancel(InFlightRequest& request) override { note("cancel" + numbers_of(request)); }
+  void withdraw(InFlightRequest& request) override { note("withdraw" + numbers_of(request)); }
   client::Topic& topic(const std::string&) override { return known; }
   void query(const std::string&) override { note("query"); }
 
-  std::map<std::uint64_t, std::unique_ptr<Flight>> flights_;
+  std::map<std::uint64_t, std::unique_ptr<InFlightRequest>> requests_;
   std::string actions_;
   std::uint64_t last_number_ = 0;
   Time wakes_at_ = Time::max();
@@ -104,9 +104,9 @@ TEST_F(SendQueueTest, JobsWaitForTheWindowForTwoThirdsOfTheirTime) {
 }
 
 // [PR-55]
-TEST_F(SendQueueTest, AnOvertakenFlightThatCannotHedgeLeavesAStalledWindow) {
+TEST_F(SendQueueTest, AnOvertakenRequestThatCannotHedgeLeavesAStalledWindow) {
   settings = {.window = 2};
-  for (int i = 0; i < 5; ++i) add().is_patient = false;
+  for (int i = 0; i < 5; ++i) add().retries_until_timeout = false;
   respond(2);
   pass(249ms);
   EXPECT_EQ(actions(), "start 1; start 2; end 2 ok; start 3");
@@ -115,11 +115,11 @@ TEST_F(SendQueueTest, AnOvertakenFlightThatCannotHedgeLeavesAStalledWindow) {
 }
 
 // [PR-14] [PR-72]
-TEST_F(SendQueueTest, JobsShareAQueryAndOnlyPatientOnesWaitForAnother) {
+TEST_F(SendQueueTest, JobsShareAQueryAndOnlyThoseThatRetryWaitForAnother) {
   set_queues({});
   known.query_error = {SendErrorKind::no_route};
   add("0");
-  add("0").is_patient = false;
+  add("0").retries_until_timeout = false;
   add("0");
   EXPECT_EQ(actions(), "query");
   pass(25s);
@@ -152,8 +152,8 @@ TEST_F(SendQueueTest, AFlushEndsTheLingerOfEarlierJobsOnly) {
   EXPECT_EQ(actions(), "start 3");
 }
 
-// [PR-25] [PR-63] The key "2" is on a, too, but has no flight.
-TEST_F(SendQueueTest, AMovedKeyWaitsForItsFlightWhileOthersLeave) {
+// [PR-25] [PR-63] The key "2" is on a, too, but has no request.
+TEST_F(SendQueueTest, AMovedKeyWaitsForItsRequestWhileOthersLeave) {
   add("0");
   pass(5ms);
   add("0");
@@ -166,7 +166,7 @@ TEST_F(SendQueueTest, AMovedKeyWaitsForItsFlightWhileOthersLeave) {
   EXPECT_EQ(actions(), "end 1 ok; start 2 at b");
 }
 
-// [PR-63] The times of a flight's attempts count from the first call, and those of a job from its
+// [PR-63] The times of a request's attempts count from the first call, and those of a job from its
 // own.
 TEST_F(SendQueueTest, AReturnedJobKeepsItsPlaceAndItsAttempts) {
   add("0");
@@ -184,7 +184,7 @@ TEST_F(SendQueueTest, AReturnedJobKeepsItsPlaceAndItsAttempts) {
 }
 
 // [PR-63] [PR-71]
-TEST_F(SendQueueTest, AFlightIsGivenUpBeforeAJobExpiresBehindIt) {
+TEST_F(SendQueueTest, ARequestIsGivenUpBeforeAJobExpiresBehindIt) {
   add("0");
   pass(1s);
   add("0");
@@ -196,7 +196,7 @@ TEST_F(SendQueueTest, AFlightIsGivenUpBeforeAJobExpiresBehindIt) {
 }
 
 // [PR-63] [PR-71]
-TEST_F(SendQueueTest, AFlightWhoseQueueHasLeftTheRouteIsGivenUpAtHalfTime) {
+TEST_F(SendQueueTest, ARequestWhoseQueueHasLeftTheRouteIsGivenUpAtHalfTime) {
   add("0");
   pass(1s);
   add("0");
@@ -221,7 +221,7 @@ TEST_F(SendQueueTest, ARefusedBatchIsHalvedUntilTheBadMessageIsAlone) {
 }
 
 // [PR-63]
-TEST_F(SendQueueTest, AYoungFlightOrOneWithMoreTimeIsNotGivenUp) {
+TEST_F(SendQueueTest, AYoungRequestOrOneWithMoreTimeIsNotGivenUp) {
   settings.batch_size = 1;
   for (int i = 0; i < 3; ++i) add("0");
   pass(10s + 1ms);
@@ -233,8 +233,8 @@ TEST_F(SendQueueTest, AYoungFlightOrOneWithMoreTimeIsNotGivenUp) {
   EXPECT_EQ(actions(), "end 4 expired_unsent");
 }
 
-// [PR-1] [PR-63] The flight has the deadline of job 2, which leaves job 1 two thirds of its time.
-TEST_F(SendQueueTest, OnlyAMuchShorterTimeoutEndsBeforeItsFlight) {
+// [PR-1] [PR-63] The request has the deadline of job 2, which leaves job 1 two thirds of its time.
+TEST_F(SendQueueTest, OnlyAMuchShorterTimeoutEndsBeforeItsRequest) {
   for (const Duration timeout : {3000ms, 2000ms, 1999ms}) add("0", timeout);
   pass(1998ms);
   EXPECT_EQ(actions(), "start 1 2 3 at a");
@@ -246,7 +246,7 @@ TEST_F(SendQueueTest, OnlyAMuchShorterTimeoutEndsBeforeItsFlight) {
 }
 
 // [PR-63]
-TEST_F(SendQueueTest, WithoutAChosenQueueOnlySimilarTimeoutsShareAFlight) {
+TEST_F(SendQueueTest, WithoutAChosenQueueOnlySimilarTimeoutsShareARequest) {
   for (const Duration timeout : {3000ms, 2000ms, 1999ms, 30000ms}) add("", timeout);
   pass(5ms);
   EXPECT_EQ(actions(), "start 1 2; start 3; start 4");
@@ -261,7 +261,7 @@ TEST_F(SendQueueTest, AJobWithoutTimeJoinsNoBatch) {
 }
 
 // [PR-48]
-TEST_F(SendQueueTest, AFlightIsCancelledWithItsLastJob) {
+TEST_F(SendQueueTest, ARequestIsCancelledWithItsLastJob) {
   Job& first = add();
   Job& second = add();
   queue.cancel(add(), now);

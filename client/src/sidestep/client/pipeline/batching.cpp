@@ -58,12 +58,12 @@ std::size_t next_batch_count(const Jobs& waiting, std::size_t max_bytes) {
   return std::max<std::size_t>(count, 1);
 }
 
-const Submission& choose_timing(const Flight& flight) {
+const Submission& choose_timing(const InFlightRequest& request) {
   Time needed = Time::min();
-  for (const JobPtr& job : flight.jobs) needed = std::max(needed, needed_until(job->submission));
+  for (const JobPtr& job : request.jobs) needed = std::max(needed, needed_until(job->submission));
 
   const Submission* chosen = nullptr;
-  for (const JobPtr& job : flight.jobs) {
+  for (const JobPtr& job : request.jobs) {
     const Time deadline = job->submission.deadline();
     if (deadline >= needed && (!chosen || deadline < chosen->deadline())) chosen = &job->submission;
   }
@@ -71,12 +71,12 @@ const Submission& choose_timing(const Flight& flight) {
   return *chosen;
 }
 
-Submission combine(const Flight& flight) {
-  Submission batch = *flight.timing;
+Submission combine(const InFlightRequest& request) {
+  Submission batch = *request.timing;
   batch.is_batch = true;
   batch.parts.clear();
-  batch.parts.reserve(flight.jobs.size());
-  for (const JobPtr& job : flight.jobs) batch.parts.push_back(job->submission.parts.front());
+  batch.parts.reserve(request.jobs.size());
+  for (const JobPtr& job : request.jobs) batch.parts.push_back(job->submission.parts.front());
   return batch;
 }
 
@@ -84,9 +84,9 @@ bool may_succeed_in_halves(const SendError& error) {
   return error.kind == SendErrorKind::invalid_message || error.code == core::kMessageIllegal;
 }
 
-SendResult result_for(const Job& job, const Flight& flight, const SendResult& shared) {
-  const auto shift =
-      std::chrono::duration_cast<milliseconds>(flight.timing->called_at - job.submission.called_at);
+SendResult result_for(const Job& job, const InFlightRequest& request, const SendResult& shared) {
+  const auto shift = std::chrono::duration_cast<milliseconds>(request.timing->called_at -
+                                                              job.submission.called_at);
   SendResult result = shared;
   for (AttemptRecord& attempt : result.attempts) {
     attempt.started += shift;

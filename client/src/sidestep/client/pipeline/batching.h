@@ -22,17 +22,18 @@ std::size_t size_in_batch(const Job& job);
 /// one request per round trip, and would fall behind.
 std::size_t next_batch_count(const Jobs& waiting, std::size_t max_bytes);
 
-/// Chooses Flight::timing. A request has only one deadline: the earliest one of its jobs that
-/// leaves each of them two thirds of its timeout. A job with an earlier deadline ends on its own.
-const Submission& choose_timing(const Flight& flight);
+/// Chooses InFlightRequest::timing. A request has only one deadline: the earliest one of its jobs
+/// that leaves each of them two thirds of its timeout. A job with an earlier deadline ends on its
+/// own.
+const Submission& choose_timing(const InFlightRequest& request);
 
-/// What the sender is asked to send for a flight of several jobs.
-Submission combine(const Flight& flight);
+/// What the sender is asked to send for a request of several jobs.
+Submission combine(const InFlightRequest& request);
 
 /// Whether a batch may have failed for its size, or for one of its messages.
 bool may_succeed_in_halves(const SendError& error);
 
-/// A copy of a flight's result whose times count from the call of `job`.
-SendResult result_for(const Job& job, const Flight& flight, const SendResult& shared);
+/// A copy of a request's result whose times count from the call of `job`.
+SendResult result_for(const Job& job, const InFlightRequest& request, const SendResult& shared);
 
 }  // namespace sidestep::client

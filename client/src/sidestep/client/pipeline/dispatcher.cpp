@@ -52,26 +52,26 @@ void Dispatcher::wake_at(Time time) {
   timer_.notify();
 }
 
-void Dispatcher::start(std::unique_ptr<Flight> flight) {
+void Dispatcher::start(std::unique_ptr<InFlightRequest> request) {
   auto handle = std::make_unique<SendHandle>(context_.network);
-  flight->handle = handle.get();
+  request->handle = handle.get();
   is_inside_queue_ = true;
-  context_.start(send(std::move(flight), std::move(handle)));
+  context_.start(send(std::move(request), std::move(handle)));
   is_inside_queue_ = false;
 }
 
-awaitable<void> Dispatcher::send(std::unique_ptr<Flight> flight,
+awaitable<void> Dispatcher::send(std::unique_ptr<InFlightRequest> request,
                                  std::unique_ptr<SendHandle> handle) {
   std::unique_ptr<Submission> batch;
-  if (flight->jobs.size() > 1) batch = std::make_unique<Submission>(combine(*flight));
-  Submission& submission = batch ? *batch : flight->jobs.front()->submission;
+  if (request->jobs.size() > 1) batch = std::make_unique<Submission>(combine(*request));
+  Submission& submission = batch ? *batch : request->jobs.front()->submission;
   // [ST-57] With no order to keep, the rule finds the key's queue for each attempt.
-  if (submission.key && flight->lane->kind != LaneKind::ordered) submission.queue.reset();
+  if (submission.key && request->lane->kind != LaneKind::ordered) submission.queue.reset();
 
   SendResult result = co_await sender_.send(submission, *handle);  // sender/sender.cpp
   if (is_inside_queue_) co_await asio::post(context_.network.executor(), asio::use_awaitable);
-  queue_.on_result(*flight, std::move(result), context_.now());
-  ended_jobs_.take_from(*flight);
+  queue_.on_result(*request, std::move(result), context_.now());
+  ended_jobs_.take_from(*request);
 }
 
 void Dispatcher::query(const std::string& name) {

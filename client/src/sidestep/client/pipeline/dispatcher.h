@@ -28,13 +28,14 @@ class Dispatcher final : SendQueue::Driver {
  private:
   void end(Job& job, SendResult&& result) override { end_(job, std::move(result)); }
   void wake_at(Time time) override;
-  void start(std::unique_ptr<Flight> flight) override;
-  void cancel(Flight& flight) override { flight.handle->mailbox.cancel(); }
-  void withdraw(Flight& flight) override { flight.handle->withdraw(); }
+  void start(std::unique_ptr<InFlightRequest> request) override;
+  void cancel(InFlightRequest& request) override { request.handle->mailbox.cancel(); }
+  void withdraw(InFlightRequest& request) override { request.handle->withdraw(); }
   Topic& topic(const std::string& name) override { return *routes_.use(name); }
   void query(const std::string& name) override;
 
-  awaitable<void> send(std::unique_ptr<Flight> flight, std::unique_ptr<SendHandle> handle);
+  awaitable<void> send(std::unique_ptr<InFlightRequest> request,
+                       std::unique_ptr<SendHandle> handle);
   awaitable<void> await_query(Routes::Lease queried, std::unique_ptr<Mailbox> mailbox);
 
   Context& context_;

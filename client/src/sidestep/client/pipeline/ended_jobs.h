@@ -15,14 +15,14 @@ namespace sidestep::client {
 
 class EndedJobs {
  public:
-  /// Takes the jobs that are left in an ended flight, as far as there is room.
-  void take_from(Flight& flight) {
+  /// Takes the jobs that are left in an ended request, as far as there is room.
+  void take_from(InFlightRequest& request) {
     // The user's destructors must not run inside a later call, nor under the lock.
-    for (const JobPtr& job : flight.jobs) {
+    for (const JobPtr& job : request.jobs) {
       if (job && job->call.options.selector) job->call.options.selector = nullptr;
     }
     const std::lock_guard lock(mutex_);
-    for (JobPtr& job : flight.jobs) {
+    for (JobPtr& job : request.jobs) {
       if (!job || job->call.as_batch || bytes_ + size_of(*job) > kMaxBytes) continue;
       bytes_ += size_of(*job);
       jobs_.push_back(std::move(job));

@@ -1,5 +1,5 @@
-// The records of the send queue: a job for each call of a send function, and a flight for each
-// request.
+// The records of the send queue: a job for each call of a send function, and the requests in
+// flight.
 #pragma once
 
 #include <boost/container/small_vector.hpp>
@@ -21,7 +21,7 @@ namespace sidestep::client {
 
 class Lane;
 class SendHandle;
-struct Flight;
+struct InFlightRequest;
 
 /// One call of a send function. The pipeline lists it from its start until it has its result.
 struct Job : ListHook, Scheduled {
@@ -32,10 +32,10 @@ struct Job : ListHook, Scheduled {
   Callback<SendResult> callback;
 
   // The pipeline sets these members.
-  std::uint64_t number = 0;  ///< counts the sends in call order, from 1
-  std::size_t bytes = 0;     ///< its part of Settings::max_pending_bytes [PR-61]
-  bool is_patient = false;   ///< see is_patient() in sender/rule.h
-  std::string topic;         ///< with its namespace
+  std::uint64_t number = 0;            ///< counts the sends in call order, from 1
+  std::size_t bytes = 0;               ///< its part of Settings::max_pending_bytes [PR-61]
+  bool retries_until_timeout = false;  ///< see retries_until_timeout() in sender/rule.h
+  std::string topic;                   ///< with its namespace
   /// With `linger`, the result of check_message().
   std::variant<std::string, SendError> checked;
   Submission submission;  ///< refers to the other members
@@ -43,15 +43,15 @@ struct Job : ListHook, Scheduled {
   // The send queue sets the others.
   enum class State : std::uint8_t {
     pending,
-    cancelling,  ///< its flight was cancelled, and will tell whether the message may be stored
-    ended,       ///< it has its result, but its flight may still need its message
+    cancelling,  ///< its request was cancelled, and will tell whether the message may be stored
+    ended,       ///< it has its result, but its request may still need its message
   };
   State state = State::pending;
   Lane* lane = nullptr;                         ///< while the job waits
-  Flight* flight = nullptr;                     ///< while it is being sent
+  InFlightRequest* request = nullptr;           ///< while it is being sent
   std::size_t max_batch = 1;                    ///< the most messages in a request with this job
   Time lingers_until{};                         ///< until then, it may wait for a fuller batch
-  std::vector<AttemptRecord> earlier_attempts;  ///< of the flights that it has returned from
+  std::vector<AttemptRecord> earlier_attempts;  ///< of the requests that it has returned from
 };
 
 using JobPtr = std::unique_ptr<Job>;
@@ -59,7 +59,7 @@ using JobPtr = std::unique_ptr<Job>;
 using Jobs = std::map<std::uint64_t, JobPtr>;
 
 /// A request in flight: the jobs that the rule sees as one send. Its lane lists it.
-struct Flight : ListHook {
+struct InFlightRequest : ListHook {
   Lane* lane = nullptr;
   boost::container::small_vector<JobPtr, 1> jobs;  ///< in call order
   /// The submission of the job whose call time and timeout the request has.

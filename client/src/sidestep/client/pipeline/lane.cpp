@@ -24,7 +24,9 @@ std::size_t window_bytes(std::size_t window) {
 }
 
 /// [PR-113] Whether the rule soon takes the job away from a hung broker.
-bool can_hedge(const Job& job) { return job.is_patient && !has_timed_delivery(job.call.message); }
+bool can_hedge(const Job& job) {
+  return job.retries_until_timeout && !has_timed_delivery(job.call.message);
+}
 
 }  // namespace
 
@@ -42,7 +44,7 @@ Job& Lane::first() const {
 }
 
 void Lane::insert(JobPtr job) {
-  SIDESTEP_ASSERT(job->state == Job::State::pending && !job->lane && !job->flight);
+  SIDESTEP_ASSERT(job->state == Job::State::pending && !job->lane && !job->request);
   job->lane = this;
   if (!has_waiting() || job->lingers_until < lingers_until_) lingers_until_ = job->lingers_until;
   waiting_bytes_ += size_in_batch(*job);
@@ -71,49 +73,49 @@ bool Lane::has_full_batch() const {
 
 bool Lane::has_room() const {
   if (kind == LaneKind::direct) return true;
-  if (kind == LaneKind::ordered) return flights_.empty();
+  if (kind == LaneKind::ordered) return requests_.empty();
   return sends_ < settings_.window && request_bytes_ < window_bytes(settings_.window);
 }
 
-std::unique_ptr<Flight> Lane::start_flight(Time now) {
+std::unique_ptr<InFlightRequest> Lane::start_request(Time now) {
   SIDESTEP_ASSERT(has_room());
-  auto flight = std::make_unique<Flight>();
-  flight->lane = this;
-  flight->started_at = now;
+  auto request = std::make_unique<InFlightRequest>();
+  request->lane = this;
+  request->started_at = now;
   const std::size_t count = next_batch_count(waiting_, settings_.batch_size);
-  flight->jobs.reserve(count);
-  while (flight->jobs.size() < count) {
+  request->jobs.reserve(count);
+  while (request->jobs.size() < count) {
     JobPtr job = take(first());
-    job->flight = flight.get();
-    flight->bytes += job->bytes;
-    flight->jobs.push_back(std::move(job));
+    job->request = request.get();
+    request->bytes += job->bytes;
+    request->jobs.push_back(std::move(job));
   }
-  flight->timing = &choose_timing(*flight);
-  flight->sends = std::min(count, kSendsPerBatch);
+  request->timing = &choose_timing(*request);
+  request->sends = std::min(count, kSendsPerBatch);
 
-  flights_.push_back(*flight);
-  sends_ += flight->sends;
-  request_bytes_ += flight->bytes;
-  return flight;
+  requests_.push_back(*request);
+  sends_ += request->sends;
+  request_bytes_ += request->bytes;
+  return request;
 }
 
-void Lane::end_flight(Flight& flight, bool is_confirmed, Time now) {
-  SIDESTEP_ASSERT(flight.lane == this && flight.is_linked());
-  flight.unlink();
-  sends_ -= flight.sends;
-  request_bytes_ -= flight.bytes;
-  SIDESTEP_ASSERT(!flights_.empty() || (sends_ == 0 && request_bytes_ == 0));
+void Lane::end_request(InFlightRequest& request, bool is_confirmed, Time now) {
+  SIDESTEP_ASSERT(request.lane == this && request.is_linked());
+  request.unlink();
+  sends_ -= request.sends;
+  request_bytes_ -= request.bytes;
+  SIDESTEP_ASSERT(!requests_.empty() || (sends_ == 0 && request_bytes_ == 0));
   if (is_confirmed) {
-    last_confirmed_ = std::max(last_confirmed_, flight.jobs.front()->number);
+    last_confirmed_ = std::max(last_confirmed_, request.jobs.front()->number);
     stalls_at_ = now + kStallTime;
   }
 }
 
 Time Lane::discount_overtaken(Time now) {
   if (now < stalls_at_) return stalls_at_;
-  for (Flight& flight : flights_) {
-    const Job& job = *flight.jobs.front();
-    if (job.number < last_confirmed_ && !can_hedge(job)) sends_ -= std::exchange(flight.sends, 0);
+  for (InFlightRequest& request : requests_) {
+    const Job& job = *request.jobs.front();
+    if (job.number < last_confirmed_ && !can_hedge(job)) sends_ -= std::exchange(request.sends, 0);
   }
   stalls_at_ = Time::max();  // only another confirmation overtakes more
   return stalls_at_;

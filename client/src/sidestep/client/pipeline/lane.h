@@ -37,7 +37,7 @@ class Lane : public Scheduled {
 
   /// The result refers to this object.
   LaneId id() const { return {topic, kind, queue.broker_name, queue.queue_id}; }
-  bool is_unused() const { return waiting_.empty() && flights_.empty() && !awaits_query; }
+  bool is_unused() const { return waiting_.empty() && requests_.empty() && !awaits_query; }
 
   // ---- The waiting jobs ----
 
@@ -57,10 +57,10 @@ class Lane : public Scheduled {
   /// [PR-55] Whether another request may start. The window keeps a burst in the producer. In a
   /// socket or in a broker's queue, its wait would cause busy responses, hedges and duplicates.
   bool has_room() const;
-  IntrusiveList<Flight>& flights() { return flights_; }
+  IntrusiveList<InFlightRequest>& requests() { return requests_; }
   /// Makes a request of the first job, and of as many of the next ones as fit. Needs room.
-  std::unique_ptr<Flight> start_flight(Time now);
-  void end_flight(Flight& flight, bool is_confirmed, Time now);
+  std::unique_ptr<InFlightRequest> start_request(Time now);
+  void end_request(InFlightRequest& request, bool is_confirmed, Time now);
 
   /// [PR-55] Requests that cannot hedge would collect at a hung broker until they have the whole
   /// window. So if confirmations stall, those that a later request has overtaken stop counting.
@@ -82,11 +82,11 @@ class Lane : public Scheduled {
   std::size_t waiting_bytes_ = 0;  ///< as in a batch
   Time lingers_until_{};           ///< the earliest of any job since the lane was empty
 
-  IntrusiveList<Flight> flights_;
-  std::size_t sends_ = 0;             ///< of all flights
-  std::size_t request_bytes_ = 0;     ///< of all flights
-  std::uint64_t last_confirmed_ = 0;  ///< the highest job number that leads a confirmed flight
-  Time stalls_at_ = Time::max();      ///< unless another flight is confirmed by then
+  IntrusiveList<InFlightRequest> requests_;
+  std::size_t sends_ = 0;             ///< of all requests
+  std::size_t request_bytes_ = 0;     ///< of all requests
+  std::uint64_t last_confirmed_ = 0;  ///< the highest job number that leads a confirmed request
+  Time stalls_at_ = Time::max();      ///< unless another request is confirmed by then
 };
 
 }  // namespace sidestep::client

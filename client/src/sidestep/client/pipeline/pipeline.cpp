@@ -121,7 +121,7 @@ void Pipeline::prepare(Job& job) {
   }
   compress(job);
   job.bytes = bytes_of(job);
-  job.is_patient = is_patient(settings_, call.mode);
+  job.retries_until_timeout = retries_until_timeout(settings_, call.mode);
 }
 
 /// [PR-22] Compresses a large body, if that makes it smaller.

@@ -36,15 +36,15 @@ std::optional<SendError> run_selector(Job& job, const std::vector<MessageQueue>&
   return std::nullopt;
 }
 
-bool has_pending_job(const Flight& flight) {
-  return std::ranges::any_of(flight.jobs,
+bool has_pending_job(const InFlightRequest& request) {
+  return std::ranges::any_of(request.jobs,
                              [](const JobPtr& job) { return job->state == Job::State::pending; });
 }
 
-/// Takes a job out of its flight, so that it can wait again.
+/// Takes a job out of its request, so that it can wait again.
 void take_back(JobPtr job, std::vector<AttemptRecord> attempts, Jobs& into, Time now) {
   std::ranges::move(attempts, std::back_inserter(job->earlier_attempts));
-  job->flight = nullptr;
+  job->request = nullptr;
   job->lingers_until = now;
   const std::uint64_t number = job->number;
   into.emplace(number, std::move(job));
@@ -53,10 +53,10 @@ void take_back(JobPtr job, std::vector<AttemptRecord> attempts, Jobs& into, Time
 /// [PR-63] Whether the job waits behind a single request that has had its third of the timeout.
 /// That may never get a response, and would otherwise fail all jobs behind it.
 bool is_held_up(const Job& job, Time now) {
-  if (job.lane->kind != LaneKind::ordered || job.lane->flights().empty()) return false;
-  const Flight& flight = job.lane->flights().front();
-  return !flight.is_given_up && job.submission.deadline() >= flight.timing->deadline() &&
-         now - flight.started_at >= max_optional_wait(flight.timing->timeout);
+  if (job.lane->kind != LaneKind::ordered || job.lane->requests().empty()) return false;
+  const InFlightRequest& request = job.lane->requests().front();
+  return !request.is_given_up && job.submission.deadline() >= request.timing->deadline() &&
+         now - request.started_at >= max_optional_wait(request.timing->timeout);
 }
 
 SendError given_up_at(const MessageQueue& queue) {
@@ -93,25 +93,25 @@ void SendQueue::add(JobPtr job, Time now) {
 }
 
 void SendQueue::cancel(Job& job, Time now) {
-  SIDESTEP_ASSERT((job.lane == nullptr) != (job.flight == nullptr));
+  SIDESTEP_ASSERT((job.lane == nullptr) != (job.request == nullptr));
   job.state = Job::State::cancelling;
   if (job.lane)
     fail_waiting(job, cancelled_error());
-  else if (has_pending_job(*job.flight))
+  else if (has_pending_job(*job.request))
     fail_in_flight(job, cancelled_error());
   else
-    driver_.cancel(*job.flight);
+    driver_.cancel(*job.request);
   advance(now);
 }
 
 void SendQueue::cancel_all(Time now) {
   for (const auto& [id, lane] : lanes_) {
     while (lane->has_waiting()) fail_waiting(lane->first(), cancelled_error());
-    for (Flight& flight : lane->flights()) {
-      for (const JobPtr& job : flight.jobs) {
+    for (InFlightRequest& request : lane->requests()) {
+      for (const JobPtr& job : request.jobs) {
         if (job->state == Job::State::pending) job->state = Job::State::cancelling;
       }
-      driver_.cancel(flight);
+      driver_.cancel(request);
     }
   }
   advance(now);
@@ -128,8 +128,8 @@ void SendQueue::on_route_change(const Topic& topic, Time now) {
   for (auto entry = lanes_.lower_bound(unrouted_id(topic.name));
        entry != lanes_.end() && entry->first.topic == topic.name; ++entry) {
     Lane& lane = *entry->second;
-    if (lane.kind == LaneKind::ordered && !lane.flights().empty())
-      pin_moved_keys(lane.flights().front(), topic.route.list.queues, now);
+    if (lane.kind == LaneKind::ordered && !lane.requests().empty())
+      pin_moved_keys(lane.requests().front(), topic.route.list.queues, now);
     take_all(lane, jobs);
   }
   place_all(jobs, now);
@@ -143,26 +143,26 @@ void SendQueue::on_query_end(const Topic& topic, Time now) {
   if (!topic.has_queues()) {
     std::vector<Job*> failed;
     for (const auto& [number, job] : lane.waiting()) {
-      if (!job->is_patient || topic.has_final_error) failed.push_back(job.get());
+      if (!job->retries_until_timeout || topic.has_final_error) failed.push_back(job.get());
     }
     for (Job* job : failed) fail_waiting(*job, topic.error());
   }
   advance(now);
 }
 
-void SendQueue::on_result(Flight& flight, SendResult&& result, Time now) {
-  Lane& lane = *flight.lane;
-  lane.end_flight(flight, result.ok(), now);
+void SendQueue::on_result(InFlightRequest& request, SendResult&& result, Time now) {
+  Lane& lane = *request.lane;
+  lane.end_request(request, result.ok(), now);
   serve_soon(lane);
-  if (flight.has_moved_keys) unpin_keys(flight);
+  if (request.has_moved_keys) unpin_keys(request);
 
   Jobs jobs;  // to be placed anew
   if (result.ok())
-    confirm(flight, std::move(result));
+    confirm(request, std::move(result));
   else
-    jobs = fail_or_take_back(flight, result, now);
+    jobs = fail_or_take_back(request, result, now);
 
-  if (flight.has_moved_keys) take_all(lane, jobs);  // the jobs behind a key follow it
+  if (request.has_moved_keys) take_all(lane, jobs);  // the jobs behind a key follow it
   place_all(jobs, now);
   advance(now);
 }
@@ -254,7 +254,7 @@ Lane& SendQueue::use_lane(const LaneId& id) {
 void SendQueue::serve(Lane& lane, Time now) {
   Time next = Time::max();
   if (lane.kind != LaneKind::unrouted) {
-    next = start_flights(lane, now);
+    next = start_requests(lane, now);
   } else if (lane.has_waiting() && !lane.awaits_query) {
     lane.awaits_query = true;  // [PR-14] the jobs share one query
     driver_.query(lane.topic);
@@ -269,8 +269,8 @@ void SendQueue::serve(Lane& lane, Time now) {
     agenda_.set(lane, next);
 }
 
-/// Returns when the next flight may start without another event, or Time::max().
-Time SendQueue::start_flights(Lane& lane, Time now) {
+/// Returns when the next request may start without another event, or Time::max().
+Time SendQueue::start_requests(Lane& lane, Time now) {
   while (lane.has_waiting()) {
     if (!lane.has_room()) {
       const Time next_try = make_room(lane, now);
@@ -279,37 +279,37 @@ Time SendQueue::start_flights(Lane& lane, Time now) {
     const bool is_flushed = lane.first().number <= last_flushed_;
     if (!is_flushed && now < lane.lingers_until()) return lane.lingers_until();
 
-    std::unique_ptr<Flight> flight = lane.start_flight(now);
-    for (const JobPtr& job : flight->jobs) {
-      if (job->submission.deadline() < flight->timing->deadline())
+    std::unique_ptr<InFlightRequest> request = lane.start_request(now);
+    for (const JobPtr& job : request->jobs) {
+      if (job->submission.deadline() < request->timing->deadline())
         expiries_.set(*job, job->submission.deadline());
       else
-        job->unschedule();  // the flight ends in time
+        job->unschedule();  // the request ends in time
     }
-    driver_.start(std::move(flight));
+    driver_.start(std::move(request));
   }
   return Time::max();
 }
 
-/// Deals with the flights that hold up the jobs of a full lane. Returns when to try again.
+/// Deals with the requests that hold up the jobs of a full lane. Returns when to try again.
 Time SendQueue::make_room(Lane& lane, Time now) {
   switch (lane.kind) {
     case LaneKind::singles:
     case LaneKind::batches: return lane.discount_overtaken(now);
     case LaneKind::ordered: {
-      Flight& flight = lane.flights().front();
-      if (now < flight.gives_up_at) return flight.gives_up_at;
-      give_up(flight);
+      InFlightRequest& request = lane.requests().front();
+      if (now < request.gives_up_at) return request.gives_up_at;
+      give_up(request);
       return Time::max();
     }
-    default: return Time::max();  // the jobs need the same broker as the flights
+    default: return Time::max();  // the jobs need the same broker as the requests
   }
 }
 
 /// [PR-63] Ends a request for the sake of the jobs behind it.
-void SendQueue::give_up(Flight& flight) {
-  flight.is_given_up = true;
-  driver_.cancel(flight);
+void SendQueue::give_up(InFlightRequest& request) {
+  request.is_given_up = true;
+  driver_.cancel(request);
 }
 
 void SendQueue::take_all(Lane& lane, Jobs& into) {
@@ -328,29 +328,30 @@ void SendQueue::place_anew(Lane& lane, Time now) {
 
 // ---- 3. Meanwhile, the route may move its key ----
 
-/// Keeps the flight's keys in its lane until it has ended, and tries to end it soon.
-void SendQueue::pin_moved_keys(Flight& flight, const std::vector<MessageQueue>& queues, Time now) {
-  const MessageQueue& queue = flight.lane->queue;
-  for (const JobPtr& job : flight.jobs) {
+/// Keeps the request's keys in its lane until it has ended, and tries to end it soon.
+void SendQueue::pin_moved_keys(InFlightRequest& request, const std::vector<MessageQueue>& queues,
+                               Time now) {
+  const MessageQueue& queue = request.lane->queue;
+  for (const JobPtr& job : request.jobs) {
     const std::optional<std::string>& key = job->submission.key;
     if (key && (queues.empty() || queues[position_of_key(*key, queues.size())] != queue)) {
       pinned_keys_[{job->topic, *key}] = queue;
-      flight.has_moved_keys = true;
+      request.has_moved_keys = true;
     }
   }
-  if (!flight.has_moved_keys) return;
-  driver_.withdraw(flight);
+  if (!request.has_moved_keys) return;
+  driver_.withdraw(request);
 
-  // If the flight may be stored, only its broker can end it, and that may be gone. Half of the
-  // timeout gives a restart its time, and limits the backlog behind the flight.
-  const Time half_time = flight.timing->called_at + flight.timing->timeout / 2;
+  // If the request may be stored, only its broker can end it, and that may be gone. Half of the
+  // timeout gives a restart its time, and limits the backlog behind the request.
+  const Time half_time = request.timing->called_at + request.timing->timeout / 2;
   const Time limit = std::max<Time>(now + kWaitForLastResponse, half_time);
   const bool has_left_route = !queues.empty() && std::ranges::count(queues, queue) == 0;
-  flight.gives_up_at = has_left_route ? std::min(flight.gives_up_at, limit) : Time::max();
+  request.gives_up_at = has_left_route ? std::min(request.gives_up_at, limit) : Time::max();
 }
 
-void SendQueue::unpin_keys(const Flight& flight) {
-  for (const JobPtr& job : flight.jobs) {
+void SendQueue::unpin_keys(const InFlightRequest& request) {
+  for (const JobPtr& job : request.jobs) {
     if (job->submission.key) pinned_keys_.erase({job->topic, *job->submission.key});
   }
 }
@@ -358,12 +359,12 @@ void SendQueue::unpin_keys(const Flight& flight) {
 // ---- 4. It gets its result ----
 
 /// The response to a batch has the first offset, and the ids of all messages.
-void SendQueue::confirm(const Flight& flight, SendResult&& result) {
-  if (flight.jobs.size() == 1) return end(*flight.jobs.front(), std::move(result));
+void SendQueue::confirm(const InFlightRequest& request, SendResult&& result) {
+  if (request.jobs.size() == 1) return end(*request.jobs.front(), std::move(result));
   const std::string all_ids = std::exchange(result.offset_message_id, {});
   std::string_view ids = all_ids;
-  for (const JobPtr& job : flight.jobs) {
-    SendResult own = result_for(*job, flight, result);
+  for (const JobPtr& job : request.jobs) {
+    SendResult own = result_for(*job, request, result);
     own.offset_message_id = detail::take_piece(ids, ',');
     if (job->state != Job::State::ended) end(*job, std::move(own));
     ++result.queue_offset;
@@ -371,21 +372,21 @@ void SendQueue::confirm(const Flight& flight, SendResult&& result) {
 }
 
 /// Ends the jobs of a failed request. But if nothing is stored, it returns those that another
-/// flight may help: a key has moved [PR-25], one message may be to blame, or the request was given
+/// request may help: a key has moved [PR-25], one message may be to blame, or the request was given
 /// up early [PR-63].
-Jobs SendQueue::fail_or_take_back(Flight& flight, const SendResult& result, Time now) {
-  const bool is_split = flight.jobs.size() > 1 && may_succeed_in_halves(*result.error);
+Jobs SendQueue::fail_or_take_back(InFlightRequest& request, const SendResult& result, Time now) {
+  const bool is_split = request.jobs.size() > 1 && may_succeed_in_halves(*result.error);
   Jobs taken;
-  for (JobPtr& job : flight.jobs) {
+  for (JobPtr& job : request.jobs) {
     if (job->state == Job::State::ended) continue;
-    SendResult own = result_for(*job, flight, result);
+    SendResult own = result_for(*job, request, result);
     const bool is_pending = job->state == Job::State::pending;
-    const bool may_succeed = flight.has_moved_keys || is_split || flight.is_given_up;
+    const bool may_succeed = request.has_moved_keys || is_split || request.is_given_up;
     if (is_pending && may_succeed && !result.may_be_stored) {
-      if (is_split) job->max_batch = (flight.jobs.size() + 1) / 2;
+      if (is_split) job->max_batch = (request.jobs.size() + 1) / 2;
       take_back(std::move(job), std::move(own.attempts), taken, now);
     } else {
-      if (is_pending && flight.is_given_up) own.error = given_up_at(flight.lane->queue);
+      if (is_pending && request.is_given_up) own.error = given_up_at(request.lane->queue);
       end(*job, std::move(own));
     }
   }
@@ -393,7 +394,7 @@ Jobs SendQueue::fail_or_take_back(Flight& flight, const SendResult& result, Time
 }
 
 void SendQueue::expire(Job& job, Time now) {
-  if (job.flight)
+  if (job.request)
     return fail_in_flight(job, {SendErrorKind::no_response, 0, "",
                                 "the send timed out while its batch was still in flight"});
   Lane& lane = *job.lane;
@@ -403,7 +404,7 @@ void SendQueue::expire(Job& job, Time now) {
     topic.is_outdated = false;  // [PR-141] an outdated route is better than none
   } else {
     if (!is_held_up(job, now)) return fail_waiting(job, expired_in(lane));
-    give_up(lane.flights().front());
+    give_up(lane.requests().front());
   }
   place_anew(lane, now);
 }
@@ -417,7 +418,7 @@ void SendQueue::fail_waiting(Job& job, SendError error) {
 /// The message stays in its batch, so it may yet be stored.
 void SendQueue::fail_in_flight(Job& job, SendError error) {
   end(job, {.error = std::move(error), .may_be_stored = true});
-  if (!has_pending_job(*job.flight)) driver_.cancel(*job.flight);
+  if (!has_pending_job(*job.request)) driver_.cancel(*job.request);
 }
 
 void SendQueue::end(Job& job, SendResult&& result) {

@@ -10,7 +10,7 @@
 namespace sidestep::client {
 
 /// [PR-71] [PR-72] Whether such a send waits for busy brokers and for its topic's queues.
-inline bool is_patient(const Settings& settings, core::Mode mode) {
+inline bool retries_until_timeout(const Settings& settings, core::Mode mode) {
   return mode == core::Mode::async && settings.async_retries > 0;
 }
 
@@ -39,10 +39,10 @@ inline strict::SendParameters parameters_of(const Settings& settings, const Subm
           .oneway = submission.mode == core::Mode::oneway,
           .retry_not_ok = settings.retry_not_ok,
           .queries_routes = true,
-          .retry_until_timeout = is_patient(settings, submission.mode),
+          .retry_until_timeout = retries_until_timeout(settings, submission.mode),
           .key = submission.queue ? std::nullopt : submission.key,
           .follows_route = true,
-          .jitter = is_patient(settings, submission.mode)};
+          .jitter = retries_until_timeout(settings, submission.mode)};
 }
 
 }  // namespace sidestep::client
