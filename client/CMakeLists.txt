@@ -1,6 +1,9 @@
 # The full client, with its command, tests, fuzzers and benchmarks. Nothing outside this folder
 # depends on it.
 set(SIDESTEP_INCLUDE ${CMAKE_CURRENT_SOURCE_DIR}/src)
+# A false alarm of GCC 12 about the memory of Asio's coroutines, which depends on what the compiler
+# inlines.
+add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-mismatched-new-delete>)
 add_subdirectory(src/sidestep/client)
 if(SIDESTEP_INSTALL)
   sidestep_install_library(client)

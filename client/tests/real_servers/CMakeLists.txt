@@ -16,9 +16,3 @@ target_link_libraries(sidestep_interop
 add_executable(sidestep_service EXCLUDE_FROM_ALL
   ${PROJECT_SOURCE_DIR}/client/examples/service.cpp)
 target_link_libraries(sidestep_service PRIVATE sidestep::client sidestep_warnings)
-
-# A false alarm of GCC 12 about the memory of Asio's coroutines, which depends on what the compiler
-# inlines.
-foreach(program sidestep_interop sidestep_service)
-  target_compile_options(${program} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-mismatched-new-delete>)
-endforeach()
