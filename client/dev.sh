@@ -12,6 +12,18 @@ run_many_histories() {
   RC_PARAMS="max_success=20000${RC_PARAMS:+ $RC_PARAMS}" "$BIN/sidestep_client_histories"
 }
 
+# Reports the lines of the client and the protocol that their tests do not reach.
+slow_coverage() {
+  no_options "slow coverage" "$@"
+  local program programs=(protocol_test client_test client_threads_test)
+  need build test cover
+  build client-coverage "${programs[@]}"
+  find build/client-coverage -name '*.gcda' -delete
+  for program in "${programs[@]}"; do "build/client-coverage/bin/$program" --gtest_brief=1; done
+  gcovr --root . --filter client/src/ --filter src/sidestep/protocol/ -j "$JOBS" \
+    build/client-coverage --html-details "$REPORT/client-coverage.html" --txt
+}
+
 # The limits are statistical, so the scenarios are the same in each run unless a seed is given.
 slow_recovery() {
   need build test

@@ -195,12 +195,13 @@ TEST(Sends, AConnectThatIsCutOffDoesNotHideTheEarlierRefusals) {
 // [PR-59]
 TEST(Sends, AMissingResponseIsNamedTogetherWithTheEarlierCause) {
   SimCluster sim(1);
-  sim.broker(0).react(on_sends(test_cluster::busy()));
-  sim.environment.after(29000, [&sim] { sim.broker(0).freeze(true); });
+  sim.broker(0).stop();
+  sim.broker(0).freeze(true);
+  sim.environment.after(2000, [&sim] { sim.broker(0).start(); });
   sim.start();
-  const SendResult result = sim.send();
+  const SendResult result = sim.send_sync();
   EXPECT_EQ(error_of(result).kind, SendErrorKind::no_response);
-  EXPECT_CONTAINS(error_of(result).text, "before that, broker a at host-a:10911: response code 2");
+  EXPECT_CONTAINS(error_of(result).text, "before that, broker a at host-a:10911: Connection refused");
 }
 
 // [PR-31] [PR-74]

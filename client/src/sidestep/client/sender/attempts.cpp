@@ -168,12 +168,9 @@ void Attempts::leave_replaced_masters() {
     // A proxy that the route has left may only be slow, and nothing could replace the request.
     if (attempt.was_sent() && attempt.proxy_step && !has_attempt_left) continue;
     Exchange& exchange = *attempt.exchange;
-    if (!std::exchange(attempt.is_held, false) && !exchange.connection->withdraw(exchange))
-      continue;
-    exchange.reason = "the broker has a new master";
-    const AttemptOutcome what =
-        exchange.was_sent ? AttemptOutcome::timed_out : AttemptOutcome::connect_timed_out;
-    handle_.mailbox.post({Event::request, attempt.number, what});
+    // The rule has no outcome for a replaced master; see spec/strict/caller.md.
+    if (std::exchange(attempt.is_held, false) || exchange.connection->withdraw(exchange))
+      exchange.fail(AttemptOutcome::connect_timed_out, "the broker has a new master");
   }
 }
 
