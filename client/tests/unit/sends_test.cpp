@@ -201,7 +201,8 @@ TEST(Sends, AMissingResponseIsNamedTogetherWithTheEarlierCause) {
   sim.start();
   const SendResult result = sim.send_sync();
   EXPECT_EQ(error_of(result).kind, SendErrorKind::no_response);
-  EXPECT_CONTAINS(error_of(result).text, "before that, broker a at host-a:10911: Connection refused");
+  EXPECT_CONTAINS(error_of(result).text,
+                  "before that, broker a at host-a:10911: Connection refused");
 }
 
 // [PR-31] [PR-74]
