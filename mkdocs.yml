@@ -39,6 +39,7 @@ nav:
       - docs/building.md
       - docs/use-the-core.md
       - docs/rule.md
+      - docs/rare-losses.md
       - docs/test-your-port.md
       - docs/test-in-cpp.md
       - docs/test-your-client.md
@@ -46,6 +47,7 @@ nav:
   - Specification:
       - spec/README.md
       - spec/vocabulary.md
+      - spec/invariant.md
       - spec/guarantees.md
       - spec/classic.md
       - spec/modern.md

@@ -1,6 +1,7 @@
 // [GU-3] After any history, a first attempt of `classic` avoids the isolated brokers while an
 // alternative exists. Selections may remove fault items [SE-15] and overwrite queues [SE-12], so
-// the current table says who is isolated, and the current list has the alternatives.
+// the current table says who is isolated, and the current list has the alternatives. This is weaker
+// than the central invariant (spec/invariant.md).
 #include <algorithm>
 
 #include "fuzz/support/harness.h"

@@ -1,5 +1,6 @@
 // [GU-3] [GU-4] After any history, `modern` chooses neither an isolated broker nor the last one
-// while an alternative exists. The model says who is isolated, and not the core's own table.
+// while the list has any other. That implies the central invariant (spec/invariant.md). The model
+// says who is isolated, and not the core's own table.
 #include "fuzz/support/harness.h"
 #include "model/fault_strategy.h"
 #include "sidestep/core/modern.h"

@@ -1,5 +1,5 @@
-// In every scenario, `strict` keeps isolated_broker_is_never_chosen and the other properties of
-// proptests/strict/properties.h. CheckedDriver checks them after each event.
+// In every scenario, `strict` keeps isolated_broker_is_never_chosen (spec/invariant.md) and the
+// other properties of proptests/strict/properties.h. CheckedDriver checks them after each event.
 #include "fuzz/support/harness.h"
 #include "proptests/strict/checked_driver.h"
 #include "proptests/strict/scenario.h"

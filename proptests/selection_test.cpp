@@ -14,7 +14,7 @@ std::vector<int> shares_of(auto state, std::size_t attempts, Millis now) {
   return shares;
 }
 
-// ---- [GU-3] avoids: the central invariant ----
+// ---- [GU-3] avoids: the central invariant (spec/invariant.md) ----
 
 RC_GTEST_PROP(Modern, isolated_broker_is_never_chosen, ()) {
   const Attempt attempt = *any_attempt();

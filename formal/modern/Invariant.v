@@ -1,6 +1,7 @@
 (* The invariant of src/sidestep/core/modern.h: an isolated broker is never chosen while an eligible
    broker exists, one that is neither isolated nor the last broker. This implies the central
-   invariant, `avoids` and `moves-on`. The functions Source.… are the translated C++.
+   invariant (spec/invariant.md), `avoids` and `moves-on`. The functions Source.… are the translated
+   C++.
 
    `ensures call P`: the call has no undefined behaviour, and its result has the property P.
    `table_lookup start latency duration`: the two latency tables give this duration.

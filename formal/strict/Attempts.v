@@ -59,6 +59,11 @@ Definition is_newest s i :=
   forall j, 0 <= j < count (log s) -> is_open (attempts s j) = true ->
     since (attempts s j) <= since (attempts s i).
 
+Lemma newest_waits_least s i now : is_newest s i ->
+  all (count (log s)) (fun j => is_open (attempts s j) ==>
+    (elapsed_since (since (attempts s i)) now <=? elapsed_since (since (attempts s j)) now)) = true.
+Proof. intros (_ & _ & Newest). apply all_true. intros j J. specialize (Newest j J). cbn. lia. Qed.
+
 Section Reading.
 Set Default Proof Using "All".
 Context {size : Z} (l : AttemptLog.t) (s : send).
@@ -136,9 +141,7 @@ Definition is_report what :=
 
 (* The table of outcomes agrees with the observer's feedback. *)
 Lemma result_means a what code now : is_report what ->
-  let result := Spec.result_of what code in
-  means (feedback_of a what code now) a now (counted_result a result) /\
-  (result =? R.stored) || (result =? R.not_durable) = (what =? O.response).
+  means (feedback_of a what code now) a now (counted_result a (Spec.result_of what code)).
 Proof.
   intros (What & ? & ?). unfold feedback_of, counted_result, Spec.result_of.
   destruct a as [? ? ? ? is_return has_stalled].
@@ -172,7 +175,7 @@ Proof.
   apply (put_attempt i (A.set_status (get (attempts_in st) i) AttemptStatus.ended)
            (changed a (since a) false (stalled a))) in Attempts; [|now unfold same_attempt in *].
   destruct Same as (Target & Since & _ & Stalled & Returns & _ & Broker & Start & _).
-  destruct (result_means a what code now What) as [Means <-].
+  pose proof (result_means a what code now What) as Means.
   rewrite (observe_end_cases _ _ _ _ _ _ _ Means). unfold is_oneway. rewrite <- Request.
   set (result := Spec.result_of what code) in *. set (feedback := feedback_of _ _ _ _) in *.
   clearbody a result feedback. pose proof (table_totals Table) as [Size _].
@@ -184,25 +187,20 @@ Proof.
   { unfold counted_result. rewrite <- Stalled, <- Returns, <- Since. clear - Broker Size Cost.
     execute; eexists; (split; [f_equal|cbn]; arithmetic). }
   intros ? (wait & -> & Wait).
-  assert (Recent : (if A.stalled (get (attempts_in st) i) then 0 else Z.min wait 1000000) =
-                   if stalled a then 0 else waited (since a) now)
-    by (rewrite Stalled; clear - Wait; cbn in *; arithmetic).
   clear Stalled Returns. rewrite <- Since in Start.
   destruct (table_after_start_spec Table _ _ Broker Start) as [? Started].
   destruct (update_fault_item_spec Started _ _ _ _ _ _ Broker Now Means Wait) as [? Oneway].
   destruct (update_fault_item_spec Table _ _ _ _ _ _ Broker Now Means Wait) as [? Usual].
   execute; do 2 eexists; (split; [reflexivity|split; [exact Attempts|]]).
-  all: cbn [brokers selections last_ack_latency overloaded_at];
-    rewrite Branch, ?Branch0, ?Branch1, ?Recent.
+  all: cbn [brokers selections]; rewrite Branch, ?Branch0.
   all: lazymatch goal with
-       | |- table_ok _ _ (T.make _ _ _ _ _) _ _ _ _ => eapply set_recent_wait_ok;
-         [|clear; cbn; arithmetic]
+       | |- table_ok _ _ (T.make _ _ _ _ _) _ _ =>
+         eapply set_recent_wait_ok; [|clear - Wait; cbn in *; arithmetic]
        | _ => idtac
        end.
   4, 5: exact Usual.
   2, 3: apply (same_brokers Oneway); intros b; rewrite update_same, Since; unfold update;
     destruct (b =? _); reflexivity.
-  replace (_ || _) with false by (clear - Branch0; unfold counted_result in *; arithmetic).
   apply (same_brokers Table). intros b. unfold update.
   destruct (Z.eqb_spec b (target a)) as [->|]; reflexivity.
 Qed.

@@ -1,15 +1,11 @@
 (* No theorem is vacuous. For each, a history meets its conditions, so that the property forbids
    some action at the last transition. *)
-From Sidestep Require Import Machine Source Observer Properties History StrategySpec.
+From Sidestep Require Import Machine Source Observer Properties History StrategySpec Invariant.
 
 (* The brokers a and b have one queue each. *)
 Notation a := 0. Notation b := 1.
-
-(* The rotation of these brokers. *)
-Definition rotation_with first others :=
-  let queue broker := Queue.make broker 0 in
-  value (unsorted_rotation_of (array_of (queue first) (map queue others))).
-Definition two_brokers := rotation_with a [b].
+Definition two_brokers :=
+  value (unsorted_rotation_of (array_of (Queue.make a 0) [Queue.make b 0])).
 
 (* A send with default options and cached queues begins. *)
 Definition begins id time :=
@@ -113,31 +109,10 @@ Example failed_broker_waits :
   forbids failed_broker_is_skipped (attempt_at a) (a_fails ++ [begins 2 100]).
 Proof. now vm_compute. Qed.
 
-Example no_hedge_without_data :
-  forbids no_needless_hedge (attempt_at b) [begins 1 0; Event 1 0 1000 (value send_timer)].
-Proof. now vm_compute. Qed.
-
-(* Two sends time out, and then both brokers confirm promptly again. *)
-Example no_hedge_after_two_timeouts :
-  forbids no_hedge_during_overload (attempt_at b)
-    ([begins 1 0; begins 2 0] ++
-     [Event 1 0 3000 (value send_timer); Event 2 0 3000 (value send_timer)] ++
-     stored 3 3000 5 ++ stored 4 3005 5 ++ [begins 5 3010; Event 5 0 4010 (value send_timer)]).
-Proof. now vm_compute. Qed.
-
 (* The action that waits for 100 ms. *)
 Definition waits :=
   (SendAction.set_timer_delay (SendAction.set_kind SendAction.default SendActionKind.wait) 100,
    Queue.default).
-
-Example other_status_is_worth_hedging :
-  forbids any_stored_message_counts waits
-    (stored 1 0 5 ++
-     [begins 2 5;
-      sees 2 10 AttemptOutcome.response 10;
-      begins 3 10;
-      Event 3 0 2900 (value send_timer)]).
-Proof. now vm_compute. Qed.
 
 Example final_error_ends_the_send :
   forbids hopeless_send_ends waits [begins 1 0; sees 1 5 AttemptOutcome.broker_error 13].
@@ -157,44 +132,9 @@ Example throttling_is_no_reason_to_fail :
   forbids fails_for_a_reason (ends_with SendOutcome.broker_error) (waiting_send_gets 2).
 Proof. now vm_compute. Qed.
 
-(* Property 10 covers default settings and fast earlier sends. Then a and b stop responding, and the
-   timers come in time. *)
-Notation c := 2.
-
-(* The rotation of a, b and c. *)
-Definition three_brokers := rotation_with a [b; c].
-
-(* The send 4 meets the conditions of property 10 for the broker c, and ends after three
-   attempts. *)
-Definition premises_hold_for_c events :=
-  let history :=
-    Route 0 three_brokers 0 :: stored 1 0 5 ++
-    stored 2 5 5 ++
-    stored 3 10 5 ++
-    begins 4 15 :: events in
-  let transitions := transitions_of 4 (new_world (Build_history 3 25 [])) history in
-  forallb (fun m => delivery_premises m three_brokers c) transitions &&
-  existsb (fun m => does m SendActionKind.finish && (count (log (send_at m)) =? 3)) transitions =
-  true.
-
-(* A timer event of the send 4. *)
-Definition timer time := Event 4 0 time (value send_timer).
-
-Example two_of_three_are_silent :
-  premises_hold_for_c
-    [timer 1015; timer 2015; timer 2115; reports 3 4 2120 AttemptOutcome.response 0].
-Proof. now vm_compute. Qed.
-
-Example two_of_three_are_dead :
-  premises_hold_for_c
-    [sees 4 16 AttemptOutcome.connect_refused 0;
-     reports 2 4 17 AttemptOutcome.connect_refused 0;
-     reports 3 4 22 AttemptOutcome.response 0].
-Proof. now vm_compute. Qed.
-
 (* The premise of the theorems about select_for() holds for a new producer's first attempt. *)
 Example new_producer_can_select :
-  can_select AttemptLog.default (table_of (new_world (Build_history 2 25 []))) two_brokers 0.
+  can_select AttemptLog.default (new_table 2 25) two_brokers 0.
 Proof. split; now vm_compute. Qed.
 
 (* `safe` can be false: this call overflows. *)

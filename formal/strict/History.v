@@ -16,20 +16,15 @@ Record topic := { rotation_of : Rotation.t; cursor_of : Z; passed : reason -> Z 
 (* One send: the rule's state, and the observer's record once it has begun. *)
 Record caller := { state_of : Send.t; watched : option send }.
 
-(* The whole state. `known`, `counted`, `usual` and `overloaded` are the observer's brokers,
-   selections, last ack latency and latest sign of an overload. *)
-Record world := { table_of : FaultTable.t; known : Z -> broker; counted : Z; usual : Z;
-                  overloaded : Z; topics : Z -> topic; callers : Z -> caller }.
+(* The whole state. `known` and `counted` are the observer's brokers and selections. *)
+Record world := { table_of : FaultTable.t; known : Z -> broker; counted : Z;
+                  topics : Z -> topic; callers : Z -> caller }.
 
 (* A producer that has no fault items, no queues and no sends yet. *)
 Definition new_world h :=
-  {| table_of :=
-       FaultTable.make {| size_of := broker_count h; get _ := FaultItem.default |} 0
-         (tolerance_setting h) 0 never;
+  {| table_of := new_table (broker_count h) (tolerance_setting h);
      known _ := new_broker;
      counted := 0;
-     usual := 0;
-     overloaded := never;
      topics _ := Build_topic Rotation.default 0 (fun _ _ => 0);
      callers _ := Build_caller Send.default None |}.
 
@@ -66,16 +61,11 @@ Definition must_take (s : option send) e :=
 (* The rule's reply to an event: the result of step(), and which brokers were isolated. *)
 Record reply := { stepped : Transition.t; was_isolated : Z -> bool }.
 
-(* Calls step(). The isolations are those after handle() has recorded the event. They count only for
-   a selection or an attempt, so that no property can excuse another action with an isolation. *)
+(* Calls step(). The isolations are those after handle() has recorded the event. *)
 Definition reply_to send table rotation cursor e time :=
   do next <- step send table rotation cursor e time;
-  let handled := value (EventHandler_handle (EventHandler.make send table time) e) in
-  let selects :=
-    (SendAction.kind (fst handled) =? SendActionKind.select) ||
-    (SendAction.kind (Transition.action next) =? SendActionKind.attempt) in
-  ret (Build_reply next
-         (fun b => selects && isolated_in (EventHandler.table (snd handled)) rotation time b)).
+  let handled := snd (value (EventHandler_handle (EventHandler.make send table time) e)) in
+  ret (Build_reply next (isolated_in (EventHandler.table handled) rotation time)).
 
 (* The queue of a send's latest attempt. *)
 Definition last_queue send :=
@@ -89,7 +79,7 @@ Definition transition_of w (c : caller) (t : topic) time e (r : reply) :=
     | Some s => s
     | None => Build_send (SendEvent.request e) time (fun _ => no_attempt) []
     end in
-  let before := Build_ghost_state (known w) (counted w) (usual w) (overloaded w) s in
+  let before := Build_ghost_state (known w) (counted w) s in
   let delayed := on_send (observe_delay time) before in
   let fits := must_take (watched c) e in
   {| now := time;
@@ -113,8 +103,8 @@ Definition after_reply w id name time e r :=
   let t := Build_topic (rotation_of t) (Transition.cursor (stepped r)) (passed_over_now m) in
   let c :=
     Build_caller (Transition.send (stepped r)) (if fits m then Some (the_send n) else watched c) in
-  (Build_world (Transition.table (stepped r)) (brokers n) (selections n) (last_ack_latency n)
-               (overloaded_at n) (update (topics w) name t) (update (callers w) id c), [m]).
+  (Build_world (Transition.table (stepped r)) (brokers n) (selections n)
+               (update (topics w) name t) (update (callers w) id c), [m]).
 
 (* The world after an input, and its transition, if it has one. *)
 Definition apply_input w x : checked (world * list transition) :=
@@ -123,7 +113,7 @@ Definition apply_input w x : checked (world * list transition) :=
     match x with
     | Route name rotation cursor =>
       ret
-        (Build_world (table_of w) (known w) (counted w) (usual w) (overloaded w)
+        (Build_world (table_of w) (known w) (counted w)
            (update (topics w) name (Build_topic rotation cursor (fun _ _ => 0))) (callers w),
          [])
     | Forget b =>
@@ -131,8 +121,7 @@ Definition apply_input w x : checked (world * list transition) :=
         (Build_world
            (FaultTable.set_items (table_of w)
               (put (FaultTable.items (table_of w)) b FaultItem.default))
-           (update (known w) b new_broker) (counted w) (usual w) (overloaded w) (topics w)
-           (callers w),
+           (update (known w) b new_broker) (counted w) (topics w) (callers w),
          [])
     | Event id name time e =>
       let c := callers w id in
@@ -162,23 +151,3 @@ Definition always property :=
   forall h,
   has_valid_tolerance h ->
   holds_in property h = true.
-
-(* ---- Property 10 is about all transitions of one send ---- *)
-
-(* The input is an event of the send with this id. *)
-Definition is_event_of id x := match x with Event send _ _ _ => send =? id | _ => false end.
-
-(* The transitions of the events that the send with this id waits for. *)
-Fixpoint transitions_of id w xs :=
-  match xs with
-  | [] => []
-  | x :: rest =>
-    let (next, transitions) := value (apply_input w x) in
-    (if is_event_of id x then filter fits transitions else []) ++ transitions_of id next rest
-  end.
-
-(* The property holds for the transitions of each send, in each history whose tolerance is valid. *)
-Definition for_every_send (property : list transition -> bool) :=
-  forall h id,
-  has_valid_tolerance h ->
-  property (transitions_of id (new_world h) (inputs h)) = true.

@@ -7,8 +7,7 @@ Definition fits_last (r : result) last last_cost sustained :=
   match r with
   | Untried => last = R.none /\ last_cost = 0
   | Stored least most => last = R.stored /\ 0 <= least /\ least <= last_cost <= most
-  | NotDurable least most =>
-    last = R.not_durable /\ 0 <= least /\ least + 500 <= last_cost <= most + 500
+  | NotDurable => last = R.not_durable /\ 500 <= last_cost
   | Busy => last = R.busy /\ 500 <= sustained
   | Failed => last = R.failed /\ 500 <= sustained
   | Abandoned silence => last = R.unanswered /\ silence <= sustained
@@ -20,7 +19,7 @@ Definition fits_both (r before : result) sustained :=
   match r, before with
   | Stored least _, Stored other most => Z.min least other <= sustained <= most
   | Stored _ _, Untried => sustained = 0
-  | NotDurable _ _, NotDurable _ _ => 500 <= sustained
+  | NotDurable, NotDurable => 500 <= sustained
   | _, _ => True
   end.
 
@@ -57,10 +56,10 @@ Proof. intros Ok ?. open_item Ok b. close_item. Qed.
 
 (* `result` is the rule's name for the feedback that the observer has recorded. *)
 Definition means feedback (a : attempt) now result :=
-  let took least most := most = waited (since a) now /\ least = if stalled a then 0 else most in
   match feedback with
-  | Result (Stored least most) => result = R.stored /\ took least most
-  | Result (NotDurable least most) => result = R.not_durable /\ took least most
+  | Result (Stored least most) =>
+    result = R.stored /\ most = waited (since a) now /\ least = if stalled a then 0 else most
+  | Result NotDurable => result = R.not_durable
   | Result Busy => result = R.busy
   | Result Failed => result = R.failed
   | Result _ => False
@@ -100,28 +99,25 @@ Qed.
 (* ---- The table ---- *)
 
 (* The table has `size` items, and agrees with these parts of the ghost state. *)
-Record table_ok {size tolerance t} {known : Z -> broker} {counted usual overloaded} : Prop := {
+Record table_ok {size tolerance t} {known : Z -> broker} {counted} : Prop := {
   table_totals :
-    size_of (T.items t) = size /\ T.tolerance t = tolerance /\ T.selections t = counted /\
-    T.recent_wait t = usual /\ T.overloaded_at t = overloaded;
+    size_of (T.items t) = size /\ T.tolerance t = tolerance /\ T.selections t = counted;
   table_ranges :
-    0 <= counted < i64_end /\ 1 <= tolerance <= 1000000 /\ 0 <= usual <= 1000000 /\
-    -1 <= overloaded < time_end;
+    0 <= counted < i64_end /\ 1 <= tolerance <= 1000000 /\ 0 <= T.recent_wait t <= 1000000 /\
+    -1 <= T.overloaded_at t < time_end;
   table_items : forall b, item_ok counted (item_of t b) (known b) }.
 Arguments table_ok : clear implicits.
-Notation table_tracks size tolerance t g :=
-  (table_ok size tolerance t (brokers g) (selections g) (last_ack_latency g) (overloaded_at g)).
+Notation table_tracks size tolerance t g := (table_ok size tolerance t (brokers g) (selections g)).
 
 Section Transitions.
 Set Default Proof Using "All".
-Context {size tolerance : Z} {t : T.t} {known : Z -> broker} {counted usual overloaded : Z}.
-Hypothesis Ok : table_ok size tolerance t known counted usual overloaded.
-Notation agrees_with other :=
-  (fun next => table_ok size tolerance next other counted usual overloaded).
+Context {size tolerance : Z} {t : T.t} {known : Z -> broker} {counted : Z}.
+Hypothesis Ok : table_ok size tolerance t known counted.
+Notation agrees_with other := (fun next => table_ok size tolerance next other counted).
 
 Lemma table_is_in_range : table_in_range t.
 Proof.
-  destruct Ok as [Totals ? Items]. split; [lia|]. destruct Totals as (_ & _ & -> & _). apply Items.
+  destruct Ok as [Totals ? Items]. split; [lia|]. destruct Totals as (_ & _ & ->). apply Items.
 Qed.
 
 Lemma same_brokers other : (forall b, other b = known b) -> agrees_with other t.
@@ -137,7 +133,7 @@ Lemma table_after_start_spec b time : 0 <= b < size -> is_time time ->
   ensures (table_after_start t b time)
     (agrees_with (update known b (observe_start time counted (known b)))).
 Proof.
-  intros B Time. pose proof (table_totals Ok) as (? & _ & Counted & _). enter. execute.
+  intros B Time. pose proof (table_totals Ok) as (? & _ & Counted). enter. execute.
   apply put_item. rewrite Counted. apply record_attempt_ok; [apply Ok|easy].
 Qed.
 
@@ -158,29 +154,27 @@ Qed.
 Lemma table_after_write_spec b now : 0 <= b < size -> is_time now ->
   ensures (table_after_write t b now) (agrees_with (update known b (observe_write (known b)))).
 Proof.
-  intros B Now. pose proof Ok as [Totals Ranges Items]. split; [|split; [|exact Ranges|]].
+  intros B Now. pose proof Ok as [Totals Ranges Items]. split; [|split].
   - destruct (Items b) as [Range _]. red in Range. check_safety.
   - cbn. by_cases; exact Totals.
+  - cbn. by_cases; exact Ranges.
   - intros other. rewrite write_value. unfold update. by_cases; auto using record_write_ok.
 Qed.
 
 Lemma table_after_timeout_spec timeout now : 0 <= timeout -> is_time now ->
-  ensures (table_after_timeout t timeout now) (fun next =>
-    table_ok size tolerance next known counted (Z.min timeout 1000000)
-      (if timeout <=? 2 * usual + tolerance then now else overloaded)).
+  ensures (table_after_timeout t timeout now) (agrees_with known).
 Proof.
   intros ? ?. pose proof Ok as [Totals Ranges Items]. split; [check_safety|].
   rewrite timeout_value. split; [cbn; arithmetic..|exact Items].
 Qed.
 
 Lemma set_recent_wait_ok wait : 0 <= wait <= 1000000 ->
-  table_ok size tolerance (T.set_recent_wait t wait) known counted wait overloaded.
+  agrees_with known (T.set_recent_wait t wait).
 Proof. intros. pose proof Ok as [Totals Ranges Items]. split; [cbn; lia..|exact Items]. Qed.
 
 Lemma count_selection_ok :
   counted + 1 < i64_end ->
-  table_ok size tolerance (T.set_selections t (T.selections t + 1)) known (counted + 1) usual
-    overloaded.
+  table_ok size tolerance (T.set_selections t (T.selections t + 1)) known (counted + 1).
 Proof.
   intros. pose proof Ok as [Totals Ranges Items]. split; [cbn; lia..|].
   intros b. apply (item_ok_later _ _ _ _ (Items b)). lia.

@@ -7,7 +7,7 @@ Lemma log_ranges r l :
   0 <= ends l /\ 0 <= count l /\ count l - ends l <= reached r l <= count l /\
   possible_copies l <= reached r l.
 Proof.
-  induction l as [|[|what code| | | |] l IH]; cbn [ends count reached possible_copies]; try lia.
+  induction l as [|[|what code| | |] l IH]; cbn [ends count reached possible_copies]; try lia.
   unfold leaves_no_copy, is_throttled. arithmetic.
 Qed.
 

@@ -32,7 +32,7 @@ Definition no_attempt := Build_attempt 0 0 0 false false false.
 (* An entry in the log of a send. *)
 Inductive entry :=
 | Started | Ended (what code : Z) | Routed (has_queues : bool)
-| TimerDue (time : Z) | LooksUpUntil (time : Z) | Finished.
+| TimerDue (time : Z) | Finished.
 
 (* A send. Its log has the newest entry first. Attempts are numbered from 0. *)
 Record send := { request : SendRequest.t; began : Z; attempts : Z -> attempt; log : list entry }.
@@ -87,7 +87,7 @@ Definition has_tried s broker := some_attempt s (fun a => target a =? broker).
 Inductive result :=
 | Untried
 | Stored (least most : Z)      (* status OK, with a latency between `least` and `most` *)
-| NotDurable (least most : Z)  (* stored with another status; the same holds *)
+| NotDurable                   (* stored with another status *)
 | Busy                         (* the code 2 *)
 | Failed                       (* code 14, a connection failure, or 8 message errors in a row *)
 | Abandoned (silence : Z)      (* the broker had not responded for so long *)
@@ -105,7 +105,7 @@ Record broker := {
 Definition new_broker := Build_broker Untried Untried 0 never never 0 never.
 
 (* Its latest result is a confirmation, with any status. *)
-Definition has_stored b := match last b with Stored _ _ | NotDurable _ _ => true | _ => false end.
+Definition has_stored b := match last b with Stored _ _ | NotDurable => true | _ => false end.
 
 (* No attempt at the broker has had a result. *)
 Definition has_no_result b := match last b with Untried => true | _ => false end.
@@ -115,13 +115,6 @@ Definition has_message_errors b := message_errors b >? 0.
 
 (* It has returned the code 2 within the last 10 s. *)
 Definition was_busy_at now b := negb (busy_at b =? never) && (now - busy_at b <? 10000).
-
-(* It has had neither an attempt nor a result. *)
-Definition is_new b :=
-  match last b with
-  | Untried => (tried_at b =? never) && (unanswered_since b =? never)
-  | _ => false
-  end.
 
 (* How long the broker has been unresponsive. *)
 Definition silence_of b now :=
@@ -135,7 +128,7 @@ Definition observe_start time selections b :=
 (* The broker after the result r. *)
 Definition observe_result r now b :=
   Build_broker r (last b)
-    (match r with Stored _ _ | NotDurable _ _ => 0 | _ => message_errors b end)
+    (match r with Stored _ _ | NotDurable => 0 | _ => message_errors b end)
     (match r with Busy => now | _ => busy_at b end) (tried_at b) (tried_after b) never.
 
 (* The broker after an attempt that ends its silence, but has no result. *)
@@ -164,7 +157,7 @@ Definition feedback_of (a : attempt) what code now :=
   let least := if stalled a then 0 else wait in
   let rejection := if returns a then Nothing else MessageError in
   if what =? AttemptOutcome.response then
-    Result (if code =? 0 then Stored least wait else NotDurable least wait)
+    Result (if code =? 0 then Stored least wait else NotDurable)
   else if what =? AttemptOutcome.broker_error then
     if code =? 2 then Result Busy else if code =? 14 then Result Failed else rejection
   else if what =? AttemptOutcome.no_address then rejection
@@ -204,14 +197,8 @@ Definition observe_write b :=
 
 (* ---- One event of a send, and the action that follows ---- *)
 
-(* What the observer knows. `last_ack_latency`: how long the producer's latest confirmation took, or
-   the timeout of a send that got none. `overloaded_at`: see `observe_timeout`. *)
-Record ghost_state := {
-  brokers : Z -> broker;
-  selections : Z;
-  last_ack_latency : Z;
-  overloaded_at : Z;
-  the_send : send }.
+(* What the observer knows. *)
+Record ghost_state := { brokers : Z -> broker; selections : Z; the_send : send }.
 
 (* The event is a cancellation or an interruption. *)
 Definition aborts e :=
@@ -228,7 +215,7 @@ Definition is_write e := is_about_attempt e && (SendEvent.what e =? AttemptOutco
 (* The attempt that the event is about. An event counts attempts from 1. *)
 Definition subject e := SendEvent.attempt e - 1.
 
-(* Closes attempt i, and records what its end says about the broker and the last ack latency. *)
+(* Closes attempt i, and records what its end says about the broker. *)
 Definition end_attempt i what code now (n : ghost_state) :=
   let s := the_send n in
   let a := attempts s i in
@@ -237,21 +224,15 @@ Definition end_attempt i what code now (n : ghost_state) :=
          (observe_end (is_oneway s) (feedback_of a what code now) a now (selections n)
             (brokers n (target a)));
      selections := selections n;
-     last_ack_latency :=
-       if what =? AttemptOutcome.response then (if stalled a then 0 else waited (since a) now)
-       else last_ack_latency n;
-     overloaded_at := overloaded_at n;
      the_send := with_attempts (update (attempts s) i (changed a (since a) false (stalled a))) s |}.
 
 (* Applies f to the send. *)
 Definition on_send f (n : ghost_state) :=
-  Build_ghost_state (brokers n) (selections n) (last_ack_latency n) (overloaded_at n)
-    (f (the_send n)).
+  Build_ghost_state (brokers n) (selections n) (f (the_send n)).
 
 (* Applies f to the broker b. *)
 Definition on_broker b f (n : ghost_state) :=
-  Build_ghost_state (update (brokers n) b (f (brokers n b))) (selections n) (last_ack_latency n)
-    (overloaded_at n) (the_send n).
+  Build_ghost_state (update (brokers n) b (f (brokers n b))) (selections n) (the_send n).
 
 (* An event more than 100 ms after the timer was due marks the attempts as stalled. *)
 Definition observe_delay now s :=
@@ -289,8 +270,6 @@ Definition start_attempt queue now (n : ghost_state) :=
        if is_oneway s then brokers n
        else update (brokers n) broker (observe_start now selections (brokers n broker));
      selections := selections;
-     last_ack_latency := last_ack_latency n;
-     overloaded_at := overloaded_at n;
      the_send := append_log Started (with_attempts (update (attempts s) (count (log s)) a) s) |}.
 
 (* Ends each open attempt as timed out. *)
@@ -300,16 +279,6 @@ Definition abandon_attempts now (n : ghost_state) :=
        if is_open (attempts (the_send n) i) then end_attempt i AttemptOutcome.timed_out 0 now n
        else n)
     n.
-
-(* A send that names no queue, and ends with a client error while an attempt is open, has timed out.
-   That is a sign of an overload if its timeout is at most about twice the last ack latency. *)
-Definition observe_timeout tolerance outcome now (n : ghost_state) :=
-  let s := the_send n in
-  let timeout := SendRequest.timeout (request s) in
-  if some_attempt s is_open && (outcome =? SendOutcome.client_error) && negb (is_named s) then
-    Build_ghost_state (brokers n) (selections n) (Z.min timeout 1000000)
-      (if timeout <=? 2 * last_ack_latency n + tolerance then now else overloaded_at n) s
-  else n.
 
 (* A queue is named by its position in the topic's rotation, 0 .. queues - 1. *)
 Definition queues (list : Rotation.t) := size_of (Rotation.entries list).
@@ -381,15 +350,9 @@ Definition may_return m :=
 
 (* The ghost state after the action of a transition. *)
 Definition observe_action m :=
-  let due := now m + SendAction.timer_delay (action m) in
-  let timer := on_send (append_log (TimerDue due)) in
+  let timer := on_send (append_log (TimerDue (now m + SendAction.timer_delay (action m)))) in
   if does m SendActionKind.finish then
-    let outcome := SendSummary.outcome (SendAction.end_ (action m)) in
-    on_send (append_log Finished)
-      (abandon_attempts (now m) (observe_timeout (tolerance m) outcome (now m) (ghost m)))
-  else if does m SendActionKind.attempt then
-    timer (start_attempt (queue m) (now m) (ghost m))
-  else if does m SendActionKind.route_query then
-    timer (on_send (append_log (LooksUpUntil due)) (ghost m))
-  else if does m SendActionKind.wait then timer (ghost m)
+    on_send (append_log Finished) (abandon_attempts (now m) (ghost m))
+  else if does m SendActionKind.attempt then timer (start_attempt (queue m) (now m) (ghost m))
+  else if does m SendActionKind.route_query || does m SendActionKind.wait then timer (ghost m)
   else ghost m.

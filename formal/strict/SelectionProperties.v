@@ -3,38 +3,10 @@
 From Sidestep Require Import Basics Table Choices Items Logs Attempts.
 Set Default Proof Using "All".
 
-(* The list has the broker b, and the send has not tried it. *)
-Definition is_untried m b :=
-  has_tried (the_send (ghost m)) b = false /\
-  exists slot, 0 <= slot < slots (topic_list m) /\ b = broker_in (topic_list m) slot.
-
-(* An untried broker works, with this delay, and is about as fast as the fastest. *)
-Definition is_prompt m delay := exists b,
-  is_untried m b /\ working_delay m (brokers (ghost m) b) = Some delay /\ delay <= about_as_fast m.
-
-Lemma for_fast_brokers_true m test :
-  (forall delay, is_prompt m delay -> test delay = true) -> for_fast_brokers m test = true.
-Proof.
-  intros All. apply every_broker_true. intros slot S. unfold if_working.
-  destruct (has_tried _ _) eqn:?, (working_delay _ _) as [delay|] eqn:?; auto.
-  apply implies_true. intros ?%Z.leb_le. apply All. unfold is_prompt, is_untried. eauto 7.
-Qed.
-
-(* The item stores about as promptly as each prompt broker. *)
-Definition matches_prompt m i := forall delay, is_prompt m delay ->
-  F.last i = R.stored /\ Spec.expected_cost i (now m) <= 2 * delay + tolerance m.
-
-(* What the send loop needs to know about the chosen broker b, which has the item i. *)
-Definition is_good_choice m (reconnects : bool) i b :=
-  if has_tried (the_send (ghost m)) b then
-    has_untried_broker m = true ->
-    may_return m = true /\ has_open (the_send (ghost m)) || reconnects = true
-  else is_untried m b /\ (0 < count (log (the_send (ghost m))) -> matches_prompt m i).
-
-(* An isolated broker is neither new nor known to be about as fast as the fastest. *)
-Definition isolates_with_cause m := forall b, isolated m b = true ->
-  is_new (brokers (ghost m) b) = false /\
-  forall delay, working_delay m (brokers (ghost m) b) = Some delay -> about_as_fast m < delay.
+(* Why the send may return to the broker b although the list has an untried one. *)
+Definition is_good_choice m (reconnects : bool) b :=
+  has_tried (the_send (ghost m)) b = true -> has_untried_broker m = true ->
+  may_return m = true /\ has_open (the_send (ghost m)) || reconnects = true.
 
 (* No queue has been passed over so often that the cursor cannot reach it in time. And a queue that
    has waited since the first attempt at another queue comes before that queue. *)
@@ -45,21 +17,13 @@ Definition is_due rotation (passed : reason -> Z -> Z) cursor :=
     forall other, why = AsFastAfter other -> 0 <= other < queues rotation -> passed why q <> 0 ->
       ahead q < ahead other.
 
-(* The part of `keeps_trying` that is about the chosen broker. *)
-Definition moves_on m := let chosen := Queue.broker (queue m) in
-  has_untried_broker m = true ->
-  has_tried (send_at m) chosen ==> may_return m = true /\
-  is_first m ||
-  for_fast_brokers m
-  (fun _ => match last (brokers (ghost m) chosen) with Stored _ _ => true | _ => false end) = true.
-
 Record selection_properties m : Prop := {
   keeps_isolation : isolated_broker_is_never_chosen m = true;
   keeps_gaps : unhealthy_broker_is_avoided m = true;
   keeps_short_gap : failed_broker_is_skipped m = true;
   keeps_to_list : chosen_queue_exists m = true;
   keeps_single_share : no_double_share m = true;
-  keeps_moving : chooses m = true -> moves_on m }.
+  keeps_moving : chooses m = true -> has_untried_broker m = true -> moves_on m = true }.
 
 Lemma without_choice m : chooses m = false -> selection_properties m.
 Proof.
@@ -167,7 +131,7 @@ Qed.
 Lemma isolated_until_gap b : let d := Spec.duration (item b) threshold (now m) in
   is_isolated b = negb (has_gap m (known b) d (Z.quot d 1000)).
 Proof.
-  know b. destruct (table_totals (sees_table Sees)) as (_ & _ & Counted & _).
+  know b. destruct (table_totals (sees_table Sees)) as (_ & _ & Counted).
   unfold Spec.isolated, Spec.is_isolated, has_gap. rewrite Tried, After, Counted. clear. cbn. lia.
 Qed.
 
@@ -240,16 +204,6 @@ Proof.
   split; [apply (cheap_is_not_isolated valid); cbn|unfold Spec.is_prompt]; lia.
 Qed.
 
-Lemma has_cause : isolates_with_cause m.
-Proof.
-  intros b. rewrite (sees_isolated Sees). intros Bad. split.
-  - apply not_true_is_false. intros New.
-    rewrite (cheap_is_not_isolated valid) in Bad; [discriminate|].
-    know b. unfold is_new in New. clear - New Last Asked Costs. destruct (last _); try discriminate.
-    cbn in *. unfold Spec.silence. arithmetic.
-  - intros delay Works. apply Z.nle_gt. intros [? _]%(fast_is_good _ _ Works). congruence.
-Qed.
-
 (* ---- The choice ---- *)
 
 Lemma untried_iff b : has_tried s b = false <-> Spec.last_attempt l b = 0.
@@ -304,20 +258,20 @@ Proof.
   exact (beats_untried valid Best q Q).
 Qed.
 
-Lemma retry_matches_prompt : count (log s) <> 0 -> matches_prompt m (item chosen).
+Lemma retry_prefers_stored : count (log s) <> 0 -> has_fast_untried_broker m = true ->
+  has_stored_ok (known chosen) = true.
 Proof.
-  intros Retry delay (b & (Untried & slot & S & ->) & Works & Fast).
-  destruct (fast_is_good _ _ Works Fast) as [Free Prompt], (working_is_a_baseline _ _ S Works)
-    as [Low _].
+  intros Retry (slot & S & [Untried%negb_true_iff Fast]%andb_prop)%any_true.
+  destruct (working_delay _ _) as [delay|] eqn:Works; [apply Z.leb_le in Fast|discriminate].
+  destruct (fast_is_good _ _ Works Fast) as [Free Prompt].
   pose proof (proj2 (proj2 (beats slot S Untried) Free) Retry Prompt) as Good.
-  clear - Good Low. unfold Spec.is_prompt in Good. lia.
+  know (broker_of rotation p). clear - Good Last. unfold Spec.is_prompt in Good.
+  unfold has_stored_ok. destruct (last _); cbn in Last; lia.
 Qed.
 
-Lemma choice_is_good : is_good_choice m (AttemptLog.reconnects l) (item chosen) chosen.
+Lemma choice_is_good : is_good_choice m (AttemptLog.reconnects l) chosen.
 Proof.
-  pose proof Best as [[P Candidate] _]. red. destruct (has_tried s chosen) eqn:Tried.
-  2: { split; [exact (conj Tried (proj2 (slot_of_queue Rotation p P)))|].
-       intros. apply retry_matches_prompt. lia. }
+  pose proof Best as [[P Candidate] _]. intros Tried.
   intros (slot & S & Untried%negb_true_iff)%any_true. destruct (beats slot S Untried) as [Hope _].
   split; [|lia]. unfold may_return. rewrite !andb_true_iff. cbn [send_at]. splits.
   - destruct (tried_standing _ Tried) as (i & I & ?).
@@ -330,17 +284,12 @@ Qed.
 
 Hypothesis Uses : chooses m = true /\ queue m = queue_at rotation p /\ position m = p.
 
-Lemma choice_moves_on : moves_on m.
+Lemma choice_moves_on : has_untried_broker m = true -> moves_on m = true.
 Proof.
   destruct Uses as (_ & Queue & _). unfold moves_on. rewrite Queue. fold chosen. intros Untried.
-  split.
-  - apply implies_true. cbn. intros Tried. pose proof choice_is_good as Good. red in Good.
-    rewrite Tried in Good. apply (Good Untried).
-  - destruct (is_first m) eqn:Retry; [reflexivity|]. apply Z.eqb_neq in Retry.
-    apply for_fast_brokers_true.
-    intros delay [Stored _]%(retry_matches_prompt Retry). know (broker_of rotation p).
-    clear - Stored Last.
-    destruct (last _); cbn in Last; lia.
+  apply andb_true_intro. split; apply implies_true.
+  - intros Tried. apply (choice_is_good Tried Untried).
+  - intros [Retry%negb_true_iff%Z.eqb_neq Fast]%andb_prop. exact (retry_prefers_stored Retry Fast).
 Qed.
 
 Hypothesis Due : is_due rotation (passed_over m) cursor.

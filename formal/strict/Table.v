@@ -1,5 +1,5 @@
 (* The functions of errors.h and fault_table.h compute what StrategySpec.v says, and are safe for
-   arguments in range. *)
+   arguments in range. They keep the table in range. *)
 From Sidestep Require Import Basics.
 
 (* ---- Outcomes ---- *)
@@ -96,6 +96,45 @@ Qed.
 Lemma timeout_value table timeout now :
   value (table_after_timeout table timeout now) = Spec.after_timeout table timeout now.
 Proof. unfold Spec.after_timeout. now evaluate. Qed.
+
+(* ---- Ranges ---- *)
+
+Lemma put_keeps_range table b i : table_in_range table -> item_in_range (T.selections table) i ->
+  table_in_range (T.set_items table (put (T.items table) b i)).
+Proof.
+  intros [Totals Items] Item. split; [exact Totals|]. intros other. cbn. unfold update.
+  now by_cases.
+Qed.
+
+Lemma record_result_range count i result wait now :
+  item_in_range count i -> is_time now -> 0 <= wait ->
+  item_in_range count (Spec.record_result i result wait now).
+Proof.
+  pose proof (silence_range i now). unfold item_in_range, Spec.record_result. intros. cbv zeta.
+  by_cases; cbn; lia.
+Qed.
+
+Lemma changes_keep_range : table_stays_in_range.
+Proof.
+  split.
+  { unfold table_in_range, item_in_range. cbn. split; intros; lia. }
+  { intros table [Totals Items] ?. split; [cbn; lia|]. intros b. specialize (Items b).
+    unfold item_in_range in *. cbn. lia. }
+  - intros table b now Range [] Now. pose proof Range as [Totals Items]. specialize (Items b).
+    red in Items. red. enter. execute. split; [reflexivity|]. apply (put_keeps_range _ _ _ Range).
+    unfold item_in_range. cbn. arithmetic.
+  - intros table b result latency now Range [] Now Result Latency.
+    pose proof (proj2 Range b) as Item.
+    pose proof (record_result_safe _ _ _ _ _ Item Now Latency Result). red. enter. execute.
+    split; [reflexivity|]. apply (put_keeps_range _ _ _ Range).
+    rewrite record_result_value by (easy || apply Item). now apply record_result_range.
+  - intros table b now [Totals Items] [] Now. pose proof (Items b) as Item. red in Item.
+    split; [check_safety|]. split; [cbn; now by_cases|].
+    assert (Same : T.selections (value (table_after_write table b now)) = T.selections table)
+      by (cbn; now by_cases).
+    split; [cbn; by_cases; exact Totals|]. intros other. rewrite Same, write_value.
+    unfold Spec.record_write. by_cases; try apply Items. unfold item_in_range. cbn. lia.
+Qed.
 
 (* ---- Isolation ---- *)
 

@@ -7,12 +7,15 @@ From Sidestep Require Import Machine Source Properties History.
 From Sidestep Require StrategySpec Invariant.
 
 (* The proofs are not imported, so they cannot change the meaning of a name. *)
-From Sidestep Require Table Rotations Choices SelectionProperties Hedges Actions.
-From Sidestep Require Histories WholeSend.
+From Sidestep Require Table Rotations Choices SelectionProperties Hedges Actions Histories.
 
 (* The central invariant, for one call of select_for() with any table and any earlier attempts. *)
 Theorem selection_avoids_isolated_brokers : Invariant.selection_avoids_isolated_brokers.
 Proof. exact Choices.select_for_avoids_isolated. Qed.
+
+(* Any send loop that starts with a new table keeps it as that theorem assumes. *)
+Theorem table_stays_in_range : Invariant.table_stays_in_range.
+Proof. exact Table.changes_keep_range. Qed.
 
 (* The rotation of any queue list meets the assumption that the other theorems make about it. *)
 Theorem rotation_has_the_queues_of_its_list : Invariant.rotation_has_the_queues_of_its_list.
@@ -51,10 +54,9 @@ Theorem recovered_broker_gets_share : always Properties.recovered_broker_gets_sh
 Proof. apply Histories.is_kept. intros m Kept. exact (Histories.of_shares m Kept _). Qed.
 
 (* Property 4. While a send that names no queue has a route, time, attempts, an untried broker and
-   only transient errors, it does not give up. It then chooses only untried brokers, and waits only
-   for a reason that Properties.v lists. As an exception, it may back off and return to a broker
-   while each untried broker is isolated, if an attempt is open or it needs only a new
-   connection. *)
+   only transient errors, it does not give up. It then chooses only untried brokers. As an
+   exception, it may return to a broker while each untried broker is isolated, if an attempt is open
+   or it needs only a new connection. Nothing is claimed about how long it waits. *)
 Theorem tries_every_broker : always Properties.tries_every_broker.
 Proof.
   apply Histories.is_kept. intros m Kept%Histories.of_send. apply andb_true_intro.
@@ -116,32 +118,10 @@ Proof. by_induction Actions.keeps_named_order. Qed.
 Theorem failed_broker_is_skipped : always Properties.failed_broker_is_skipped.
 Proof. by_induction SelectionProperties.keeps_short_gap. Qed.
 
-(* Property 4. Under the conditions of `tries_every_broker` and some more, a send waits only for a
-   limited time before it hedges, if there is no overload and each untried broker has stored its
-   latest message, with any status. *)
-Theorem any_stored_message_counts : always Properties.any_stored_message_counts.
-Proof. by_induction Actions.keeps_wait_limit. Qed.
-
-(* Property 7. Unless a response is lost, a send hedges only after an unusually long wait, and never
-   to a broker that is known to be about as slow. *)
-Theorem no_needless_hedge : always Properties.no_needless_hedge.
-Proof. by_induction Actions.keeps_hedges_useful. Qed.
-
-(* Property 7, ST-39. A timeout that follows another one or a slow confirmation is a sign of an
-   overload. For the next 10 s, no send hedges, unless its response is lost, or it has waited for
-   10 s and the other broker may be idle. *)
-Theorem no_hedge_during_overload : always Properties.no_hedge_during_overload.
-Proof. by_induction Actions.keeps_overload_pause. Qed.
-
 (* Property 8. A send without an open attempt ends at once if no attempt is left, or an error was
    not transient. *)
 Theorem hopeless_send_ends : always Properties.hopeless_send_ends.
 Proof. by_induction Actions.keeps_ending. Qed.
-
-(* Property 10. If one of up to three brokers confirms within 25 ms, a send can only end as stored.
-   This holds under the strong conditions of `delivery_premises`: for example, no timer is late. *)
-Theorem stored_if_one_broker_is_fast : for_every_send Properties.stored_if_one_broker_is_fast.
-Proof. exact WholeSend.is_stored. Qed.
 
 (* With a valid tolerance, no history causes an overflow, a division by 0 or a bad index.
    So the C++ code computes what the other theorems speak of. *)

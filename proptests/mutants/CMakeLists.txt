@@ -27,7 +27,7 @@ target_include_directories(sidestep_mutant_driver BEFORE PRIVATE ${PROJECT_BINAR
 
 add_executable(sidestep_mutants verdicts.cpp mutants.cpp)
 target_link_libraries(sidestep_mutants
-  PRIVATE sidestep_mutant_driver sidestep_search sidestep_warnings)
+  PRIVATE sidestep_mutant_driver sidestep_search sidestep_strict_model sidestep_warnings)
 target_compile_definitions(sidestep_mutants
   PRIVATE MUTANTS="${CMAKE_CURRENT_SOURCE_DIR}/mutants.json")
 add_test(NAME mutants.strict_scenarios COMMAND sidestep_mutants)

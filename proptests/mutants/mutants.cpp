@@ -1,4 +1,5 @@
-// Each mutant with a `property` of strict must break it in a fixed series of scenarios.
+// In a fixed series of scenarios, each mutant with a `property` of strict must break it, and each
+// mutant that is marked `model` must act differently from the model.
 //
 //   sidestep_mutants                  fails if one survives
 //   sidestep_mutants --explain NAME   prints the shrunk counterexample of a mutant in words
@@ -6,6 +7,7 @@
 //   sidestep_mutants --verdicts       prints scenarios for formal/strict/compare/verdicts.ml
 #include <iostream>
 
+#include "model/strict/model.h"
 #include "proptests/mutants/switches.h"
 #include "proptests/mutants/verdicts.h"
 #include "proptests/strict/search.h"
@@ -24,41 +26,60 @@ constexpr ScenarioLimits kComparedLimits{
     .events = 300, .brokers = 5, .queues = 20, .proved_caller_only = true};
 /// Coq replays the counterexamples, so they must use the caller that the proofs model.
 constexpr ScenarioLimits kSearchLimits{.proved_caller_only = true};
+/// Those of StrictModel.AgreesInScenarios.
+constexpr ScenarioLimits kModelLimits{.events = 1000, .queues = 68};
 
 struct Mutant {
   std::string name;
-  std::string property;
+  std::string property;  ///< empty if it has none
 };
 
-std::vector<Mutant> read_mutants() {
+/// The mutants that have this member.
+std::vector<Mutant> mutants_with(std::string_view member) {
   std::vector<Mutant> mutants;
   const boost::json::value list = common::parse_document(common::read_file(MUTANTS));
   for (const boost::json::value& mutant : list.as_array()) {
-    if (const boost::json::value* property = mutant.as_object().if_contains("property"))
-      mutants.push_back(
-          {std::string(mutant.at("name").as_string()), std::string(property->as_string())});
+    if (!mutant.as_object().contains(member)) continue;
+    const boost::json::value* property = mutant.as_object().if_contains("property");
+    mutants.push_back({std::string(mutant.at("name").as_string()),
+                       property != nullptr ? std::string(property->as_string()) : ""});
   }
   return mutants;
 }
 
-/// The first scenario that breaks the property with the mutant, but not without it.
-/// Leaves the mutant active.
-std::size_t first_scenario_against(const Mutant& mutant) {
-  const auto breaks = [&](const std::string& name, std::size_t k) {
+/// The first scenario that fails with the mutant, but not without it. Leaves the mutant active.
+template <class Fails>
+std::size_t first_failing_scenario(const Mutant& mutant, const std::string& failure, Fails fails) {
+  const auto fails_with = [&](const std::string& name, std::size_t k) {
     mutants::active = name;
-    return finding_of(mutant.property, history_of(fixed_scenario(k).value(), kSearchLimits)).kind ==
-           Finding::broken;
+    return fails(fixed_scenario(k).value());
   };
   for (std::size_t k = 0; k < kMaxScenarios; ++k) {
-    if (!breaks(mutant.name, k) || breaks("", k)) continue;
+    if (!fails_with(mutant.name, k) || fails_with("", k)) continue;
     mutants::active = mutant.name;
     return k;
   }
-  throw std::runtime_error("no scenario shows that " + mutant.name + " breaks " + mutant.property);
+  throw std::runtime_error("no scenario shows that " + mutant.name + " " + failure);
+}
+
+/// The first scenario in which the mutant breaks its property.
+std::size_t first_scenario_against(const Mutant& mutant) {
+  return first_failing_scenario(mutant, "breaks " + mutant.property, [&](const Scenario& scenario) {
+    return finding_of(mutant.property, history_of(scenario, kSearchLimits)).kind == Finding::broken;
+  });
+}
+
+bool differs_from_model(const Scenario& scenario) {
+  const History history = history_of(scenario, kModelLimits);
+  model::strict::Producer model{history.settings};
+  strict::Driver classes(history.settings);
+  return std::ranges::any_of(history.events, [&](const Event& event) {
+    return classes.step(event).action != step(model, event);
+  });
 }
 
 void print_counterexample(const std::string& name, bool as_text) {
-  const std::vector<Mutant> mutants = read_mutants();
+  const std::vector<Mutant> mutants = mutants_with("property");
   const auto mutant = std::ranges::find(mutants, name, &Mutant::name);
   if (mutant == mutants.end())
     throw std::runtime_error(name + ": no such mutant with a `property` in " MUTANTS);
@@ -72,7 +93,7 @@ void print_counterexample(const std::string& name, bool as_text) {
 
 /// The original rule breaks no property, so most scenarios run with a mutant.
 void print_all_verdicts() {
-  std::vector<Mutant> variants = read_mutants();
+  std::vector<Mutant> variants = mutants_with("property");
   variants.emplace_back();  // the original
   std::size_t k = 0;
   for (const Mutant& variant : variants) {
@@ -83,9 +104,14 @@ void print_all_verdicts() {
 }
 
 void catch_mutants() {
-  for (const Mutant& mutant : read_mutants()) {
+  for (const Mutant& mutant : mutants_with("property")) {
     const std::size_t k = first_scenario_against(mutant);
     std::cout << mutant.name << " breaks " << mutant.property << " in scenario " << k << std::endl;
+  }
+  for (const Mutant& mutant : mutants_with("model")) {
+    const std::size_t k =
+        first_failing_scenario(mutant, "differs from the model", differs_from_model);
+    std::cout << mutant.name << " differs from the model in scenario " << k << std::endl;
   }
 }
 

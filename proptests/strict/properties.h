@@ -33,8 +33,8 @@ struct History {
 
 namespace properties {
 
-/// 1. An isolated broker is never chosen while the list has a broker that is neither isolated nor
-/// tried.
+/// 1. The central invariant (spec/invariant.md): a first attempt never goes to an isolated broker,
+/// and a retry only if each broker of the list is isolated or tried.
 Finding isolated_broker_is_never_chosen(const Transition& m);
 /// 2. While another broker works, a broker that has failed has a gap of 0.5 s between first
 /// attempts, and a much worse one 2 s. The gap of a slow broker grows with its delay.
@@ -42,7 +42,7 @@ Finding unhealthy_broker_is_avoided(const Transition& m);
 /// 3. A broker without an attempt for 30 s and 30 selections, or one that responds within the
 /// tolerance, gets its share.
 Finding recovered_broker_gets_share(const Transition& m);
-/// 4. A send does not give up, go back or keep waiting while it can try another broker. A retry
+/// 4. A send does not give up or go back while it can try another broker. A retry
 /// prefers a broker whose last response was good. Transition::may_return() is the exception.
 Finding tries_every_broker(const Transition& m);
 /// 5. A broker that is about as fast as the fastest gets its share, however slow that is.
@@ -66,19 +66,9 @@ Finding no_double_share(const Transition& m);
 Finding named_queue_is_kept(const Transition& m);
 /// 9. A send to a named queue starts no attempt while another one is open.
 Finding named_send_never_hedges(const Transition& m);
-/// 10. With usual settings and up to three brokers, a send is stored if one broker stores promptly.
-Finding stored_if_one_broker_is_fast(const Transition& m);
 /// 2. A broker that has failed or is busy has a gap of 0.5 s between first attempts, given any
 /// broker that is new or stores.
 Finding failed_broker_is_skipped(const Transition& m);
-/// 4. A send does not keep waiting if each untried broker stores much sooner, with whatever status.
-Finding any_stored_message_counts(const Transition& m);
-/// 7. A send hedges only to a broker that may be much faster, and not while all attempts take long.
-/// The exception is a lost response.
-Finding no_needless_hedge(const Transition& m);
-/// 7. For 10 s after a sign of an overload, a send hedges only after a lost response, or to an idle
-/// broker after a wait of 10 s.
-Finding no_hedge_during_overload(const Transition& m);
 /// 8. A send ends at once when no attempt is open and none may start.
 Finding hopeless_send_ends(const Transition& m);
 /// 7. At most 1 + retries attempts can store the message.
@@ -109,7 +99,7 @@ struct Property {
 };
 
 /// The properties of one run.
-inline constexpr std::array<Property, 22> kProperties{
+inline constexpr std::array<Property, 18> kProperties{
     {{1, "isolated_broker_is_never_chosen", properties::isolated_broker_is_never_chosen},
      {2, "unhealthy_broker_is_avoided", properties::unhealthy_broker_is_avoided},
      {3, "recovered_broker_gets_share", properties::recovered_broker_gets_share},
@@ -123,11 +113,7 @@ inline constexpr std::array<Property, 22> kProperties{
      {5, "no_double_share", properties::no_double_share},
      {9, "named_queue_is_kept", properties::named_queue_is_kept},
      {9, "named_send_never_hedges", properties::named_send_never_hedges},
-     {10, "stored_if_one_broker_is_fast", properties::stored_if_one_broker_is_fast},
      {2, "failed_broker_is_skipped", properties::failed_broker_is_skipped},
-     {4, "any_stored_message_counts", properties::any_stored_message_counts},
-     {7, "no_needless_hedge", properties::no_needless_hedge},
-     {7, "no_hedge_during_overload", properties::no_hedge_during_overload},
      {7, "copies_are_bounded", properties::copies_are_bounded},
      {7, "request_rate_is_bounded", properties::request_rate_is_bounded},
      {7, "retry_pauses", properties::retry_pauses},

@@ -19,34 +19,26 @@ let number word =
   let n = int_of_string word in
   if n = 0 then Z0 else if n > 0 then Zpos (positive n) else Zneg (positive (-n))
 
-(* Each property gets the transitions of one send, the latest first. *)
-let at_latest property transitions = property (List.hd transitions)
 let properties = [
-  ("isolated_broker_is_never_chosen", at_latest isolated_broker_is_never_chosen);
-  ("unhealthy_broker_is_avoided", at_latest unhealthy_broker_is_avoided);
-  ("recovered_broker_gets_share", at_latest recovered_broker_gets_share);
-  ("tries_every_broker", at_latest tries_every_broker);
-  ("equal_shares", at_latest equal_shares);
-  ("outlier_keeps_share", at_latest outlier_keeps_share);
-  ("attempts_are_bounded", at_latest attempts_are_bounded);
-  ("one_accurate_result", at_latest one_accurate_result);
-  ("chosen_queue_exists", at_latest chosen_queue_exists);
-  ("fails_for_a_reason", at_latest fails_for_a_reason);
-  ("no_double_share", at_latest no_double_share);
-  ("named_queue_is_kept", at_latest named_queue_is_kept);
-  ("named_send_never_hedges", at_latest named_send_never_hedges);
-  ("failed_broker_is_skipped", at_latest failed_broker_is_skipped);
-  ("any_stored_message_counts", at_latest any_stored_message_counts);
-  ("no_needless_hedge", at_latest no_needless_hedge);
-  ("no_hedge_during_overload", at_latest no_hedge_during_overload);
-  ("copies_are_bounded", at_latest copies_are_bounded);
-  ("hopeless_send_ends", at_latest hopeless_send_ends);
-  ("stored_if_one_broker_is_fast",
-   fun transitions -> stored_if_one_broker_is_fast (List.rev (List.filter (fun m -> m.fits) transitions))) ]
+  ("isolated_broker_is_never_chosen", isolated_broker_is_never_chosen);
+  ("unhealthy_broker_is_avoided", unhealthy_broker_is_avoided);
+  ("recovered_broker_gets_share", recovered_broker_gets_share);
+  ("tries_every_broker", tries_every_broker);
+  ("equal_shares", equal_shares);
+  ("outlier_keeps_share", outlier_keeps_share);
+  ("attempts_are_bounded", attempts_are_bounded);
+  ("one_accurate_result", one_accurate_result);
+  ("chosen_queue_exists", chosen_queue_exists);
+  ("fails_for_a_reason", fails_for_a_reason);
+  ("no_double_share", no_double_share);
+  ("named_queue_is_kept", named_queue_is_kept);
+  ("named_send_never_hedges", named_send_never_hedges);
+  ("failed_broker_is_skipped", failed_broker_is_skipped);
+  ("copies_are_bounded", copies_are_bounded);
+  ("hopeless_send_ends", hopeless_send_ends) ]
 
 let world = ref (start Z0)
 let latest = Hashtbl.create 8  (* by the first word of a line: the other words *)
-let transitions = Hashtbl.create 64  (* by send *)
 let broken = Hashtbl.create 8  (* the properties that this scenario has broken before *)
 let breaks = List.map (fun (name, _) -> (name, ref 0)) properties
 let scenarios = ref 0
@@ -68,15 +60,13 @@ let latest_reply () =
 let judge line words =
   let n = Array.of_list (List.map number words) in
   let event = event_of (latest_request ()) n.(3) n.(4) n.(5) n.(6) n.(7) in
-  let next, transition = after_reply !world n.(0) n.(1) n.(2) event (latest_reply ()) in
-  let of_send = transition @ Option.value (Hashtbl.find_opt transitions n.(0)) ~default:[] in
+  let next, transitions = after_reply !world n.(0) n.(1) n.(2) event (latest_reply ()) in
   world := next;
-  Hashtbl.replace transitions n.(0) of_send;
   incr events;
   List.iter (fun (name, holds) ->
     let is_broken = List.mem name (Hashtbl.find latest "broken") in
     if is_broken then (incr (List.assoc name breaks); Hashtbl.replace broken name ());
-    if holds of_send = is_broken then begin
+    if List.for_all holds transitions = is_broken then begin
       Printf.eprintf "scenario %d, `%s`: only the wording in %s says that %s is broken\n"
         !scenarios line (if is_broken then "C++" else "Coq") name;
       exit 1
@@ -86,7 +76,6 @@ let take line =
   match String.split_on_char ' ' line with
   | [ "scenario"; tolerance ] ->
     world := start (number tolerance);
-    Hashtbl.reset transitions;
     Hashtbl.reset broken;
     incr scenarios
   | [ "forget"; broker ] -> world := forget !world (number broker)

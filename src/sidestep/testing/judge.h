@@ -1,5 +1,6 @@
 // The seven guarantees, as a judge that watches calls and answers. The judge never predicts a
-// queue, and knows nothing of counters. Spec: spec/guarantees.md.
+// queue, and knows nothing of counters. Spec: spec/guarantees.md. `avoids` is its form of the
+// central invariant (spec/invariant.md).
 #pragma once
 
 #include <array>
