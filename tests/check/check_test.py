@@ -368,10 +368,11 @@ class AllGood(Checking):
         grades = {}
         again = []
         for _ in tries():
-            self.assertEqual(self.once("--allow-skips", *only(*again), *program), 0, self.out)
+            code = self.once(*only(*again), *program)
             self.assertEqual(self.report()["protocol"], protocol)
             grades |= {name: one["grade"] for name, one in self.verdicts().items()}
             again = [name for name, one in self.verdicts().items() if one["figures"] == TOO_BUSY]
+            self.assertEqual(code, 2 if again else 0, self.out)
             if not again:
                 break
         expected = {one["id"]: "not judged" if one["id"] in not_judged else "good" for one in CASES}
@@ -472,7 +473,8 @@ class NoFalseAlarms(Checking):
             case_of(*steps, START, SEND, id=f"own-{number}")
             for number, steps in enumerate([returns * 400, [START | {"warm_up": 0}] * 20] * 6)
         ]
-        self.check(0, "--allow-skips", "--jobs", "8", *self.own_cases(*cases), *client())
+        self.once("--jobs", "8", *self.own_cases(*cases), *client())
+        self.assertIn(" 0 weak, 0 broken", self.out, self.err)
 
     @long
     def test_a_program_that_waits_for_a_processor_is_not_judged(self):
@@ -487,10 +489,45 @@ class NoFalseAlarms(Checking):
     def test_servers_that_stand_still_do_not_count_against_the_program(self):
         self.assertEqual(
             self.once("--allow-skips", *self.own_case(START, SEND), *client("stops-the-check")),
-            0,
+            2,
             self.out + self.err,
         )
         self.assertEqual(self.verdicts()["own"]["figures"], TOO_BUSY)
+
+
+class NoFalsePasses(Checking):
+    fail_on = ()
+    JUDGED = case_of(START, SEND | {"expect": []}, id="judged")
+    MAY_BE_BROKEN = case_of(START, SEND | {"grade": "broken"}, id="may-be-broken")
+    MAY_BE_WEAK = case_of(START, SEND | {"expect": ["fast"]}, id="may-be-weak")
+
+    def expect_inconclusive(self, words, *arguments):
+        reports = "--junit", self.path("junit.xml"), "--markdown", self.path("md")
+        self.assertEqual(self.once(*reports, *arguments), 2, self.out + self.err)
+        for report in self.out, content(self.path("junit.xml")), content(self.path("md")):
+            self.assertIn("inconclusive", report)
+            self.assertIn(words, report)
+
+    def test_a_check_that_judges_nothing_is_inconclusive(self):
+        arguments = "--allow-skips", *only("keys"), *client("no-keys")
+        self.expect_inconclusive("no case was judged", *arguments)
+
+    @long
+    def test_a_skipped_case_that_may_be_broken_is_never_accepted(self):
+        cases = self.own_cases(self.JUDGED, self.MAY_BE_BROKEN)
+        arguments = "--allow-skips", *cases, *client("is-starved", "times-out")
+        self.expect_inconclusive("may fail the check: may-be-broken", *arguments)
+
+    @long
+    def test_a_skipped_case_that_may_be_weak_is_accepted_on_request(self):
+        arguments = *self.own_cases(self.JUDGED, self.MAY_BE_WEAK), *client("is-starved")
+        self.expect_inconclusive("you can also pass --allow-skips", *arguments)
+        self.assertEqual(self.once("--allow-skips", *arguments), 0, self.out)
+
+    @long
+    def test_most_cases_must_be_judged(self):
+        arguments = "--allow-skips", *self.own_cases(self.MAY_BE_WEAK), *client("is-starved")
+        self.expect_inconclusive("fewer than half were judged", *arguments)
 
 
 class Command(Checking):

@@ -97,6 +97,13 @@ class IsStarved(Accident):
         super().accident(send)
 
 
+class TimesOut(Accident):
+    """After `is-starved`, a failure that the machine may have caused."""
+
+    def accident(self, send):
+        raise Failed("timed out")
+
+
 class StopsTheCheck(Accident):
     """The servers stand still for longer than an attempt waits. So the client stores a duplicate,
     although no broker is unhealthy."""

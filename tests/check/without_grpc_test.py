@@ -18,8 +18,8 @@ sys.stdin.read()
 class WithoutGrpc(unittest.TestCase):
     def test_a_remoting_client_is_checked(self):
         client = adapter(f"{ROOT}/tests/check/client.py")
-        code, out, err = run("check", "--only", "one-killed", "--allow-skips", *client)
-        self.assertEqual(code, 0, out + err)
+        code, out, err = run("check", "--only", "one-killed", *client)
+        self.assertEqual(code, 2 if "too busy for some cases" in out else 0, out + err)
 
     def test_a_grpc_client_gets_the_remedy_instead_of_a_grade(self):
         code, out, err = run("check", *adapter("-c", OPENS_HTTP2))

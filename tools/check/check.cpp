@@ -73,6 +73,19 @@ bool kills_server(const Case& c) {
   });
 }
 
+/// The grade that the run would have if the machine had caused none of its failures.
+Grade worst_grade(const Verdict& run) {
+  return std::max(run.judgement.grade, run.judgement.suspected);
+}
+
+/// The mildest of the runs that have failed. Like a grade, a suspicion needs both runs.
+Verdict confirmed(const std::vector<Verdict>& failures) {
+  Verdict mildest =
+      std::ranges::min(failures, {}, [](const Verdict& run) { return run.judgement.grade; });
+  mildest.judgement.suspected = worst_grade(std::ranges::min(failures, {}, worst_grade));
+  return mildest;
+}
+
 }  // namespace
 
 Check::Check(CheckOptions options) : options_(std::move(options)) {
@@ -110,6 +123,7 @@ Verdict Check::decide(const Case& c) const {
       return without_grade(c, "not available: `" + enum_name(set->state) + "` needs Linux");
   std::vector<Verdict> failures;
   std::size_t good = 0;
+  Grade suspected = Grade::good;
   std::unique_ptr<BackgroundRun> next;
   for (int runs = 1;; ++runs) {
     if (are_runs_interrupted()) return without_grade(c, "interrupted");
@@ -130,9 +144,8 @@ Verdict Check::decide(const Case& c) const {
     }
     verdict.judgement = judge(c, verdict.record);
     if (verdict.has_failed()) failures.push_back(verdict);
-    if (failures.size() == kFailuresToConfirm)
-      return std::ranges::min(failures, {},
-                              [](const Verdict& failure) { return failure.judgement.grade; });
+    if (failures.size() == kFailuresToConfirm) return confirmed(failures);
+    suspected = std::max(suspected, worst_grade(verdict));
     const bool is_good = !verdict.has_failed() && !verdict.judgement.was_too_busy;
     if (is_good) ++good;
     if (is_good && good > failures.size()) {
@@ -142,7 +155,7 @@ Verdict Check::decide(const Case& c) const {
       return verdict;
     }
     if (runs < kMaxRuns) continue;
-    verdict.judgement = kTooBusy;
+    verdict.judgement = too_busy(suspected);
     return verdict;
   }
 }

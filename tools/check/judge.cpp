@@ -92,14 +92,14 @@ Judgement judge(const Case& c, const Record& record) {
   }
   std::vector<Violation> violations;
   std::vector<std::string> figures_of_violations, other_figures;
-  bool was_too_busy = false;
+  Grade suspected = Grade::good;
   for (const Finding& finding : findings_of(c, record)) {
     const SendList sure = reliable_witnesses(finding, record);
     if (finding.witnesses.empty()) {
       if (std::ranges::count(other_figures, finding.figure) == 0)
         other_figures.push_back(finding.figure);
     } else if (2 * sure.size() < finding.witnesses.size()) {
-      was_too_busy = true;  // the load explains most of the witnesses
+      suspected = std::max(suspected, finding.grade);  // the load explains most of the witnesses
     } else if (std::ranges::count(violations, finding.requirement, &Violation::requirement) == 0) {
       violations.push_back({finding.requirement, finding.grade, finding.figure});
       if (finding.shows_witnesses)
@@ -111,9 +111,11 @@ Judgement judge(const Case& c, const Record& record) {
   if (!violations.empty())
     return {.grade = violations.front().grade,
             .figures = support::join(figures_of_violations, "; "),
-            .violations = violations};
+            .violations = violations,
+            .suspected = suspected};
+  if (suspected != Grade::good) return too_busy(suspected);
   if (other_figures.empty()) other_figures.push_back(support::counted(record.sends.size(), "send"));
-  return was_too_busy ? kTooBusy : Judgement{Grade::good, support::join(other_figures, "; ")};
+  return {Grade::good, support::join(other_figures, "; ")};
 }
 
 bool was_cpu_starved(const Record& record, const SendRecord& send) {

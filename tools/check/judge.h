@@ -20,14 +20,19 @@ struct Judgement {
   std::string figures{};  ///< of the violations, or else all; or why the case is not judged
   std::vector<Violation> violations{};  ///< at most one for each requirement, the worst first
   bool was_too_busy = false;  ///< not judged, because the machine may have caused the failure
+  /// The worst grade of the failures that do not count, because the machine may have caused them.
+  Grade suspected = Grade::good;
 
   /// That of the worst violation; empty if there is none.
   std::string requirement() const { return violations.empty() ? "" : violations[0].requirement; }
 };
 
-inline const Judgement kTooBusy{.grade = Grade::not_judged,
-                                .figures = "the machine was too busy to judge",
-                                .was_too_busy = true};
+inline Judgement too_busy(Grade suspected) {
+  return {.grade = Grade::not_judged,
+          .figures = "the machine was too busy to judge",
+          .was_too_busy = true,
+          .suspected = suspected};
+}
 
 Judgement judge(const Case& c, const Record& record);
 

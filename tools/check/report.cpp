@@ -71,6 +71,8 @@ std::vector<std::string> other_results(const Report& report) {
     ids[report.grade_of(verdict) + reason].push_back(verdict.definition.id);
   }
   for (const auto& [result, own] : ids) lines.push_back(result + ": " + support::join(own, ", "));
+  if (const std::string why = report.why_inconclusive(); !why.empty())
+    lines.push_back("No verdict: " + why);
   return lines;
 }
 
@@ -152,6 +154,29 @@ bool Report::has_unexpected_result() const {
   });
 }
 
+std::string Report::why_inconclusive() const {
+  if (has_unexpected_result()) return "";
+  std::vector<std::string> in_doubt, skipped;
+  std::size_t judged = 0;
+  for (const Verdict& verdict : verdicts) {
+    const std::string& id = verdict.definition.id;
+    if (verdict.judgement.grade != Grade::not_judged) ++judged;
+    if (verdict.judgement.was_too_busy) skipped.push_back(id);
+    if (verdict.judgement.suspected >= fail_on && !known_failures.contains(id))
+      in_doubt.push_back(id);
+  }
+  const std::string busy = "the machine was too busy for some cases";
+  const std::string remedy = ". Stop other programs, or lower --jobs.";
+  if (!in_doubt.empty())
+    return busy + " that may fail the check: " + support::join(in_doubt, ", ") + remedy;
+  if (skipped.size() > judged) return busy + ", and fewer than half were judged" + remedy;
+  if (judged == 0) return "no case was judged.";
+  if (!skipped.empty() && !allows_skips)
+    return busy + remedy + " They showed nothing that would fail the check, so you can also pass " +
+           "--allow-skips.";
+  return "";
+}
+
 std::string Report::grade_of(const Verdict& verdict) const {
   return enum_name(verdict.judgement.grade) + (is_known(verdict) ? " (known)" : "");
 }
@@ -164,7 +189,7 @@ std::string Report::summary() const {
     if (count > 0 || grade != Grade::not_judged)
       counts.push_back(std::to_string(count) + " " + enum_name(grade));
   }
-  return support::join(counts, ", ");
+  return support::join(counts, ", ") + (why_inconclusive().empty() ? "" : "; inconclusive");
 }
 
 std::string Report::requirement(const std::string& id) const {
@@ -224,6 +249,8 @@ void write_junit(const Report& report, const std::string& file) {
     }
     tests.push_back(std::move(test));
   }
+  if (const std::string why = report.why_inconclusive(); !why.empty())
+    tests.emplace_back(common::JUnitTest{"check", "verdict"}).failure = "inconclusive: " + why;
   common::write_junit("sidestep check", tests, file);
 }
 

@@ -20,6 +20,7 @@ struct Report {
   KnownFailures known_failures;
   std::string specification;  ///< the pages of spec/, from which the reports quote
   Grade fail_on = Grade::broken;
+  bool allows_skips = false;  ///< accepts a skipped case whose failure would not fail the check
 
   /// All cases, the worst first. Of equal ones, known failures come last.
   std::vector<const Verdict*> sorted() const;
@@ -34,6 +35,8 @@ struct Report {
   bool is_stale(const Verdict& verdict) const;
   /// Whether a case is stale, or has at least the grade `fail_on` and is not known.
   bool has_unexpected_result() const;
+  /// Why the check has judged too little to pass, and the remedy. Empty if it passes or fails.
+  std::string why_inconclusive() const;
   /// "weak (known)"
   std::string grade_of(const Verdict& verdict) const;
   /// "30 good, 2 weak, 1 broken"

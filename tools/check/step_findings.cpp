@@ -74,6 +74,19 @@ std::map<MessageQueue, SendList> by_queue(const SendList& sends) {
   return stored;
 }
 
+/// [DL-12] Whether a queue gets nothing, although its broker stores many messages. A busy machine
+/// can make a client avoid a whole broker, but not one of its queues.
+bool skips_a_queue(const SendList& sends, const std::set<MessageQueue>& usable) {
+  constexpr std::ptrdiff_t kManyPerQueue = 10;
+  const std::map<MessageQueue, SendList> stored = by_queue(sends);
+  std::map<std::string, std::ptrdiff_t> messages;  // by broker
+  for (const auto& [queue, own] : stored) messages[queue.broker_name] += std::ssize(own);
+  return std::ranges::any_of(usable, [&](const MessageQueue& queue) {
+    const auto queues = std::ranges::count(usable, queue.broker_name, &MessageQueue::broker_name);
+    return !stored.contains(queue) && messages[queue.broker_name] >= kManyPerQueue * queues;
+  });
+}
+
 /// [DL-12] For the sends to one topic. The witnesses are those in the fullest queue.
 Finding are_spread(const SendList& sends, const std::set<MessageQueue>& usable,
                    const std::string& noun) {
@@ -96,7 +109,7 @@ Finding are_spread(const SendList& sends, const std::set<MessageQueue>& usable,
                              std::to_string(100 * fullest.size() / sends.size()) + " %";
   return without_example(
       at_most_weak({figure, used < usable.size() || is_uneven ? fullest : SendList{}}, "DL-12",
-                   LoadTolerance::all_sends));
+                   skips_a_queue(sends, usable) ? LoadTolerance::none : LoadTolerance::all_sends));
 }
 
 /// [DL-9] A few keys cannot fill all queues, but chance does not put them all into one.

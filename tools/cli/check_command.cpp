@@ -25,7 +25,7 @@ The check emulates a cluster for about two minutes. Ctrl-C prints a partial repo
 Example: sidestep check --html report.html -- python3 my_program.py
 
 Exit code: 0 no failure; 1 a case is broken, or weak with --fail-on weak; 2 the check could not
-run, or could not judge on a busy machine.)";
+run, or judged too little and is inconclusive.)";
 
 struct CheckArguments : JudgeArguments {
   std::vector<std::string> only, saved;
@@ -140,7 +140,8 @@ int run_check(const CheckArguments& arguments) {
       .verdicts = {},
       .known_failures = known_failures(arguments),
       .specification = specification(),
-      .fail_on = arguments.fail_on == "weak" ? check::Grade::weak : check::Grade::broken};
+      .fail_on = arguments.fail_on == "weak" ? check::Grade::weak : check::Grade::broken,
+      .allows_skips = arguments.allow_skips};
   const std::vector<check::Case> cases = cases_to_run(arguments, report.known_failures);
   for (const check::Case& c : cases) require_advice(report, c);
   check::ProgramOptions program{.command = arguments.command,
@@ -163,13 +164,7 @@ int run_check(const CheckArguments& arguments) {
   else
     report.verdicts = {check::check_at_random(check, random, report.known_failures)};
   std::ostream& out = arguments.json == "-" ? std::cerr : std::cout;
-  out << check::report_text(report);
-  const bool was_too_busy = std::ranges::any_of(
-      report.verdicts, [](const check::Verdict& v) { return v.judgement.was_too_busy; });
-  if (was_too_busy)
-    out << "The machine was too busy for some cases. Stop other programs, lower --jobs, or "
-           "pass --allow-skips.\n";
-  out.flush();
+  out << check::report_text(report) << std::flush;
   for (const ReportFile& target : files) target.write(report, target.file);
   if (!arguments.out.empty())
     for (const std::string& file : check::save_failures(report, arguments.out))
@@ -178,7 +173,7 @@ int run_check(const CheckArguments& arguments) {
     std::cerr << "--out DIR saves each failure with its whole log.\n";
   if (check::are_runs_interrupted()) return common::exit_code_after(SIGINT);
   if (report.has_unexpected_result()) return kExitFailure;
-  return was_too_busy && !arguments.allow_skips ? kExitCouldNotRun : kExitSuccess;
+  return report.why_inconclusive().empty() ? kExitSuccess : kExitCouldNotRun;
 }
 
 }  // namespace
@@ -192,7 +187,7 @@ void add_check(CLI::App& app, int& exit_code) {
   arguments->add_to(*command);
   add_repeated(*command, "--only", arguments->only, "run only this case")->type_name("ID");
   command->add_flag("--allow-skips", arguments->allow_skips,
-                    "accept cases that could not be judged");
+                    "accept skipped cases that cannot fail the check");
   add_repeated(*command, "--cases", arguments->saved,
                "run the cases that --out saved, not the built-in ones")
       ->check(not_empty())

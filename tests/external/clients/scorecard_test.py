@@ -79,8 +79,8 @@ class ConfirmationTest(unittest.TestCase):
     FIGURE = "8 of 8 queues are used, the fullest gets 60 %"
     UNEVEN = Row("java", "fair-shares", "weak", ALWAYS, "DL-12", FIGURE)
 
-    def status(self, failure, tried_brokers=(), held_up=()):
-        """Judges a run that stores most messages in one queue."""
+    def status(self, failure, tried_brokers=(), held_up=(), unused_queues=0):
+        """Judges a run that stores most messages in one queue, and none in the next few."""
         step = len(self.CASE["steps"]) - 1
         usable = [(broker, queue) for broker in "bc" for queue in range(4)]
         route = [("a", 0), *usable]
@@ -89,7 +89,7 @@ class ConfirmationTest(unittest.TestCase):
         suspect = confirm.Suspect(command=[], is_grpc=False, case=self.CASE, failures=[failure])
         run = Run(suspect, cluster, suffix="")
         run.usable[step] = usable
-        for number, (broker, queue) in enumerate(usable + 12 * usable[:1]):
+        for number, (broker, queue) in enumerate(40 * usable[:1] + usable[1 + unused_queues :]):
             name = f"msg-{number}"
             copies[name] = [Copy(broker, queue, MAIN_TOPIC, name.encode(), id=name)]
             cluster.tried_brokers[name] = {broker, *tried_brokers}
@@ -124,6 +124,12 @@ class ConfirmationTest(unittest.TestCase):
     def test_a_busy_machine_neither_confirms_nor_refutes(self):
         whole_run = {"begin": 0, "end": 60000}
         self.assertEqual(self.status(self.UNEVEN, held_up=[whole_run]), "not shown")
+
+    def test_a_busy_machine_does_not_explain_an_unused_queue_of_a_broker_in_use(self):
+        whole_run = {"begin": 0, "end": 60000}
+        self.assertEqual(
+            self.status(self.UNEVEN, held_up=[whole_run], unused_queues=1), "confirmed"
+        )
 
     def test_a_skipped_topic_refutes_no_failure_of_the_recovery_phase(self):
         failure = self.UNEVEN._replace(requirement="DL-29", figure="sends to T still fail")
