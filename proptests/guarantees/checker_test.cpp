@@ -67,8 +67,8 @@ std::string replay_error(const SelectorFactory& factory, const Options& options,
 }
 
 template <class Port>
-Checker checker_of() {
-  return Checker([](bool on) { return std::make_unique<Port>(on); });
+Checker checker_of(const Options& options = {}) {
+  return Checker([](bool on) { return std::make_unique<Port>(on); }, options);
 }
 
 /// The first violation in a property with RapidCheck's default settings.
@@ -111,7 +111,7 @@ void expect_short_findings(const Checker& checker, const std::string& words) {
     if (!violation) continue;
     ++found;
     const std::string message = violation->what();
-    const std::string description = message.substr(0, message.find("To repeat this scenario"));
+    const std::string description = message.substr(0, message.find("As a known failure"));
     EXPECT_LE(description.size(), kMaxDescriptionBytes) << description;
     EXPECT_NE(description.find(words), std::string::npos) << description;
     EXPECT_THROW(checker.replay(violation->script), Violation);
@@ -179,10 +179,28 @@ TEST(Checker, AcceptsOnlyKnownFailuresAndReturnsStaleOnes) {
   Options options{.rule = "classic",
                   .latency_table = kTable,
                   .fail_on_inherited = true,
-                  .known_failures = {"exists", "moves-on", "returns", "shares"}};
+                  .known_failures = {"exists always", "moves-on retry", "returns isolation",
+                                     "returns retry", "shares isolation", "shares retry"}};
   EXPECT_EQ(violated_with(options), "avoids");
-  options.known_failures.insert("avoids");
-  EXPECT_EQ(Checker(kFactory, options).replay_corpus(), std::set<std::string>{"exists"});
+  options.known_failures.insert("avoids isolation");
+  EXPECT_EQ(Checker(kFactory, options).replay_corpus(), std::set<std::string>{"exists always"});
+}
+
+/// The entry that would accept the first violation in the corpus, or "none".
+std::string entry_of_violation(const Checker& checker) {
+  try {
+    checker.replay_corpus();
+  } catch (const Violation& violation) {
+    return violation.known_failure;
+  }
+  return "none";
+}
+
+TEST(Checker, AKnownFailureHidesNoOtherBug) {
+  EXPECT_EQ(entry_of_violation(checker_of<RestartsAtTheFirstQueue>()), "returns refresh");
+  const Options options{.known_failures = {"returns refresh"}};
+  EXPECT_EQ(entry_of_violation(checker_of<RestartsAtTheFirstQueue>(options)), "none");
+  EXPECT_EQ(entry_of_violation(checker_of<AlsoUsesOnlyQueue0>(options)), "returns always");
 }
 
 TEST(Checker, RoundRobinExpectsNoIsolation) {
@@ -209,6 +227,10 @@ TEST(Checker, NamesInvalidInput) {
             "failure_isolation: 90000000 ms is not from 0 to 24 hours");
   EXPECT_EQ(replay_error<InputError>(kFactory, {.known_failures = {"avoid"}}),
             "known_failures: avoid is not a guarantee");
+  EXPECT_TRUE(replay_error<InputError>(kFactory, {.known_failures = {"avoids"}})
+                  .starts_with("known_failures: avoids needs its conditions"));
+  EXPECT_TRUE(replay_error<InputError>(kFactory, {.known_failures = {"avoids often"}})
+                  .starts_with("known_failures: often is not a condition"));
   EXPECT_EQ(replay_error<InputError>(kFactory, {.rule = "round-robin", .latency_table = kTable}),
             "rule: round-robin takes no latency_table or failure_isolation");
   EXPECT_EQ(replay_error<InputError>(kFactory, {}, "case on\nselect T -"),

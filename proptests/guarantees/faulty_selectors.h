@@ -40,6 +40,15 @@ class RestartsAtTheFirstQueue : public SoundSelector {
   }
 };
 
+class AlsoUsesOnlyQueue0 : public RestartsAtTheFirstQueue {
+ public:
+  using RestartsAtTheFirstQueue::RestartsAtTheFirstQueue;
+
+  MessageQueue select(const std::string& topic, const std::string& last, Time now) override {
+    return {RestartsAtTheFirstQueue::select(topic, last, now).broker_name, 0};
+  }
+};
+
 class LatencyOf16Bits : public SoundSelector {
  public:
   using SoundSelector::SoundSelector;

@@ -62,7 +62,8 @@ struct Options {
   std::optional<std::chrono::milliseconds> failure_isolation{};
   /// Also report the defects that the selector shares with the Java release of `rule`.
   bool fail_on_inherited = false;
-  /// The names of guarantees, such as "shares", whose violations are accepted for now.
+  /// The violations that are accepted for now. Each entry is a guarantee and its conditions, such
+  /// as "shares isolation": copy it from Violation::known_failure.
   std::set<std::string> known_failures{};
 };
 
@@ -73,12 +74,17 @@ struct InputError : std::invalid_argument {
 
 /// The selector violates a guarantee. what() has the shrunk scenario, in words and as a script.
 struct Violation : std::logic_error {
-  /// `message` becomes what(), `name` the guarantee, and `lines` the script.
-  Violation(const std::string& message, std::string name, std::string lines)
-      : std::logic_error(message), guarantee(std::move(name)), script(std::move(lines)) {}
+  /// `message` becomes what(), `name` the guarantee, `lines` the script, and `entry` the known
+  /// failure.
+  Violation(const std::string& message, std::string name, std::string lines, std::string entry = "")
+      : std::logic_error(message),
+        guarantee(std::move(name)),
+        script(std::move(lines)),
+        known_failure(std::move(entry)) {}
 
-  std::string guarantee;  ///< its name, such as "avoids"
-  std::string script;     ///< the shrunk scenario, for Checker::replay()
+  std::string guarantee;      ///< its name, such as "avoids"
+  std::string script;         ///< the shrunk scenario, for Checker::replay()
+  std::string known_failure;  ///< the entry of Options::known_failures that would accept it
 };
 
 /// Runs scenarios on a selector. Each check throws Violation at the first violated guarantee.

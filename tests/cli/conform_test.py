@@ -58,11 +58,11 @@ BUGS = {
         ("self.counter = random", "self.queues += self.queues[:1] * 2; self.counter = random")
     ],
 }
+UNREACHABLE_FOR_EVER = [("is_available(b, now))", "is_available(b, now) and self.reachable[b])")]
+RESTARTS_AT_REFRESH = [("self.counter = random.randrange(len(self.queues))", "self.counter = -1")]
 # Words of the finding -> a bug that only a quiet producer, a long latency or a large cluster shows.
 RARE_BUGS = {
-    "64 times: send to T, refresh the unchanged route of T": [
-        ("self.counter = random.randrange(len(self.queues))", "self.counter = -1")
-    ],
+    "64 times: send to T, refresh the unchanged route of T": RESTARTS_AT_REFRESH,
     "responds after 65536 ms": [("if failed else latency", "if failed else latency % 2**16")],
     "1 queue on each of 33 brokers": [
         (
@@ -164,6 +164,10 @@ REAL_CLOCK = [
 
 def findings(out, origin="own"):
     return re.findall(rf"^{origin} finding, (\S+):", out, re.MULTILINE)
+
+
+def entries(out):
+    return re.findall(r"As a known failure: (.+)", out)
 
 
 class Ports(Scratch):
@@ -486,18 +490,51 @@ class Findings(Ports):
         failed = {test.get("name"): test.find("failure") is not None for test in tests}
         self.assertEqual(failed, {name: name == "last-resort" for name in BUGS})
 
-    @long
-    def test_a_known_failure_passes_until_it_is_repaired(self):
+    def known_failures(self, *entries):
         known = pathlib.Path(self.folder, "known")
-        known.write_text("last-resort\n", encoding="utf-8")
-        self.assertEqual(self.conform(BUGS["last-resort"], f"--known-failures={known}")[0], 0)
-        code, out = self.conform([], f"--known-failures={known}")
+        known.write_text("\n".join(entries), encoding="utf-8")
+        return f"--known-failures={known}"
+
+    @long
+    def test_a_known_failure_passes_with_any_seed_until_it_is_repaired(self):
+        for bug in BUGS["last-resort"], BUGS["returns"], UNREACHABLE_FOR_EVER, RESTARTS_AT_REFRESH:
+            known = self.known_failures(*entries(self.conform(bug, "--clock")[1]))
+            for seed in 2, 3:
+                options = "--clock", "--part=random", "--random=300", f"--seed={seed}", known
+                code, out = self.conform(bug, *options)
+                self.assertEqual(code, 0, out)
+                self.assertIn("broken: known", out)
+        code, out = self.conform([], known)
         self.assertEqual(code, 1)
         self.assertIn("Not found any more", out)
-        known.write_text("avoid\n", encoding="utf-8")
-        self.assertIn(
-            "avoid is neither a guarantee", self.conform([], f"--known-failures={known}")[1]
-        )
+
+    @long
+    def test_a_known_failure_hides_no_other_bug(self):
+        known = self.known_failures("returns unreachable")
+        self.assertEqual(self.conform(UNREACHABLE_FOR_EVER, "--clock", known)[0], 0)
+        for bug, entry in [
+            ([("i in range(n)", "i in range(min(n, 1))")], "returns always"),
+            (RESTARTS_AT_REFRESH, "returns refresh"),
+            (BUGS["shares"], "shares always"),  # it usually follows from `returns`
+        ]:
+            code, out = self.conform(UNREACHABLE_FOR_EVER + bug, "--clock", known)
+            self.assertEqual((code, entries(out)), (1, [entry]), out)
+
+    @long
+    def test_a_known_crash_that_ends_the_run_early_gives_no_verdict(self):
+        crashes = [(ANSWER, f"assert name != 'T'; {ANSWER}")]
+        code, out = self.conform(crashes, self.known_failures("answers always"))
+        self.assertEqual(code, 2, out)
+
+    def test_a_known_failure_that_would_accept_too_much_is_refused(self):
+        for entry, words in [
+            ("returns", "returns needs its conditions"),
+            ("tables", "name yours with --tables"),
+            ("avoid retry", "avoid is not a guarantee"),
+        ]:
+            code, out = self.conform([], self.known_failures(entry))
+            self.assertEqual(code, 2)
+            self.assertIn(words, out)
 
     def test_an_invalid_rule_or_table_is_refused(self):
         for rule, option, words in [

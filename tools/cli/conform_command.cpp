@@ -69,6 +69,18 @@ int conclude(const std::string& verdict, int exit_code) {
   return exit_code;
 }
 
+testing::KnownFailures known_failures_in(const ConformArguments& arguments) {
+  const std::set<std::string> entries = arguments.known_failures();
+  const std::string& file = arguments.known_failures_file;
+  if (entries.contains(std::string(conform::kTablesFinding)))
+    throw InvalidInput(file + ": tables would accept any tables; name yours with --tables");
+  try {
+    return testing::KnownFailures(entries);
+  } catch (const testing::InputError& error) {
+    throw InvalidInput(file + ": " + error.what());
+  }
+}
+
 conform::VerdictOptions verdict_options(const ConformArguments& arguments) {
   conform::VerdictOptions options;
   options.adapter = adapter_options(arguments);
@@ -80,6 +92,8 @@ conform::VerdictOptions verdict_options(const ConformArguments& arguments) {
     options.rule = conform::parse_tables(arguments.tables, options.release.behaviour);
   }
   options.has_clock = arguments.has_clock;
+  options.fails_on_inherited = arguments.fails_on_inherited;
+  options.known_failures = known_failures_in(arguments);
   options.runs_fixed_scenarios = arguments.has_part("vectors");
   if (arguments.has_part("saved"))
     options.saved = common::without_empty_files(conform::load_findings(arguments.out));
@@ -111,13 +125,6 @@ int run_conform(const ConformArguments& arguments) {
   // Print the seed now, so that it is logged even if the run is killed.
   if (arguments.has_part("random")) std::cerr << "seed " << arguments.seed << std::endl;
   conform::VerdictOptions options = verdict_options(arguments);
-  const std::set<std::string> known = arguments.known_failures();
-  for (const std::string& name : known) {
-    if (name != conform::kTablesFinding &&
-        std::ranges::count(testing::kGuarantees, name, &testing::GuaranteeText::name) == 0)
-      throw InvalidInput(arguments.known_failures_file + ": " + name +
-                         " is neither a guarantee nor `tables`");
-  }
   Progress progress;
   options.progress = [&](std::uint64_t done) {
     progress.print(
@@ -129,7 +136,7 @@ int run_conform(const ConformArguments& arguments) {
                         ".\nIf it has no latency tables, use --rule round-robin. Otherwise check "
                         "that\n`case on` and `update` reach it.",
                     kExitCouldNotRun);
-  const conform::VerdictReport report(options, verdict, arguments.fails_on_inherited, known);
+  const conform::VerdictReport report(options, verdict);
   std::cout << report.text() << std::flush;
   for (const std::string& file : report.save(arguments.out))
     std::cout << "written to " << file << "\n";
@@ -138,7 +145,7 @@ int run_conform(const ConformArguments& arguments) {
   if (!report.failures().empty())
     return conclude("Does not conform: " + support::join(report.failures(), ", ") + ".",
                     kExitFailure);
-  if (verdict.judged.total() <= verdict.too_slow)
+  if (verdict.judged.total() <= verdict.too_slow || verdict.was_cut_short)
     return conclude("Too few scenarios were judged to give a verdict.", kExitCouldNotRun);
   // Only a run of all parts can show that a known failure no longer occurs.
   if (!report.stale().empty() && arguments.parts.size() == kParts.size())
@@ -148,7 +155,7 @@ int run_conform(const ConformArguments& arguments) {
   if (!verdict.failed_exit.empty())
     return conclude("No own finding, but the adapter failed at its exit.", kExitCouldNotRun);
   std::string conforms = "Conforms to the guarantees";
-  if (!known.empty())
+  if (!verdict.known.empty())
     conforms += ", except for the known failures";
   else if (!verdict.findings.empty())
     conforms += ", except for findings inherited from Java";

@@ -59,7 +59,7 @@ void JudgeArguments::add_to(CLI::App& app) {
   add_file(app, "--out", out, "save each failure in this folder")->type_name("DIR");
   add_file(app, "--junit", junit, "write a JUnit report");
   add_file(app, "--known-failures", known_failures_file,
-           "names of expected failures, one per line; # starts a comment");
+           "the accepted failures, one per line; # starts a comment");
   app.add_option("--seed", seed, "the seed of all random choices")
       ->check(within<std::uint64_t>(0, UINT64_MAX, "a seed"))
       ->capture_default_str()

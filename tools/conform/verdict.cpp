@@ -146,6 +146,25 @@ class ConformanceRun {
     });
   }
 
+  /// The known failures that accept a violation which would otherwise fail the run.
+  std::map<std::string, Guarantee> accepting(const Script& script,
+                                             const GuaranteeViolation& violation) const {
+    std::map<std::string, Guarantee> entries =
+        options_.known_failures.accepting(verdict_.rule, script, violation);
+    if (entries.empty() || options_.fails_on_inherited) return entries;
+    if (is_inherited(options_.release.behaviour, verdict_.rule, script, violation)) entries.clear();
+    return entries;
+  }
+
+  void record_known(const std::map<std::string, Guarantee>& entries, Guarantee broken) {
+    for (const auto& [entry, guarantee] : entries) {
+      if (guarantee == broken)
+        verdict_.known[entry] = broken;
+      else
+        verdict_.consequences[broken] = guarantee;
+    }
+  }
+
   /// Returns whether the scenario was judged.
   bool examine(const Scenario& scenario, const std::string& source, std::size_t runs) {
     const Script script = script_of(scenario).value();
@@ -161,7 +180,9 @@ class ConformanceRun {
       const std::vector<GuaranteeViolation> violations =
           judge(verdict_.rule, script, *answers, &verdict_.exercised);
       for (const GuaranteeViolation& violation : violations) {
-        if (violation.guarantee != Guarantee::answers)
+        if (const auto entries = accepting(script, violation); !entries.empty())
+          record_known(entries, violation.guarantee);
+        else if (violation.guarantee != Guarantee::answers)
           record_violation(scenario, script, violation, source);
         else if (!has_finding(Guarantee::answers, /*is_inherited=*/false))
           record_failure(scenario, {script, *answers, violation}, has_hung, source);
@@ -172,7 +193,8 @@ class ConformanceRun {
   }
 
   /// Java's defect must not hide an own bug that breaks the same guarantee. So an own finding
-  /// replaces an inherited one, and shrinking keeps the origin.
+  /// replaces an inherited one, and shrinking keeps the origin. Nor does it drift to a known
+  /// failure.
   void record_violation(const Scenario& scenario, const Script& script,
                         const GuaranteeViolation& violation, const std::string& source) {
     const Guarantee guarantee = violation.guarantee;
@@ -181,7 +203,8 @@ class ConformanceRun {
     const bool inherited = is_inherited(java, verdict_.rule, script, violation);
     if (has_finding(guarantee, inherited)) return;
     const auto has_same_origin = [&](const Script& other, const GuaranteeViolation& found) {
-      return is_inherited(java, verdict_.rule, other, found) == inherited;
+      return is_inherited(java, verdict_.rule, other, found) == inherited &&
+             accepting(other, found).empty();
     };
     const Search search{runner_, verdict_.rule, guarantee, has_same_origin};
     const std::optional<Evidence> again = search.in(script, kReplays);

@@ -5,6 +5,7 @@
 
 #include "sidestep/testing/evidence.h"
 #include "sidestep/testing/java_release.h"
+#include "sidestep/testing/known_failures.h"
 #include "tools/common/files.h"
 #include "tools/conform/line_adapter.h"
 
@@ -15,6 +16,8 @@ struct VerdictOptions {
   testing::JavaRelease release{};  ///< the Java release that the port copies
   testing::IsolationRule rule;     ///< the release's tables, or the port's own
   bool has_clock = false;          ///< the adapter executes the line `wait`
+  bool fails_on_inherited = false;
+  testing::KnownFailures known_failures;
 
   bool runs_fixed_scenarios = true, runs_corpus = true;
   std::vector<common::TextFile> saved;  ///< the lines of earlier findings
@@ -42,7 +45,10 @@ struct Verdict {
   /// Set if the port behaves like the other one of `classic` and `modern`: that name.
   std::optional<std::string> better_rule;
   std::vector<PortFinding> findings;  ///< at most one for each guarantee; own ones first
-  /// Guarantees that are broken, too, each with the own finding that probably causes this.
+  /// The known failures that have occurred, with their guarantees. They are not findings.
+  std::map<std::string, testing::Guarantee> known;
+  /// Guarantees that are broken, too, each with the finding or known failure that is the likely
+  /// cause.
   std::map<testing::Guarantee, testing::Guarantee> consequences;
   std::set<testing::Guarantee> exercised;  ///< the others were not judged
   bool never_isolates = false;             ///< although the rule does; nothing else was judged

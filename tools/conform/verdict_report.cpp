@@ -37,24 +37,26 @@ bool VerdictReport::applies(Guarantee guarantee) const {
   return !is_about_isolation || verdict_.rule.isolates();
 }
 
-std::set<std::string> VerdictReport::found() const {
-  std::set<std::string> names;
-  if (verdict_.other_tables) names.emplace(kTablesFinding);
-  for (const PortFinding& finding : verdict_.findings)
-    if (counts(finding)) names.insert(finding_name(finding));
-  return names;
+std::vector<std::string> VerdictReport::known(Guarantee guarantee) const {
+  std::vector<std::string> entries;
+  for (const auto& [entry, own] : verdict_.known)
+    if (own == guarantee) entries.push_back(entry);
+  return entries;
 }
 
 std::vector<std::string> VerdictReport::failures() const {
   std::vector<std::string> names;
-  std::ranges::set_difference(found(), known_, std::back_inserter(names));
+  if (verdict_.other_tables) names.emplace_back(kTablesFinding);
+  for (const PortFinding& finding : verdict_.findings)
+    if (counts(finding)) names.push_back(finding_name(finding));
   return names;
 }
 
 std::vector<std::string> VerdictReport::stale() const {
-  std::vector<std::string> names;
-  std::ranges::set_difference(known_, found(), std::back_inserter(names));
-  return names;
+  std::set<std::string> occurred;
+  for (const auto& [entry, guarantee] : verdict_.known) occurred.insert(entry);
+  const std::set<std::string> entries = options_.known_failures.stale(occurred);
+  return {entries.begin(), entries.end()};
 }
 
 std::string VerdictReport::tables_text() const {
@@ -102,6 +104,11 @@ std::string VerdictReport::finding_text(const PortFinding& finding) const {
   }
   lines.push_back(finding.is_inherited ? later_releases(finding)
                                        : "Found in " + finding.source + ".");
+  if (counts(finding)) {
+    lines.push_back("As a known failure: " + known_failure_of(verdict_.rule,
+                                                              finding.evidence.script,
+                                                              finding.evidence.violation));
+  }
   return (finding.is_inherited ? "inherited finding, " : "own finding, ") + finding_name(finding) +
          ": " + std::string(text_of(finding.guarantee()).sentence) + "\n" +
          indented(support::join(lines, "\n"));
@@ -109,11 +116,13 @@ std::string VerdictReport::finding_text(const PortFinding& finding) const {
 
 std::string VerdictReport::result_of(Guarantee guarantee) const {
   if (!applies(guarantee)) return "does not apply";
+  const std::vector<std::string> entries = known(guarantee);
   for (const PortFinding& finding : verdict_.findings)
-    if (finding.guarantee() == guarantee)
+    if (finding.guarantee() == guarantee && (counts(finding) || entries.empty()))
       return finding.is_inherited ? "broken: inherited" : "broken: own";
   if (verdict_.consequences.contains(guarantee))
     return "broken: see " + std::string(text_of(verdict_.consequences.at(guarantee)).name);
+  if (!entries.empty()) return "broken: known (" + support::join(entries, "; ") + ")";
   return verdict_.exercised.contains(guarantee) ? "holds" : "not judged";
 }
 
@@ -192,30 +201,25 @@ std::vector<std::string> VerdictReport::save(const std::string& folder) const {
 
 void VerdictReport::write_junit(const std::string& suite, const std::string& file) const {
   std::vector<common::JUnitTest> tests;
-  const auto record_failure = [&](common::JUnitTest& test, const std::string& reason) {
-    if (known_.contains(test.name))
-      test.skipped = reason;
-    else
-      test.failure = reason;
-  };
   for (const GuaranteeText& one : kGuarantees) {
     common::JUnitTest& test = tests.emplace_back(common::JUnitTest{suite, std::string(one.name)});
     if (!applies(one.guarantee) || verdict_.consequences.contains(one.guarantee) ||
-        !verdict_.exercised.contains(one.guarantee))
+        !known(one.guarantee).empty() || !verdict_.exercised.contains(one.guarantee))
       test.skipped = result_of(one.guarantee);
     for (const PortFinding& finding : verdict_.findings) {
       if (finding.guarantee() != one.guarantee) continue;
       if (finding.is_inherited)
         test.properties.emplace_back("inherited", finding.evidence.violation.why);
       if (!counts(finding)) continue;
-      record_failure(test, "broken: " + std::string(one.sentence));
+      test.skipped.reset();
+      test.failure = "broken: " + std::string(one.sentence);
       test.details += finding_text(finding);
     }
   }
   if (verdict_.other_tables) {
     common::JUnitTest& test =
         tests.emplace_back(common::JUnitTest{suite, std::string(kTablesFinding)});
-    record_failure(test, *verdict_.other_tables);
+    test.failure = *verdict_.other_tables;
     test.details = tables_text();
   }
   common::write_junit("sidestep conform", tests, file);

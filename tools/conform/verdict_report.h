@@ -1,8 +1,6 @@
 // Shows a verdict: as text, as JUnit, and as saved findings.
 #pragma once
 
-#include <set>
-
 #include "tools/conform/verdict.h"
 
 namespace sidestep::conform {
@@ -12,19 +10,14 @@ inline constexpr std::string_view kTablesFinding = "tables";
 
 class VerdictReport {
  public:
-  /// `known`: the names of the findings that the user accepts for now.
-  VerdictReport(const VerdictOptions& options, const Verdict& verdict, bool fails_on_inherited,
-                std::set<std::string> known)
-      : options_(options),
-        verdict_(verdict),
-        fails_on_inherited_(fails_on_inherited),
-        known_(std::move(known)) {}
+  VerdictReport(const VerdictOptions& options, const Verdict& verdict)
+      : options_(options), verdict_(verdict) {}
 
   /// The findings with their scenarios, a line for each guarantee, and what was not checked.
   std::string text() const;
   /// The names of the findings that fail the run.
   std::vector<std::string> failures() const;
-  /// The names of known findings that were not found.
+  /// The known failures that did not occur.
   std::vector<std::string> stale() const;
 
   /// Writes the lines of each finding that fails the run to a file NAME.txt, unless the folder has
@@ -35,10 +28,11 @@ class VerdictReport {
 
  private:
   bool counts(const PortFinding& finding) const {
-    return !finding.is_inherited || fails_on_inherited_;
+    return !finding.is_inherited || options_.fails_on_inherited;
   }
   bool applies(testing::Guarantee guarantee) const;
-  std::set<std::string> found() const;
+  /// The known failures of the guarantee that have occurred.
+  std::vector<std::string> known(testing::Guarantee guarantee) const;
   std::string tables_text() const;
   std::string finding_text(const PortFinding& finding) const;
   std::string later_releases(const PortFinding& finding) const;
@@ -47,8 +41,6 @@ class VerdictReport {
 
   const VerdictOptions& options_;
   const Verdict& verdict_;
-  bool fails_on_inherited_;
-  std::set<std::string> known_;
 };
 
 /// The files that VerdictReport::save() has written. The folder need not exist. Throws

@@ -9,6 +9,7 @@ sidestep_library(testing
   java_defects.cpp
   java_release.cpp
   judge.cpp
+  known_failures.cpp
   random_scenario.cpp
   scenario.cpp)
 sidestep_embed(sidestep_testing sidestep/testing/corpus.h testing::corpus_files

@@ -4,6 +4,7 @@
 #include "sidestep/testing/evidence.h"
 #include "sidestep/testing/java_defects.h"
 #include "sidestep/testing/java_release.h"
+#include "sidestep/testing/known_failures.h"
 
 namespace sidestep::testing {
 
@@ -36,6 +37,14 @@ IsolationRule expected_rule(const PortedRule& ported, const Options& options) {
   return rule;
 }
 
+KnownFailures known_failures_in(const Options& options) {
+  try {
+    return KnownFailures(options.known_failures);
+  } catch (const InputError& error) {
+    throw InputError(std::string("known_failures: ") + error.what());
+  }
+}
+
 }  // namespace
 
 struct Checker::Impl {
@@ -43,7 +52,7 @@ struct Checker::Impl {
   model::Behaviour java;
   IsolationRule rule;
   bool fail_on_inherited;
-  std::set<std::string> known_failures;
+  KnownFailures known_failures;
 
   Scenario decode(std::span<const std::uint8_t> input) const {
     return scenario_of({input.data(), std::min(input.size(), kMaxInputBytes)}, rule,
@@ -60,10 +69,10 @@ struct Checker::Impl {
     std::set<std::string> occurred;
     const ViolationFilter counts = [&](const Script& script, const GuaranteeViolation& violation) {
       if (!fail_on_inherited && is_inherited(java, rule, script, violation)) return false;
-      const std::string name(text_of(violation.guarantee).name);
-      if (!known_failures.contains(name)) return true;
-      occurred.insert(name);
-      return false;
+      const auto entries = known_failures.accepting(rule, script, violation);
+      for (const auto& [entry, guarantee] : entries)
+        if (guarantee == violation.guarantee) occurred.insert(entry);
+      return entries.empty();
     };
     for (std::size_t run = 0; run < runs; ++run) check_scenario(runner, rule, scenario, counts);
     return occurred;
@@ -72,14 +81,10 @@ struct Checker::Impl {
 
 Checker::Checker(SelectorFactory factory, const Options& options) {
   if (!factory) throw InputError("factory: must not be empty");
-  for (const std::string& name : options.known_failures) {
-    if (std::ranges::count(kGuarantees, name, &GuaranteeText::name) == 0)
-      throw InputError("known_failures: " + name + " is not a guarantee");
-  }
   const PortedRule ported = ported_rule(options.rule);
   impl_ = std::make_shared<const Impl>(Impl{std::move(factory), ported.release.behaviour,
                                             expected_rule(ported, options),
-                                            options.fail_on_inherited, options.known_failures});
+                                            options.fail_on_inherited, known_failures_in(options)});
 }
 
 void Checker::check(std::span<const std::uint8_t> input) const {
@@ -92,13 +97,11 @@ std::string Checker::to_script(std::span<const std::uint8_t> input) const {
 
 std::set<std::string> Checker::replay_corpus() const {
   std::set<std::string> occurred;
-  std::set<std::string> stale = impl_->known_failures;
   for (const NamedScenario& named : fixed_scenarios(impl_->rule, /*has_clock=*/true))
     occurred.merge(impl_->check(named.scenario, kRunsPerFixedScenario));
   for (const CorpusFile& file : corpus_files())
     occurred.merge(impl_->check(scenario_of(file.input(), impl_->rule, /*has_clock=*/true), 1));
-  for (const std::string& name : occurred) stale.erase(name);
-  return stale;
+  return impl_->known_failures.stale(occurred);
 }
 
 void Checker::replay(const std::string& script) const {

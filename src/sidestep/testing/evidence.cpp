@@ -5,6 +5,7 @@
 
 #include "sidestep/support/shrink.h"
 #include "sidestep/support/text.h"
+#include "sidestep/testing/known_failures.h"
 
 namespace sidestep::testing {
 
@@ -228,8 +229,10 @@ void check_scenario(const Runner& runner, const IsolationRule& rule, const Scena
     const std::string name(text.name), lines = lines_of(shrunk.script);
     std::string message = "the selector violates " + name + ": " + std::string(text.sentence) +
                           "\n    " + support::join(to_text(shrunk, rule), "\n    ");
+    const std::string entry = known_failure_of(rule, shrunk.script, shrunk.violation);
+    message += "\nAs a known failure: " + entry;
     message += "\nTo repeat this scenario, pass these lines to Checker::replay():\n" + lines;
-    throw Violation(message, name, lines);
+    throw Violation(message, name, lines, entry);
   }
 }
 
