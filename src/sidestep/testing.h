@@ -40,7 +40,8 @@ class Selector {
   virtual void update(const std::string& broker, std::chrono::milliseconds latency, bool isolation,
                       bool reachable, Time now) = 0;
   /// Java's selectOneMessageQueue, for a topic with a route. `last_broker` is that of the previous
-  /// attempt, or empty for a first attempt.
+  /// attempt, or empty for a first attempt. Pass any other argument, such as resetIndex, as your
+  /// send loop does.
   virtual MessageQueue select(const std::string& topic, const std::string& last_broker,
                               Time now) = 0;
 };

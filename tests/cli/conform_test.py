@@ -601,6 +601,14 @@ class Adapters(Ports):
                 for pid in content(note).split():
                     self.assertTrue(eventually(lambda: ended(int(pid))))
 
+    @long
+    def test_an_adapter_that_never_resets_is_judged_on_the_code_that_its_client_uses(self):
+        unused_bug = [(RESET, "return topic.next_queue(lambda b: b != last) or topic.queues[0]")]
+        port = unused_bug + BUGS["last-resort"]
+        self.assertEqual(findings(self.conform(port, "--part=vectors")[1]), ["avoids"])
+        port += [("last, bool(last), now", "last, False, now")]
+        self.assertEqual(findings(self.conform(port, "--part=vectors")[1]), ["last-resort"])
+
     def test_the_output_of_a_test_runner_is_ignored(self):
         noise = 'print("running 1 test"); print("test adapter ... ", end=""); '
         self.assertEqual(self.conform([(ANSWER, noise + ANSWER)], cases=5)[0], 0)
