@@ -132,6 +132,10 @@ TEST(Checker, FindsALatencyOf16Bits) {
   expect_short_findings(checker_of<LatencyOf16Bits>(), "responds after");
 }
 
+TEST(Checker, FindsABugInALongOutage) {
+  expect_short_findings(checker_of<DropsThe20thFaultInARow>(), " times: ");
+}
+
 TEST(Checker, FindsAMaskOf32Bits) {
   expect_short_findings(checker_of<MaskOf32Bits>(), "1 queue on each of");
 }

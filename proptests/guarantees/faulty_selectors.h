@@ -60,6 +60,20 @@ class LatencyOf16Bits : public SoundSelector {
   }
 };
 
+class DropsThe20thFaultInARow : public SoundSelector {
+ public:
+  using SoundSelector::SoundSelector;
+
+  void update(const std::string& broker, std::chrono::milliseconds latency, bool isolation,
+              bool reachable, Time now) override {
+    faults_[broker] = isolation ? faults_[broker] + 1 : 0;
+    if (faults_[broker] != 20) SoundSelector::update(broker, latency, isolation, reachable, now);
+  }
+
+ private:
+  std::map<std::string, int> faults_;
+};
+
 /// Each new broker gets the next bit of a mask, so only the first 32 can be isolated.
 class MaskOf32Bits : public SoundSelector {
  public:

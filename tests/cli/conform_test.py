@@ -60,6 +60,26 @@ BUGS = {
 }
 UNREACHABLE_FOR_EVER = [("is_available(b, now))", "is_available(b, now) and self.reachable[b])")]
 RESTARTS_AT_REFRESH = [("self.counter = random.randrange(len(self.queues))", "self.counter = -1")]
+
+
+def counting_bug(change):
+    """Applies the change in each update, after counting the broker's faults in a row."""
+    return [
+        ("self.table = list(zip(L", "self.faults = collections.Counter(); self.table = list(zip(L"),
+        (
+            "end = now + (reached[-1] if reached else 0)",
+            "end = now + (reached[-1] if reached else 0); "
+            f"n = self.faults[broker] = self.faults[broker] + 1 if end > now else 0; {change}",
+        ),
+    ]
+
+
+# Words of the finding -> a bug that only a long outage shows.
+OUTAGE_BUGS = {
+    "15 times: broker-a fails": counting_bug("end = now if n >= 16 else end"),
+    "255 times: broker-a fails": counting_bug("end = now if n == 256 else end"),
+    "none went to broker-a/0": counting_bug("end += 1000 * (n > 100)"),
+}
 # Words of the finding -> a bug that only a quiet producer, a long latency or a large cluster shows.
 RARE_BUGS = {
     "64 times: send to T, refresh the unchanged route of T": RESTARTS_AT_REFRESH,
@@ -314,6 +334,18 @@ class Findings(Ports):
                 out = self.conform(bug, "--part=vectors")[1]
                 self.assertIn(words, out)
                 self.assertRegex(out, r"own finding, .*\n(    .{1,160}\n){2,4}    \^ ")
+
+    @long
+    def test_a_long_outage_gets_a_short_finding_and_fails_the_vectors(self):
+        for words, bug in OUTAGE_BUGS.items():
+            with self.subTest(words):
+                out = self.conform(bug, "--clock", "--part=vectors")[1]
+                self.assertIn(words, out)
+                self.assertRegex(out, r"own finding, .*\n(    .{1,160}\n){2,6}    \^ ")
+                self.assertFalse(self.passes_selection_vectors(bug))
+
+    def test_a_refresh_that_restarts_the_rotation_fails_the_vectors(self):
+        self.assertFalse(self.passes_selection_vectors(RESTARTS_AT_REFRESH))
 
     @long
     def test_truncated_times_and_lost_fault_items_fail_the_vectors(self):

@@ -12,24 +12,30 @@ namespace {
 constexpr std::size_t kRandomScenarios = 50;
 /// Per topic of a random scenario, to keep the lines short.
 constexpr std::size_t kMaxQueues = 10;
-constexpr int kStartsOfJava = 100;
+/// Java's counters start at random, so a script runs on the model many times. A long one repeats
+/// its selections itself.
+constexpr std::size_t kStartsOfJava = 100, kStartsOfALongScript = 4, kCallsOfALongScript = 1000;
 
 static_assert(ExpectedCounts::kMaxImbalance == kSlack);
 
-/// Selections that repeat, and what the guarantees demand of those in the first topic.
+/// Calls that repeat, and what the guarantees demand of their selections.
 struct Series {
-  std::vector<Select> turn;
+  struct Part {
+    Call call;
+    bool is_ignored = false;  ///< a selection whose queue does not count
+  };
+  std::vector<Part> turn;
   std::size_t turns = 0;
   ExpectedCounts expected;
   Names requirements{"GU-1", "GU-2"};
-
-  bool counts(const Select& select) const { return select.topic == turn.front().topic; }
 
   /// Consumes the answers to this series.
   bool is_met(Answers::const_iterator& answer) const {
     std::multiset<std::string> selected;
     for (std::size_t i = 0; i < turns * turn.size(); ++i) {
-      if (counts(turn[i % turn.size()])) selected.insert(*answer);
+      const Part& part = turn[i % turn.size()];
+      if (!std::holds_alternative<Select>(part.call)) continue;
+      if (!part.is_ignored) selected.insert(*answer);
       ++answer;
     }
     return expected.is_met_by(std::move(selected));
@@ -61,16 +67,20 @@ json::object step_of(const Select& select) {
   return step;
 }
 
+json::object step_of_call(const Call& call) {
+  return std::visit([](const auto& one) { return step_of(one); }, call);
+}
+
 json::object step_of(const Series& series) {
   json::array turn;
-  for (const Select& select : series.turn) {
-    turn.push_back(step_of(select));
-    if (!series.counts(select)) turn.back().as_object()["ignoreResult"] = true;
+  for (const auto& [call, is_ignored] : series.turn) {
+    turn.push_back(step_of_call(call));
+    if (is_ignored) turn.back().as_object()["ignoreResult"] = true;
   }
   json::object step =
       turn.size() == 1 ? turn[0].as_object() : json::object{{"call", "repeat"}, {"steps", turn}};
   step["times"] = series.turns;
-  step["expectedCounts"] = series.expected.to_json();
+  if (!series.expected.queues.empty()) step["expectedCounts"] = series.expected.to_json();
   return step;
 }
 
@@ -79,35 +89,48 @@ std::string requirement_of(Guarantee guarantee) {
   return "GU-" + std::to_string(static_cast<int>(guarantee) + 1);
 }
 
-/// Derives from the guarantees which queues these rounds may select, and how often.
+/// The brokers that a selection may choose. Adds the guarantees that forbid the others.
+std::vector<Broker> allowed_brokers(const Cluster& cluster, const Select& select,
+                                    Names& requirements) {
+  std::vector<Broker> allowed;
+  for (const Broker& broker : cluster.route(select.topic)) {
+    if (const auto broken = cluster.forbids(select, broker.name))
+      requirements.insert(requirement_of(*broken));
+    else
+      allowed.push_back(broker);
+  }
+  return allowed;
+}
+
+/// Derives from the guarantees which queues these rounds may select in their first topic, and how
+/// often.
 Series series_for(const Cluster& cluster, const Rounds& rounds) {
   const Select select{rounds.topics.front(), rounds.last};
   const std::vector<Broker>& route = cluster.route(select.topic);
   Series series;
-  if (rounds.alternates)
-    for (const std::string& topic : rounds.topics) series.turn.push_back({topic, ""});
-  for (const std::string& topic : rounds.topics) series.turn.push_back({topic, rounds.last});
-  // A retry may start at a random queue, so it takes more turns to show a bug reliably.
-  const bool is_retry = !select.last.empty();
-  series.turns = queues_of(route).size() * (is_retry ? kInterruptedRounds : kRounds);
+  const auto add_selections = [&](const std::string& last) {
+    for (const std::string& topic : rounds.topics)
+      series.turn.push_back({Select{topic, last}, /*is_ignored=*/topic != select.topic});
+  };
+  if (rounds.alternates) add_selections("");
+  add_selections(rounds.last);
+  if (rounds.refreshes) series.turn.push_back({SetRoute{select.topic, route}});
+  // A retry or a refresh may restart at a random queue, so it takes more turns to show a bug.
+  const bool is_interrupted = !select.last.empty() || rounds.refreshes;
+  series.turns = queues_of(route).size() * (is_interrupted ? kInterruptedRounds : kRounds);
 
-  std::vector<Broker> allowed;
-  for (const Broker& broker : route) {
-    if (const auto broken = cluster.forbids(select, broker.name))
-      series.requirements.insert(requirement_of(*broken));
-    else
-      allowed.push_back(broker);
-  }
-
+  const std::vector<Broker> allowed = allowed_brokers(cluster, select, series.requirements);
   ExpectedCounts& expected = series.expected;
   expected = {queues_of(allowed), 0, series.turns};
   if (rounds.alternates) {
     expected.min = 1;
     expected.max = 2 * series.turns;
-  } else if (!is_retry && cluster.alternatives(select) == route) {
+  } else if (rounds.refreshes) {
+    if (allowed == cluster.not_isolated(select.topic)) expected.min = 1;
+  } else if (!is_interrupted && cluster.alternatives(select) == route) {
     expected.min = kRounds - kSlack / 2;
     expected.max = kRounds + kSlack / 2;
-  } else if (!is_retry) {
+  } else if (!is_interrupted) {
     if (allowed == cluster.not_isolated(select.topic)) expected.min = 1;
     expected.balanced = cluster.share_groups(select.topic);
     std::erase_if(expected.balanced, [](const auto& group) { return group.size() == 1; });
@@ -118,6 +141,29 @@ Series series_for(const Cluster& cluster, const Rounds& rounds) {
   return series;
 }
 
+/// Makes the calls on `cluster`. One expectation covers all turns, so only the selections that must
+/// avoid a broker count.
+Series series_after(Cluster& cluster, const Repeat& repeat) {
+  Series series;
+  series.turns = static_cast<std::size_t>(repeat.times);
+  for (const Call& call : repeat.turn) series.turn.push_back({call});
+  std::set<std::string> queues;
+  for (std::size_t turn = 0; turn < series.turns; ++turn) {
+    for (auto& [call, is_ignored] : series.turn) {
+      cluster.apply(call);
+      const auto* select = std::get_if<Select>(&call);
+      if (select == nullptr) continue;
+      const std::vector<Broker> allowed = allowed_brokers(cluster, *select, series.requirements);
+      if (turn == 0) is_ignored = allowed == cluster.route(select->topic);
+      if (is_ignored) continue;
+      for (const std::string& queue : queues_of(allowed)) queues.insert(queue);
+      ++series.expected.max;
+    }
+  }
+  series.expected.queues.assign(queues.begin(), queues.end());
+  return series;
+}
+
 class SelectionCase {
  public:
   SelectionCase(const Scenario& scenario, const IsolationRule& rule)
@@ -125,14 +171,16 @@ class SelectionCase {
     Cluster cluster(rule, scenario.send_latency_fault_enable);
     for (const Step& step : scenario.steps) {
       const auto* call = std::get_if<Call>(&step);
-      if (call == nullptr) {
+      if (const auto* repeat = std::get_if<Repeat>(&step)) {
+        add(series_after(cluster, *repeat));
+      } else if (call == nullptr) {
         add(series_for(cluster, std::get<Rounds>(step)));
       } else if (const auto* select = std::get_if<Select>(call)) {
         add(series_for(cluster, {{select->topic}, select->last}));
       } else {
         script_.calls.push_back(*call);
         cluster.apply(*call);
-        steps_.push_back(std::visit([](const auto& one) { return step_of(one); }, *call));
+        steps_.push_back(step_of_call(*call));
       }
     }
   }
@@ -155,14 +203,15 @@ class SelectionCase {
  private:
   void add(const Series& series) {
     for (std::size_t turn = 0; turn < series.turns; ++turn)
-      script_.calls.insert(script_.calls.end(), series.turn.begin(), series.turn.end());
+      for (const Series::Part& part : series.turn) script_.calls.push_back(part.call);
     series_.push_back(series);
     steps_.push_back(step_of(series));
     requirements_.insert(series.requirements.begin(), series.requirements.end());
   }
 
   bool is_passed_by(const Runner& java) const {
-    for (int start = 0; start < kStartsOfJava; ++start) {
+    const bool is_long = script_.calls.size() >= kCallsOfALongScript;
+    for (std::size_t start = 0; start < (is_long ? kStartsOfALongScript : kStartsOfJava); ++start) {
       const Answers answers = java(script_).value();
       auto answer = answers.begin();
       for (const Series& series : series_)
@@ -177,21 +226,20 @@ class SelectionCase {
   json::array steps_;
 };
 
-/// Whether the scenario has neither a large topic nor updates within a series.
+/// Whether the scenario has neither a large topic, nor updates or refreshes within a series.
 bool is_simple(const Scenario& scenario) {
   return std::ranges::all_of(scenario.steps, [](const Step& step) {
-    if (const auto* rounds = std::get_if<Rounds>(&step)) return rounds->responding.empty();
-    const auto* route = std::get_if<SetRoute>(&std::get<Call>(step));
+    if (const auto* rounds = std::get_if<Rounds>(&step))
+      return rounds->responding.empty() && !rounds->refreshes;
+    const auto* route = std::get_if<SetRoute>(std::get_if<Call>(&step));
     return route == nullptr || queues_of(route->brokers).size() <= kMaxQueues;
   });
 }
 
-/// Larger routes would fill the file. Refreshes are left to the exact vectors, which demand a
-/// random start.
+/// Larger routes would fill the file.
 bool fits_the_file(const Scenario& scenario) {
   return std::ranges::all_of(scenario.steps, [](const Step& step) {
-    if (const auto* rounds = std::get_if<Rounds>(&step)) return !rounds->refreshes;
-    const auto* route = std::get_if<SetRoute>(&std::get<Call>(step));
+    const auto* route = std::get_if<SetRoute>(std::get_if<Call>(&step));
     return route == nullptr || (std::ssize(route->brokers) <= kAbove32 &&
                                 std::ssize(queues_of(route->brokers)) < kAbove256);
   });

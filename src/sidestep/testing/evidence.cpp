@@ -20,6 +20,8 @@ constexpr std::size_t kShownAnswers = 6;
 constexpr std::size_t kShownBrokers = 4;
 /// One period of Rounds has a selection for each of up to three topics, and an update.
 constexpr std::size_t kMaxPeriod = 4;
+/// No Repeat has a longer turn.
+constexpr std::size_t kMaxTurn = 14;
 
 /// The length of the shortest prefix that is immediately repeated, or else 1.
 std::size_t leading_period(std::span<const Call> calls, const Cluster& cluster) {
@@ -32,6 +34,19 @@ std::size_t leading_period(std::span<const Call> calls, const Cluster& cluster) 
     if (!is_selection && !is_fast_response && !cluster.is_refresh(calls[period])) break;
   }
   return 1;
+}
+
+/// The length of the shortest prefix that occurs three times in a row, or else 0.
+std::size_t repeated_period(std::span<const Call> calls) {
+  const auto is_route = [](const Call& call) { return std::holds_alternative<SetRoute>(call); };
+  for (std::size_t period = 1; period <= kMaxTurn && 3 * period <= calls.size(); ++period) {
+    if (!std::ranges::equal(calls.first(2 * period), calls.subspan(period, 2 * period))) continue;
+    // A new route reads better on a line of its own than as the first of its refreshes.
+    const bool refreshes =
+        is_route(calls.front()) && std::ranges::count_if(calls.first(period), is_route) == 1;
+    return refreshes ? 0 : period;
+  }
+  return 0;
 }
 
 std::string each_of(std::size_t brokers, const std::string& first, const std::string& last) {
@@ -122,12 +137,22 @@ void remove_chunks(Scenario& scenario, std::size_t min_size, std::size_t max_scr
   support::shrink_list(scenario.steps, first_failing, min_size);
 }
 
-/// The steps up to the one that makes this call.
+/// The steps up to the one that makes this call. A Repeat ends with the turn of the call, which
+/// becomes single steps, so that the earlier turns can lose their selections.
 Scenario up_to_call(const Scenario& scenario, std::size_t call) {
   Scenario prefix{scenario.send_latency_fault_enable, {}};
   for (const Step& step : scenario.steps) {
     prefix.steps.push_back(step);
-    if (const auto script = script_of(prefix); script && script->calls.size() > call) break;
+    const std::optional<Script> script = script_of(prefix);
+    if (!script || script->calls.size() <= call) continue;
+    if (const auto* repeat = std::get_if<Repeat>(&step)) {
+      const std::size_t later_turns = (script->calls.size() - 1 - call) / repeat->turn.size();
+      const int earlier_turns = repeat->times - 1 - static_cast<int>(later_turns);
+      prefix.steps.pop_back();
+      if (earlier_turns > 0) prefix.steps.emplace_back(Repeat{repeat->turn, earlier_turns});
+      prefix.steps.insert(prefix.steps.end(), repeat->turn.begin(), repeat->turn.end());
+    }
+    break;
   }
   return prefix;
 }
@@ -190,25 +215,30 @@ std::vector<std::string> to_text(const Evidence& evidence, const IsolationRule& 
   std::span<const std::string> answers = evidence.answers;
   Cluster cluster(rule, evidence.script.send_latency_fault_enable);  // to recognize a refresh
   while (!calls.empty()) {
-    if (!std::holds_alternative<Select>(calls.front())) {
+    const bool is_series = std::holds_alternative<Select>(calls.front());
+    const std::size_t period = is_series ? leading_period(calls, cluster) : repeated_period(calls);
+    if (period == 0) {
       const Summary summary = leading_summary(calls);
       lines.push_back(describe_call(summary.call, rule, cluster));
       cluster.apply(calls.front());
       calls = calls.subspan(summary.length);
       continue;
     }
-    // Calls that repeat share one line.
-    const std::size_t period = leading_period(calls, cluster);
-    std::vector<std::string> parts;
+    // Calls that repeat share one line. Only a series may end within a turn.
     std::size_t length = 0;
+    while (length < calls.size() && calls[length] == calls[length % period]) ++length;
+    if (!is_series) length -= length % period;
+    std::vector<std::string> parts;
     std::size_t selections = 0;
-    for (; length < calls.size() && calls[length] == calls[length % period]; ++length) {
-      if (length < period) parts.push_back(describe_call(calls[length], rule, cluster));
-      if (std::holds_alternative<Select>(calls[length])) ++selections;
+    for (std::size_t i = 0; i < length; ++i) {
+      if (i < period) parts.push_back(describe_call(calls[i], rule, cluster));
+      if (std::holds_alternative<Select>(calls[i])) ++selections;
+      cluster.apply(calls[i]);
     }
     const std::size_t turns = (length + period - 1) / period;
     lines.push_back((turns > 1 ? std::to_string(turns) + " times: " : "") +
-                    support::join(parts, ", ") + " ->" + last_answers(answers.first(selections)));
+                    support::join(parts, ", ") +
+                    (selections > 0 ? " ->" + last_answers(answers.first(selections)) : ""));
     calls = calls.subspan(length);
     answers = answers.subspan(selections);
   }

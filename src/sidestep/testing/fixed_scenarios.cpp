@@ -77,6 +77,9 @@ std::vector<NamedScenario> situations(const IsolationRule& rule) {
       {"a second failure during an isolation",
        {true,
         {kTwoBrokers, fails(kA), half, fails(kA), half, kFirstAttempts, half, kFirstAttempts}}},
+      {"a faster failure during an isolation",
+       {true,
+        {kTwoBrokers, Update{kA, 100, /*failed=*/true}, half, fails(kA), half, kFirstAttempts}}},
       {"all brokers fail, and return",
        {true,
         {kThreeBrokers, fails(kA), fails(kB), fails(kC), kFirstAttempts, whole, kFirstAttempts}}},
@@ -201,9 +204,47 @@ std::vector<NamedScenario> integer_and_container_limits(const IsolationRule& rul
   return scenarios;
 }
 
-bool is_wait(const Step& step) {
+/// Each trial of the broker follows the end of its isolation, and isolates it again.
+Repeat trials(const Update& fault, Millis isolation) {
+  Repeat repeat{{Wait{isolation}}, kAbove256};
+  repeat.turn.insert(repeat.turn.end(), kRounds * kTwoBrokers.brokers.size(), Select{"T"});
+  repeat.turn.insert(repeat.turn.end(), {fault, Select{"T"}, Select{"T"}});
+  return repeat;
+}
+
+/// A port may count events, and go wrong at any count. So selections follow each event.
+std::vector<NamedScenario> long_histories(const IsolationRule& rule) {
+  const Select send{"T"};
+  const Update is_slow{kA, 20000}, is_fast{kA, kFast};
+  const Wait whole{rule.after_failure}, after_slow{rule.after_latency(is_slow.latency)};
+  Repeat flaps = trials(fails(kA), whole.time);
+  flaps.turn.insert(flaps.turn.begin() + 1, is_fast);
+  const Repeat failures{{fails(kA), send, send}, kAbove256};
+  const Repeat responses{{is_fast}, kAbove256};
+  const Repeat routes{{kThreeBrokers, send, kTwoBrokers, send, send}, kAbove256};
+  const std::string count = std::to_string(kAbove256);
+  return {
+      {"a broker fails " + count + " trials in a row",
+       {true, {kTwoBrokers, trials(fails(kA), whole.time), whole, kFirstAttempts}}},
+      {"a broker is slow in " + count + " trials in a row",
+       {true, {kTwoBrokers, trials(is_slow, after_slow.time), after_slow, kFirstAttempts}}},
+      {"a broker recovers and fails " + count + " times",
+       {true, {kTwoBrokers, flaps, whole, kFirstAttempts}}},
+      {"a broker fails " + count + " times in one isolation",
+       {true, {kTwoBrokers, failures, whole, kFirstAttempts}}},
+      {"a broker fails after " + count + " fast responses",
+       {true, {kTwoBrokers, responses, kFirstAttempts, fails(kA), kFirstAttempts}}},
+      {"an isolation outlasts " + count + " pairs of new routes",
+       {true, {kTwoBrokers, fails(kA), routes, kFirstAttempts}}},
+  };
+}
+
+bool has_wait(const Step& step) {
+  const auto is_wait = [](const Call& call) { return std::holds_alternative<Wait>(call); };
+  if (const auto* repeat = std::get_if<Repeat>(&step))
+    return std::ranges::any_of(repeat->turn, is_wait);
   const auto* call = std::get_if<Call>(&step);
-  return call != nullptr && std::holds_alternative<Wait>(*call);
+  return call != nullptr && is_wait(*call);
 }
 
 }  // namespace
@@ -212,9 +253,10 @@ std::vector<NamedScenario> fixed_scenarios(const IsolationRule& rule, bool has_c
   std::vector<NamedScenario> scenarios = table_boundaries(rule);
   std::ranges::move(situations(rule), std::back_inserter(scenarios));
   std::ranges::move(integer_and_container_limits(rule), std::back_inserter(scenarios));
+  std::ranges::move(long_histories(rule), std::back_inserter(scenarios));
   if (has_clock) return scenarios;
   for (auto& [name, scenario] : scenarios)
-    scenario.steps.erase(std::ranges::find_if(scenario.steps, is_wait), scenario.steps.end());
+    scenario.steps.erase(std::ranges::find_if(scenario.steps, has_wait), scenario.steps.end());
   std::erase_if(scenarios, [](const NamedScenario& named) { return !script_of(named.scenario); });
   return scenarios;
 }

@@ -8,6 +8,9 @@ namespace sidestep::testing {
 
 namespace {
 
+/// Some steps repeat a selection for each queue many times, so they leave out larger topics.
+constexpr std::size_t kMaxQueuesToRepeat = 12;
+
 class Generator {
  public:
   Generator(const support::InputRecord& start, const IsolationRule& rule, bool has_clock)
@@ -47,6 +50,7 @@ class Generator {
     if (random_.percent(12)) send_between_refreshes();
     if (random_.percent(30)) respond_very_late();
     if (random_.percent(10)) use_many_brokers();
+    if (random_.percent(15) && has_clock_) keep_failing();
     return scenario_;
   }
 
@@ -159,11 +163,15 @@ class Generator {
     scenario_.steps.emplace_back(Rounds{{topic}});
   }
 
-  void wait_until_healthy(const std::vector<Broker>& brokers) {
+  Millis longest_isolation(const std::vector<Broker>& brokers) const {
     Millis longest = 0;
     for (const Broker& broker : brokers)
       longest = std::max(longest, cluster_.isolation_left(broker.name));
-    if (longest > 0) add(Wait{std::min(longest, kMaxWait)});
+    return std::min(longest, kMaxWait);
+  }
+
+  void wait_until_healthy(const std::vector<Broker>& brokers) {
+    if (const Millis longest = longest_isolation(brokers); longest > 0) add(Wait{longest});
   }
 
   /// A broker that is not one of these. Mostly it has just had an update as part of another topic.
@@ -189,9 +197,8 @@ class Generator {
   }
 
   void send_between_refreshes() {
-    constexpr std::size_t kMaxQueues = 12;  // the work grows with the square of their number
     const std::string topic = random_.of(topics_);
-    if (queues_of(routes_.at(topic)).size() <= kMaxQueues)
+    if (queues_of(routes_.at(topic)).size() <= kMaxQueuesToRepeat)
       scenario_.steps.emplace_back(Rounds{.topics = {topic}, .refreshes = true});
   }
 
@@ -213,6 +220,19 @@ class Generator {
       add(Update{broker.name, kFast, fails});
     }
     scenario_.steps.emplace_back(Rounds{{route.topic}});
+  }
+
+  /// A long outage: a broker has the same fault whenever its isolation has ended.
+  void keep_failing() {
+    const std::string topic = random_.of(topics_);
+    const std::vector<Broker>& brokers = routes_.at(topic);
+    const std::size_t queues = queues_of(brokers).size();
+    if (queues > kMaxQueuesToRepeat) return;
+    const Update fault{random_.of(brokers).name, any_level(), /*failed=*/random_.percent(70)};
+    cluster_.apply(fault);
+    Repeat outage{{Wait{longest_isolation(brokers)}, fault}, random_.of({kAbove32, kAbove64})};
+    outage.turn.insert(outage.turn.end(), queues, Select{topic});
+    scenario_.steps.emplace_back(outage);
   }
 
   support::ByteRandom random_;

@@ -37,7 +37,7 @@ bool is_routed(const Routes& routes, const std::string& broker) {
 bool is_a_last_broker(const Scenario& scenario, const std::string& broker) {
   return std::ranges::any_of(scenario.steps, [&](const Step& step) {
     if (const auto* rounds = std::get_if<Rounds>(&step)) return rounds->last == broker;
-    const auto* select = std::get_if<Select>(&std::get<Call>(step));
+    const auto* select = std::get_if<Select>(std::get_if<Call>(&step));
     return select != nullptr && select->last == broker;
   });
 }
@@ -94,7 +94,20 @@ void add_with_simpler_brokers(std::vector<Scenario>& scenarios, const Scenario& 
   }
 }
 
+std::vector<Step> simpler_repeats(const Repeat& repeat) {
+  std::vector<Step> steps;
+  for (const Call& call : repeat.turn) {
+    Repeat without = repeat;
+    std::erase(without.turn, call);
+    if (!without.turn.empty()) steps.emplace_back(without);
+  }
+  for (int fewer = repeat.times / 2; fewer > 0; fewer /= 2)
+    steps.emplace_back(Repeat{repeat.turn, repeat.times - fewer});
+  return steps;
+}
+
 std::vector<Step> simpler_steps(const Scenario& scenario, const Step& step) {
+  if (const auto* repeat = std::get_if<Repeat>(&step)) return simpler_repeats(*repeat);
   if (const auto* rounds = std::get_if<Rounds>(&step)) {
     return {Rounds{{rounds->topics.front()}, rounds->last, rounds->responding},
             Rounds{{rounds->topics.back()}, rounds->last, rounds->responding},
@@ -132,20 +145,26 @@ std::optional<Script> script_of(const Scenario& scenario) {
   Script script{scenario.send_latency_fault_enable, {}};
   Routes routes;
   std::set<std::string> updated;
+  const auto add = [&](const Call& call) {
+    script.calls.push_back(call);
+    if (const auto* update = std::get_if<Update>(&call)) updated.insert(update->broker);
+    if (const auto* select = std::get_if<Select>(&call)) return routes.contains(select->topic);
+    if (const auto* route = std::get_if<SetRoute>(&call)) {
+      for (const Broker& broker : route->brokers)
+        if (updated.contains(broker.name) && !is_routed(routes, broker.name)) return false;
+      routes[route->topic] = route->brokers;
+    }
+    return true;
+  };
   for (const Step& step : scenario.steps) {
     if (const auto* rounds = std::get_if<Rounds>(&step)) {
       if (!add_rounds(script.calls, *rounds, routes)) return std::nullopt;
       if (!rounds->responding.empty()) updated.insert(rounds->responding);
-      continue;
-    }
-    const Call& call = script.calls.emplace_back(std::get<Call>(step));
-    if (const auto* update = std::get_if<Update>(&call)) updated.insert(update->broker);
-    if (const auto* select = std::get_if<Select>(&call); select && !routes.contains(select->topic))
+    } else if (const auto* repeat = std::get_if<Repeat>(&step)) {
+      for (int done = 0; done < repeat->times; ++done)
+        if (!std::ranges::all_of(repeat->turn, add)) return std::nullopt;
+    } else if (!add(std::get<Call>(step))) {
       return std::nullopt;
-    if (const auto* route = std::get_if<SetRoute>(&call)) {
-      for (const Broker& broker : route->brokers)
-        if (updated.contains(broker.name) && !is_routed(routes, broker.name)) return std::nullopt;
-      routes[route->topic] = route->brokers;
     }
   }
   if (script.calls.empty() || !std::holds_alternative<Select>(script.calls.back()))

@@ -20,7 +20,14 @@ struct Rounds {
   bool operator==(const Rounds&) const = default;
 };
 
-using Step = std::variant<Call, Rounds>;
+/// The same calls many times, such as the trials of a broker during a long outage.
+struct Repeat {
+  std::vector<Call> turn;  ///< at least one call; its selections are first attempts
+  int times = 1;           ///< at least 1
+  bool operator==(const Repeat&) const = default;
+};
+
+using Step = std::variant<Call, Rounds, Repeat>;
 
 /// A script in a short form, which is easy to shrink.
 struct Scenario {
@@ -39,8 +46,8 @@ inline constexpr std::array<Millis, 5> kOverflowingLatencies{
     (Millis{1} << 32) / 1000 + 1,  // microseconds in a uint32
     Millis{1} << 24};              // a field of three bytes
 
-/// Numbers of brokers or queues that exceed a mask of 32 or 64 bits, and an index of 8 bits. They
-/// still do so without one healthy broker, which a fault table need not hold.
+/// Numbers of brokers, queues or events that exceed a mask of 32 or 64 bits, and an integer of 8
+/// bits. They still do so without one healthy broker, which a fault table need not hold.
 inline constexpr int kAbove32 = 34, kAbove64 = 66, kAbove256 = 258;
 
 /// broker-001, broker-002 and so on, each with one queue. `count` is at most 999.
