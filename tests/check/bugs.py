@@ -225,6 +225,13 @@ class IsolatesForEver(Client):
         super().isolate(broker, math.inf)
 
 
+class NeverMeasuresASlowBrokerAgain(Client):
+    """The fastest brokers get all messages, so the latency of a slow one never improves."""
+
+    def note_slowness(self, broker):
+        self.isolate(broker, math.inf)
+
+
 class IsolatesTooLong(Client):
     def isolate(self, broker, seconds):
         super().isolate(broker, 50)

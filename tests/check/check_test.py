@@ -50,6 +50,7 @@ remembers-that-a-topic-had-no-queue | no-queue | DL-29 broken | still fail 65 s 
 failed-send-keeps-the-lock-of-its-key | keys-one-killed | DL-29 broken | to OrderedTopic still fail
 uses-a-closed-connection | idle | DL-28 weak | of 24 sends fail
 isolates-for-ever | recovers | DL-5 weak | broker a gets nothing in 65 s
+never-measures-a-slow-broker-again | slow-recovers | DL-5 weak | broker a gets nothing in 65 s
 isolates-too-long | recovers | DL-5 weak | broker a gets a message after
 stops-asking-after-a-failed-query | name-server-down | DL-7 broken | still use the old route
 stays-on-a-dead-broker | all-down-one-back | DL-6 broken | broker b gets nothing
@@ -443,7 +444,14 @@ class NoFalseAlarms(Checking):
         self.expect_good(*self.own_case(fault, START, REST, SEND), *client("never-retries"))
 
     def expect_nothing_broken(self, design):
-        cases = only("healthy", "many-queues", "fair-shares", "recovers", "all-down-one-back")
+        cases = only(
+            "healthy",
+            "many-queues",
+            "fair-shares",
+            "recovers",
+            "slow-recovers",
+            "all-down-one-back",
+        )
         self.check(0, "--fail-on", "broken", *cases, *client(design))
 
     @long

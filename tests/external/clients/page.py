@@ -7,7 +7,7 @@ import re
 
 from .install import CLIENTS, ROOT
 from .real_cluster import VERSION
-from .rows import ALWAYS, SOMETIMES
+from .rows import ALWAYS, NOT_RUN, SOMETIMES
 
 CASES = {case["id"]: case for case in json.loads((ROOT / "tools/check/cases.json").read_bytes())}
 # The kinds of fault, and their requirements. The last kind has all others.
@@ -54,8 +54,8 @@ SITUATIONS = {
 TEXT = """# Scorecard of published clients
 
 We ran the [{cases} cases](../spec/check.md) of [`sidestep check`](test-your-client.md) against \
-each client and tried to reproduce every failure on real servers. Only our own producer was \
-developed against these cases. `./dev slow clients --write` generates this page.
+each client, except where marked, and tried to reproduce every failure on real servers. Only our \
+own producer was developed against these cases. `./dev slow clients --write` generates this page.
 
 Each cell shows the worst result for one kind of fault, and clients are ranked by how many kinds \
 are broken or weak. ✓ is good, plain text is *weak*, **bold text** is *broken*, – was not judged, \
@@ -73,7 +73,7 @@ if it happens only when the route is reordered.
 - *Throughput* is that of a single-threaded sender.
 - A *rare key* has the hash −2^31 in Java, as one in four billion does.
 - {remoting_only} cases do not apply to gRPC, where the proxy chooses the queue.
-- A ✓ was observed only on emulated servers, and intermittent bugs can be missed.
+- A ✓ was observed only on emulated servers, and intermittent bugs can be missed.{not_run}
 
 ## Settings and broken cases
 
@@ -104,8 +104,9 @@ requirement, with the same grade and symptom.
 
 
 def kind_of(row):
-    """A crash or a hang counts for the fault that has caused it."""
-    requirement = CASES[row.case]["requirement"] if row.requirement == "DL-16" else row.requirement
+    """A crash, a hang or a missing result counts for the fault of its case."""
+    is_of_the_case = row.requirement in ("DL-16", "")
+    requirement = CASES[row.case]["requirement"] if is_of_the_case else row.requirement
     return next((kind for kind, own in KINDS.items() if requirement in own.split()), "other")
 
 
@@ -148,6 +149,7 @@ class Score:
         self.client = client
         self.failures = [row for row in own if row.requirement and row.status != "refuted"]
         self.not_judged = {row.case for row in own if not row.requirement}
+        self.incomplete = {kind_of(row) for row in own if row.grade == NOT_RUN}
         # the worst failure of each kind
         self.worst = {kind_of(row): row for row in sorted(self.failures, key=harm)}
 
@@ -156,6 +158,9 @@ class Score:
         return grades.count("broken"), grades.count("weak")
 
     def cell(self, kind):
+        return self.result(kind) + (" ‡" if kind in self.incomplete else "")
+
+    def result(self, kind):
         if row := self.worst.get(kind):
             text = brief(row) + mark(row)
             return f"**{text}**" if row.grade == "broken" else text
@@ -187,6 +192,11 @@ class Score:
         ]
 
 
+def note_on_cases_not_run(rows):
+    cases = ", ".join(sorted({f"`{row.case}`" for row in rows if row.grade == NOT_RUN}))
+    return cases and f"\n- ‡ means that a newer case has not been run on this client: {cases}."
+
+
 def page(rows):
     scores = sorted((Score(client, rows) for client in CLIENTS), key=Score.counts)
     table = [
@@ -198,6 +208,7 @@ def page(rows):
     return TEXT.format(
         cases=len(CASES),
         remoting_only=sum("remoting_only" in case for case in CASES.values()),
+        not_run=note_on_cases_not_run(rows),
         version=VERSION,
         confirmed=statuses.pop("confirmed", 0),
         refuted=statuses.pop("refuted", 0),

@@ -10,10 +10,11 @@ import typing
 FILE = pathlib.Path(__file__).with_name("scorecard.tsv")
 ALWAYS = "always"
 SOMETIMES = "sometimes"
+NOT_RUN = "not run"  # the grade of a case that is newer than the measurement of its client
 
 
 class Row(typing.NamedTuple):
-    """A violated requirement, or a case that is not judged. Good cases have no row."""
+    """A violated requirement, or a case that is not judged or not run. Good cases have no row."""
 
     client: str
     case: str

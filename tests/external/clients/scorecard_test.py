@@ -13,7 +13,7 @@ from . import confirm, scorecard
 from .page import CASES, page
 from .real_cluster import MAIN_TOPIC, Copy
 from .real_run import Run, Send
-from .rows import ALWAYS, SOMETIMES, Row, updated
+from .rows import ALWAYS, NOT_RUN, SOMETIMES, Row, updated
 
 STABLE = Row("java", "one-resets", "weak", ALWAYS, "DL-3", "1 of 48 sends fail")
 VARYING = STABLE._replace(frequency=SOMETIMES)
@@ -72,6 +72,12 @@ class ComparisonTest(unittest.TestCase):
         row = VARYING._replace(client="java-async", status="confirmed")
         self.assertIn("| 1/48 fail in some runs |", page([row]))
         self.assertIn("`one-resets`: 1 of 48 sends fail in some runs", page([row]))
+
+    def test_a_case_that_was_not_run_is_marked_until_it_has_a_result(self):
+        row = Row("java-async", "slow-recovers", NOT_RUN)
+        self.assertEqual(page([row]).count("| ✓ ‡ |"), 1)
+        self.assertIn("not been run on this client: `slow-recovers`", page([row]))
+        self.assertNotIn("‡", page(updated([row], [])))
 
 
 class ConfirmationTest(unittest.TestCase):
