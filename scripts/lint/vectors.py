@@ -4,6 +4,7 @@
   list of untested requirements.
 - If the flags that a port skips leave a requirement untested, the file or the guide says so.
 - The guide for ports lists the same flags for a first run as the files.
+- A route with a null member is skipped in a first run.
 - No case makes a port build a huge queue list, even if its integers are wide or unsigned.
   Such cases have a file of their own, which a port runs at its own risk.
 """
@@ -107,6 +108,9 @@ def check_cases(file, vectors):
     for case in vectors["cases"]:
         for flag in set(case["flags"]) - set(vectors["flags"]):
             yield f"{file}: {case['name']}: the header does not explain {flag}"
+        is_skipped_at_first = not set(case["flags"]).isdisjoint(vectors.get("skipAtFirst", []))
+        if ": null" in json.dumps(case.get("route", "")) and not is_skipped_at_first:
+            yield f"{file}: {case['name']}: no name server sends a null, so the case needs a flag"
         most = MAX_QUEUES_OF_A_LONG_LIST if "LongList" in case["flags"] else MAX_QUEUES
         numbers = QUEUE_NUMBERS.findall(json.dumps(case, ensure_ascii=False))
         for number in re.findall(r"-?\d+", BROKER_KEY.sub("", " ".join(numbers))):

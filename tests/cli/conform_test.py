@@ -17,7 +17,7 @@ import xml.etree.ElementTree
 from .running import ROOT, SIDESTEP, Scratch, adapter, content, ended, eventually, long, run
 
 SAMPLE = pathlib.Path(ROOT, "examples/port")
-CHANGED_FILES = "port.py adapter.py send.py send_test.py strategy_test.py validation.py route.py"
+CHANGED_FILES = "port adapter send send_test strategy_test validation route strict"
 RESET = "topic.counter = random.randrange(len(topic.queues))"
 NEXT = "queue = self.queues[self.counter % len(self.queues)]"
 ANSWER = 'print(f"sidestep: {queue.broker}/{queue.id}", flush=True)'
@@ -155,6 +155,22 @@ INPUT_BUGS = {
     ],
     "route_extreme.json": [("-(2**31) <=", "0 <="), ("< 2**31", "< 2**63"), ("max(n, 0)", "n")],
 }
+SETS_ROUTE = "self.routes[topic] = write_queue_nums"
+THRESHOLD = "threshold = self.threshold(topic, now)"
+# Bugs of a port of `strict` that need a state which the core does not have.
+STRICT_BUGS = {
+    "the threshold is cached until the next result": [
+        ("self.cursors = {}", "self.cursors = {}; self.cache = {}"),
+        ("latency = min(latency, MAX_COST)", "latency = min(latency, MAX_COST); self.cache = {}"),
+        (SETS_ROUTE, f"{SETS_ROUTE}; self.cache = {{}}"),
+        (THRESHOLD, "threshold = self.cache.setdefault(topic, self.threshold(topic, now))"),
+    ],
+    "a refresh ends each silence": [
+        (SETS_ROUTE, f"{SETS_ROUTE}\n        for it in self.items.values(): it.silent_since = inf")
+    ],
+    "a refresh resets the selection count": [(SETS_ROUTE, f"{SETS_ROUTE}; self.selections = 0")],
+    "the log keeps three attempts": [("enumerate(self.attempts,", "enumerate(self.attempts[-3:],")],
+}
 # The flag of a defect -> its fix.
 FIXES = {
     "AttemptWithoutTime": ("limit < 0", "limit <= 0"),
@@ -195,7 +211,9 @@ class Ports(Scratch):
         """The folder of a changed copy of the sample."""
         files = {path.name: path.read_text(encoding="utf-8") for path in SAMPLE.glob("*.py")}
         for old, new in changes:
-            name = next(name for name in CHANGED_FILES.split() if old in files[name])
+            name = next(
+                f"{stem}.py" for stem in CHANGED_FILES.split() if old in files[f"{stem}.py"]
+            )
             self.assertEqual(files[name].count(old), 1, old)
             files[name] = files[name].replace(old, new)
         for name, text in files.items():
@@ -229,6 +247,13 @@ class InputVectors(Ports):
             self.assertTrue(self.passes([], "input_test.py", file, "Fallback"))
             for bug in bugs:
                 self.assertFalse(self.passes([bug], "input_test.py", file, "Fallback"), bug)
+
+
+class StrictVectors(Ports):
+    def test_the_sample_passes_and_each_bug_fails(self):
+        self.assertTrue(self.passes([], "strict_test.py", "strict_selection.json"))
+        for name, bug in STRICT_BUGS.items():
+            self.assertFalse(self.passes(bug, "strict_test.py", "strict_selection.json"), name)
 
 
 @long
