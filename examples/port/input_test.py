@@ -1,4 +1,4 @@
-"""Runs the route or validation vectors: input_test.py FILE [FLAG_TO_SKIP…]
+"""Runs the route, validation or key vectors: input_test.py FILE [FLAG_TO_SKIP…]
 
 The sample port skips Fallback in spec/vectors/route.json, because only `classic` has that.
 """
@@ -7,6 +7,7 @@ import json
 import pathlib
 import sys
 
+from key import position_of_key
 from route import RouteError, adapt_template, to_queue_list
 from validation import invalid_part
 
@@ -35,9 +36,15 @@ def convert(case):
     }
 
 
+def run(case):
+    if "key" in case:
+        return {"position": position_of_key(case["key"], case["queues"])}
+    return convert(case) if "route" in case else validate(case)
+
+
 for case in json.loads(pathlib.Path(sys.argv[1]).read_bytes())["cases"]:
     if set(case["flags"]).isdisjoint(sys.argv[2:]):
-        result = convert(case) if "route" in case else validate(case)
+        result = run(case)
         got = {name: result.get(name) for name in case["expected"]}
         assert got == case["expected"], f"{case['name']}: expected {case['expected']}, got {got}"
 print("passed")

@@ -56,7 +56,7 @@ def skip_table(root):
 def files_of(release):
     """The files that a port of this Java release runs."""
     rule = "classic" if version(release) < version(FIRST_MODERN) else "modern"
-    names = f"{rule}_selection", f"{rule}_exact", f"{rule}_send", "route", "validation"
+    names = f"{rule}_selection", f"{rule}_exact", f"{rule}_send", "route", "validation", "keys"
     return [f"spec/vectors/{name}.json" for name in names] + [EXTREME]
 
 

@@ -17,7 +17,7 @@ import xml.etree.ElementTree
 from .running import ROOT, SIDESTEP, Scratch, adapter, content, ended, eventually, long, run
 
 SAMPLE = pathlib.Path(ROOT, "examples/port")
-CHANGED_FILES = "port adapter send send_test strategy_test validation route strict"
+CHANGED_FILES = "port adapter send send_test strategy_test validation route strict key"
 RESET = "topic.counter = random.randrange(len(topic.queues))"
 NEXT = "queue = self.queues[self.counter % len(self.queues)]"
 ANSWER = 'print(f"sidestep: {queue.broker}/{queue.id}", flush=True)'
@@ -152,6 +152,14 @@ INPUT_BUGS = {
             'required(entry, "currIdMap") if entry["epoch"] > -2 else []',
         ),
         ("configuration is None and", "not configuration and"),
+    ],
+    "keys.json": [
+        ('struct.iter_unpack(">H", key.encode("utf-16-be"))', "zip(map(ord, key))"),
+        ('struct.iter_unpack(">H", key.encode("utf-16-be"))', "zip(key.encode())"),
+        ('">H"', '">h"'),
+        ("abs(signed)", "signed"),
+        ("abs(signed)", "value"),
+        ("abs(signed)", "(value & 2**31 - 1)"),
     ],
     "route_extreme.json": [("-(2**31) <=", "0 <="), ("< 2**31", "< 2**63"), ("max(n, 0)", "n")],
 }

@@ -36,5 +36,13 @@ TEST(JavaValues, ModernBeginsNoAttemptAfterTheLastOne) {
   EXPECT_EQ(ended.send_which_queue.value, third.send_which_queue.value);
 }
 
+// [SL-23] Only a negative limit means that there is none.
+TEST(JavaValues, ModernKeepsALimitOf0PerRequest) {
+  const modern::FaultTable table(1);
+  const modern::TopicPublishInfo topic{{{.broker = 0}}};
+  const modern::Send send{.send_msg_max_timeout_per_request = 0};
+  EXPECT_EQ(next_attempt({}, send, table, topic, {}).progress.attempt_timeout, 0);
+}
+
 }  // namespace
 }  // namespace sidestep::core

@@ -1,4 +1,4 @@
-// Runs the shipped vectors for steps 1 and 2 of a send.
+// Runs the shipped vectors for steps 1 and 2 of a send, and for sharding keys.
 #include <gtest/gtest.h>
 
 #include "sidestep/fault_strategy.h"
@@ -119,6 +119,13 @@ json::object convert(const json::value& test) {
       {"writeQueueNums", write_queue_nums}};
 }
 
+json::object place_key(const json::value& test) {
+  return {{"position",
+           position_of_key(member<std::string>(test, "key"), member<std::size_t>(test, "queues"))}};
+}
+
+// [SL-63] [ST-57]
+TEST(InputVectors, Keys) { check_inputs("keys.json", place_key); }
 TEST(InputVectors, Validation) { check_inputs("validation.json", validate); }
 TEST(InputVectors, Route) {
   check_inputs("route.json", convert);

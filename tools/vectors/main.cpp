@@ -79,8 +79,8 @@ void write_vectors(const std::string& folder, bool only_checks) {
     const std::string exact = rule + "_exact.json";
     update(exact, exact_vectors(rule, handwritten(exact)));
   }
-  for (const char* name :
-       {"route.json", "route_extreme.json", "strict_selection.json", "validation.json"})
+  for (const char* name : {"keys.json", "route.json", "route_extreme.json", "strict_selection.json",
+                           "validation.json"})
     update(name, handwritten(name));
 }
 

@@ -107,10 +107,11 @@ TEST_F(StrictCaller, RefusesAKeyTogetherWithAQueue) {
   EXPECT_REFUSED(make_send({.queue = {{"a", 0}}, .queries_routes = true}, "key"), "key");
 }
 
-// "polygenelubricants".hashCode() is Integer.MIN_VALUE, and "€".hashCode() is 8364.
+// "polygenelubricants".hashCode() is Integer.MIN_VALUE. "€" has the hash 8364, and "😀" 1772899.
 TEST(PositionOfKey, IsThatOfJava) {
   EXPECT_EQ(position_of_key("polygenelubricants", 7), 2U);
   EXPECT_EQ(position_of_key("€", 1000), 364U);
+  EXPECT_EQ(position_of_key("😀", 1000), 899U);
 }
 
 }  // namespace

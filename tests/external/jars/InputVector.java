@@ -16,22 +16,34 @@ import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.impl.factory.MQClientInstance;
 import org.apache.rocketmq.client.impl.producer.TopicPublishInfo;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
+import org.apache.rocketmq.client.producer.selector.SelectMessageQueueByHash;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.remoting.RemotingClient;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
-/** Runs one case of validation.json or route.json in spec/vectors on the real client. */
+/** Runs one case of validation.json, route.json or keys.json in spec/vectors on the real client. */
 @SuppressWarnings("deprecation") // getDefaultMQProducerImpl, in some releases
 final class InputVector {
     /** Throws AssertionError at a difference. */
     static void check(JSONObject test, DefaultMQProducer producer) throws Exception {
         Map<?, ?> expected = (Map<?, ?>) test.getOrDefault("expectedInJava", test.get("expected"));
         Map<String, ?> got = test.containsKey("route") ? convert(test, producer, expected)
+                : test.containsKey("key")              ? placeKey(test)
                                                        : validate(test, producer);
         if (!got.entrySet().containsAll(expected.entrySet())) {
             throw new AssertionError("expected " + expected + ", got " + got);
         }
+    }
+
+    private static Map<String, ?> placeKey(JSONObject test) {
+        List<MessageQueue> queues = new ArrayList<>();
+        for (int id = 0; id < test.getInteger("queues"); id++) {
+            queues.add(new MessageQueue("T", "a", id));
+        }
+        MessageQueue queue =
+                new SelectMessageQueueByHash().select(queues, new Message(), test.getString("key"));
+        return Map.of("position", queue.getQueueId());
     }
 
     private static Map<String, ?> validate(JSONObject test, DefaultMQProducer producer) {
