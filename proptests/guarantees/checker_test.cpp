@@ -140,6 +140,32 @@ TEST(Checker, FindsAMaskOf32Bits) {
   expect_short_findings(checker_of<MaskOf32Bits>(), "1 queue on each of");
 }
 
+#ifndef _WIN32
+TEST(Checker, ShrinksACrash) {
+  const Checker checker = checker_of<CrashesAtTheLastQueue>({.catches_crashes = true});
+  const std::vector<std::uint8_t> input{0x0A, 0xFF, 0xFF, 0xFF, 0x0A, 0xFF, 0x0A, 0xFF};
+  EXPECT_GT(std::ranges::count(checker.to_script(input), '\n'), 100);
+  try {
+    checker.check(input);
+    ADD_FAILURE() << "no violation";
+  } catch (const Violation& violation) {
+    EXPECT_EQ(violation.guarantee, "answers");
+    EXPECT_NE(std::string(violation.what()).find("^ a crash: Abort"), std::string::npos);
+    EXPECT_LE(std::ranges::count(violation.script, '\n'), 5) << violation.what();
+    EXPECT_THROW(checker.replay(violation.script), Violation);
+  }
+}
+
+TEST(Checker, JudgesTheAnswersOfAChildProcess) {
+  const Options options{.catches_crashes = true};
+  EXPECT_NO_THROW(checker_of<SoundSelector>(options).check({}));
+  const std::string stays = "case on\nroute T a 1 b 1\nupdate a 65536 0 1\nselect T -\nselect T -";
+  EXPECT_THROW(checker_of<LatencyOf16Bits>(options).replay(stays), Violation);
+  const std::string message = replay_error<Violation>(kFactory, options);
+  EXPECT_NE(message.find("^ an exception: out of luck"), std::string::npos) << message;
+}
+#endif
+
 /// Writes down its selections, with their times.
 class Recorder : public CustomClassic {
  public:

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <cstdlib>
 
 #include "sidestep/fault_strategy.h"
 #include "sidestep/testing.h"
@@ -72,6 +73,19 @@ class DropsThe20thFaultInARow : public SoundSelector {
 
  private:
   std::map<std::string, int> faults_;
+};
+
+/// Stands for a read past the end of a list with three or more queues.
+class CrashesAtTheLastQueue : public SoundSelector {
+ public:
+  using SoundSelector::SoundSelector;
+
+  MessageQueue select(const std::string& topic, const std::string& last, Time now) override {
+    MessageQueue queue = SoundSelector::select(topic, last, now);
+    const std::vector<MessageQueue> queues = topics_.at(topic).message_queue_list();
+    if (queues.size() >= 3 && queue == queues.back()) std::abort();
+    return queue;
+  }
 };
 
 /// Each new broker gets the next bit of a mask, so only the first 32 can be isolated.

@@ -66,6 +66,10 @@ struct Options {
   /// The violations that are accepted for now. Each entry is a guarantee and its conditions, such
   /// as "shares isolation": copy it from Violation::known_failure.
   std::set<std::string> known_failures{};
+  /// Runs each scenario in a child process, so that a crash or a sanitizer report violates
+  /// `answers` and is shrunk. The factory runs before the fork, so the selector must not start
+  /// threads. A fuzzer sees no coverage of a child. Windows does not have this option.
+  bool catches_crashes = false;
 };
 
 /// An option or a script is invalid. what() names the option or the line.

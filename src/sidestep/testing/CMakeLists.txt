@@ -4,6 +4,7 @@ sidestep_optimize_for_tests(1)
 sidestep_library(testing
   calls.cpp
   checker.cpp
+  child_process.cpp
   evidence.cpp
   fixed_scenarios.cpp
   java_defects.cpp

@@ -56,14 +56,19 @@ bool switch_in(const Words& words) {
 
 }  // namespace
 
-Answers run_script(Selector& selector, const Script& script, Time now) {
+Answers run_script(Selector& selector, const Script& script, Time now,
+                   const std::function<void(const std::string&)>& on_answer) {
   using std::chrono::milliseconds;
   Answers answers;
+  const auto answer = [&](std::string text) {
+    if (on_answer) on_answer(text);
+    answers.push_back(std::move(text));
+  };
   try {
     for (const Call& call : script.calls) {
       if (const auto* select = std::get_if<Select>(&call)) {
         const MessageQueue queue = selector.select(select->topic, select->last, now);
-        answers.push_back(name_of({queue.broker_name, queue.queue_id}));
+        answer(name_of({queue.broker_name, queue.queue_id}));
       } else if (const auto* update = std::get_if<Update>(&call)) {
         selector.update(update->broker, milliseconds(update->latency), update->failed,
                         update->reachable, now);
@@ -76,7 +81,7 @@ Answers run_script(Selector& selector, const Script& script, Time now) {
       }
     }
   } catch (const std::exception& error) {
-    answers.push_back(std::string("an exception: ") + error.what());
+    answer(std::string("an exception: ") + error.what());
   }
   return answers;
 }

@@ -74,8 +74,10 @@ using Answers = std::vector<std::string>;
 /// machine was too slow.
 using Runner = std::function<std::optional<Answers>(const Script&)>;
 
-/// Makes the calls on a new selector, with a clock that begins at `now`.
-Answers run_script(Selector& selector, const Script& script, Time now);
+/// Makes the calls on a new selector, with a clock that begins at `now`. If `on_answer` is set, it
+/// gets each answer before the next call.
+Answers run_script(Selector& selector, const Script& script, Time now,
+                   const std::function<void(const std::string&)>& on_answer = {});
 
 /// "a/0"
 std::string name_of(const model::Queue& queue);

@@ -1,5 +1,6 @@
 // Implements the public interface of <sidestep/testing.h>.
 #include "sidestep/testing.h"
+#include "sidestep/testing/child_process.h"
 #include "sidestep/testing/corpus.h"
 #include "sidestep/testing/evidence.h"
 #include "sidestep/testing/java_defects.h"
@@ -53,6 +54,7 @@ struct Checker::Impl {
   IsolationRule rule;
   bool fail_on_inherited;
   KnownFailures known_failures;
+  bool catches_crashes;
 
   Scenario decode(std::span<const std::uint8_t> input) const {
     return scenario_of({input.data(), std::min(input.size(), kMaxInputBytes)}, rule,
@@ -64,7 +66,8 @@ struct Checker::Impl {
     const Runner runner = [this](const Script& script) {
       const std::unique_ptr<Selector> selector = factory(script.send_latency_fault_enable);
       if (!selector) throw InputError("factory: returned no selector");
-      return run_script(*selector, script, kStartTime);
+      return catches_crashes ? run_script_in_a_child(*selector, script, kStartTime)
+                             : run_script(*selector, script, kStartTime);
     };
     std::set<std::string> occurred;
     const ViolationFilter counts = [&](const Script& script, const GuaranteeViolation& violation) {
@@ -81,10 +84,12 @@ struct Checker::Impl {
 
 Checker::Checker(SelectorFactory factory, const Options& options) {
   if (!factory) throw InputError("factory: must not be empty");
+  if (options.catches_crashes && !has_child_processes())
+    throw InputError("catches_crashes: this system has no fork()");
   const PortedRule ported = ported_rule(options.rule);
-  impl_ = std::make_shared<const Impl>(Impl{std::move(factory), ported.release.behaviour,
-                                            expected_rule(ported, options),
-                                            options.fail_on_inherited, known_failures_in(options)});
+  impl_ = std::make_shared<const Impl>(
+      Impl{std::move(factory), ported.release.behaviour, expected_rule(ported, options),
+           options.fail_on_inherited, known_failures_in(options), options.catches_crashes});
 }
 
 void Checker::check(std::span<const std::uint8_t> input) const {
