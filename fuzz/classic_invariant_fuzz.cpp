@@ -1,61 +1,109 @@
 // [GU-3] After any history, a first attempt of `classic` avoids the isolated brokers while an
 // alternative exists. Selections may remove fault items [SE-15] and overwrite queues [SE-12], so
 // the current table says who is isolated, and the current list has the alternatives. This is weaker
-// than the central invariant (spec/invariant.md).
-#include <algorithm>
-
-#include "fuzz/support/harness.h"
+// than the central invariant (spec/invariant.md). reach() only shows states to the fuzzer.
+#include "fuzz/support/java_events.h"
+#include "fuzz/support/states.h"
 #include "sidestep/core/classic.h"
 
 namespace sidestep::fuzz {
+namespace {
 
 using namespace core;
 using namespace core::classic;
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  const Config config{.send_latency_fault_enable = true};
-  FaultTable table(1);
+const Config kConfig{.send_latency_fault_enable = true};
+
+struct ClassicState {
+  FaultTable table = FaultTable(1);
   TopicPublishInfo topic{{Queue{0, 0}}, {1}};
   Counters counters;
   Millis now = 0;
-  trace("broker 0 has 1 queue");
+};
 
-  for (InputReader input(data, size); !input.ended();) {
-    const auto [kind, target, x, y] = input.next();
-    const auto brokers = static_cast<BrokerId>(table.size());
-    const BrokerId broker = target % brokers;
-    if (kind % 4 == 0) {
-      const int queues = choose(x, {1, 2, 3, 4, 0, 8, 64});
-      trace("broker ", brokers, " joins with ", queues, " queue(s)");
-      table.push_back({.tie_breaker = y});
-      topic.write_queue_nums.push_back(queues);
-      for (int id = 0; id < queues; ++id) topic.message_queue_list.push_back({brokers, id});
-    } else if (kind % 4 == 1) {
-      now += choose<Millis>(x, {1, 29999, 30000, 59999, 180000, 599999, 600000, 1LL << 31});
-      trace("the time is ", now, " ms");
-    } else if (kind % 4 == 2) {
-      const Millis latency = choose(x, {0, 549, 550, 999, 1000, 2000, 3000, 15000});
-      const bool failed = (y & 1) != 0;
-      trace("broker ", broker, failed ? " fails" : " responds", " after ", latency, " ms");
-      table = update_fault_item(config, table, {broker, latency, failed}, now);
-    } else {
-      const bool is_retry = (y & 1) != 0;
-      const SelectRequest request{is_retry ? broker : kNoBroker, now};
-      if (is_retry) trace("a retry follows an attempt at broker ", broker);
-      const Selection selected = select_one_message_queue(config, table, topic, counters, request);
-      trace("broker ", selected.mq.broker, " is chosen");
+/// The invariant, for two rounds of first attempts, if nothing else happens until `now`.
+void check_first_attempts(const ClassicState& s, Millis now) {
+  const std::vector<Queue>& queues = s.topic.message_queue_list;
+  const auto is_eligible = [&](Queue queue) {
+    return !s.table[queue.broker].present || now >= s.table[queue.broker].start_timestamp;
+  };
+  const auto alternative = std::ranges::find_if(queues, is_eligible);
+  if (alternative == queues.end()) return;
 
-      const auto is_eligible = [&](Queue queue) {
-        return !table[queue.broker].present || table[queue.broker].start_timestamp <= now;
-      };
-      if (!is_retry && std::ranges::any_of(topic.message_queue_list, is_eligible))
-        require(is_eligible(selected.mq),
-                "isolated_broker_is_never_chosen_on_first_attempts is violated");
-
-      counters = selected.counters;
-      table = table_after(table, selected);
-      topic = topic_after(topic, selected);
+  const std::int32_t size = java_size(queues), first = s.counters.send_which_queue.value;
+  const auto eligible = std::ranges::count_if(queues, is_eligible);
+  for (std::int32_t counter = first; counter < first + 2 * size;) {
+    const Selection chosen = select_one_message_queue(
+        kConfig, s.table, s.topic, {{counter}, s.counters.which_item_worst}, {.now = now});
+    if (!is_eligible(chosen.mq)) {
+      fail("isolated_broker_is_never_chosen_on_first_attempts is violated. At ", now,
+           " ms, broker ", chosen.mq.broker, " is chosen, which is isolated until ",
+           s.table[chosen.mq.broker].start_timestamp, " ms. The alternative was broker ",
+           alternative->broker, ".");
     }
+    const std::int32_t skipped = (chosen.position + size - (counter + 1) % size) % size;
+    const FaultItem& item = s.table[chosen.mq.broker];
+    reach("skipped", scale(skipped), eligible == 1, chosen.position == 0,
+          chosen.position == size - 1);
+    if (skipped > 0)
+      reach("chosen", item.present, now == item.start_timestamp, scale(item.current_latency),
+            eligible == 1);
+    counter += skipped + 1;
+  }
+  if (eligible == size) return;
+  reach("isolated", scale(size - eligible), scale(s.table.size()));
+  reach("counter", scale(first), eligible == 1);
+  reach("time", scale(now) / 2);
+}
+
+void apply(ClassicState& s, const JavaEvent& event) {
+  const auto update = [&](BrokerId broker) {
+    s.table =
+        update_fault_item(kConfig, std::move(s.table), {broker, event.time, event.failed}, s.now);
+  };
+  switch (event.kind) {
+    case JavaEvent::join:
+      add_queues(s.topic.message_queue_list, s.table.size(), event);
+      s.table.resize(s.table.size() + event.brokers);
+      s.topic.write_queue_nums.resize(s.table.size(), event.queues);
+      break;
+    case JavaEvent::pause: s.now += event.time; break;
+    case JavaEvent::request: {
+      s.counters.send_which_queue = {event.counter & kIntMax};
+      trace(
+          "the counter is ", s.counters.send_which_queue.value, ", and a queue is selected",
+          event.last == kNoBroker ? "" : " for a retry after broker " + std::to_string(event.last));
+      const Selection chosen =
+          select_one_message_queue(kConfig, s.table, s.topic, s.counters, {event.last, s.now});
+      reach("fallback", event.last == kNoBroker, chosen.overwrites, chosen.removed == kNoBroker);
+      s.table = table_after(std::move(s.table), chosen);
+      s.topic = topic_after(std::move(s.topic), chosen);
+      s.counters.which_item_worst = chosen.counters.which_item_worst;
+      break;
+    }
+    case JavaEvent::update_others:
+      for (BrokerId broker = 0; broker < s.table.size(); ++broker)
+        if (broker != event.broker) update(broker);
+      break;
+    case JavaEvent::removal: s.table = remove(std::move(s.table), event.broker); break;
+    case JavaEvent::update:
+      update(event.broker);
+      if (const Millis until = s.table[event.broker].start_timestamp; until > s.now) {
+        trace("    it is isolated until ", until, " ms");
+        check_first_attempts(s, until - 1);
+        check_first_attempts(s, until);
+      }
+  }
+}
+
+}  // namespace
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  ClassicState s;
+  trace("broker 0 has 1 queue");
+  for (InputReader input(data, size); !input.ended();) {
+    apply(s, java_event_of(input.next(), s.table.size(), s.topic.message_queue_list.size()));
+    check_first_attempts(s, s.now);
   }
   return 0;
 }

@@ -3,7 +3,7 @@
     python3 fuzz/support/fuzz.py [--merge] PROGRAMS SECONDS HARNESS…
 
 PROGRAMS is the folder of the programs that replay and shrink an input.
---merge adds the inputs that reach new code to fuzz/corpus.
+--merge adds the inputs that reach new code or a new state to fuzz/corpus.
 """
 
 import argparse
@@ -122,7 +122,7 @@ def fuzz(programs, name, seconds, merges):
     runs, features = re.findall(rb"^#(\d+): cov: \d+ ft: (\d+)", log.read_bytes(), re.MULTILINE)[-1]
     print(f"{name}: nothing found in {int(runs):,} runs, which reach {int(features):,} features")
     if merges:
-        # The tests replay each input, so only a new edge counts, and not a new count of an edge.
+        # The tests replay each input, so only a new edge or state counts, and not how often.
         # Ports replay the corpus of `guarantees`, and their bugs are not at the edges of our code.
         counters = f"-use_counters={int(name == 'guarantees')}"
         if libfuzzer(name, log, "-set_cover_merge=1", counters, corpus, new):

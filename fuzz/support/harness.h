@@ -5,6 +5,7 @@
 #include <initializer_list>
 #include <ostream>
 #include <source_location>
+#include <sstream>
 #include <stdexcept>
 #include <string>
 
@@ -26,6 +27,13 @@ inline void require(bool holds, const char* property,
   if (!holds)
     throw PropertyViolation(std::string(property) + " (" + place.file_name() + ":" +
                             std::to_string(place.line()) + ")");
+}
+
+/// Reports a broken property in words.
+[[noreturn]] void fail(const auto&... parts) {
+  std::ostringstream words;
+  (words << ... << parts);
+  throw PropertyViolation(words.str());
 }
 
 /// Gets the scenario of an input while it runs. Null while nobody reads it, as in a fuzzer.

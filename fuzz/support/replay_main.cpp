@@ -1,6 +1,6 @@
 // Runs a harness without a fuzzer, so that every build can replay a corpus.
 //
-//   sidestep_NAME_replay FOLDER   runs each input, and stops at the first that fails
+//   sidestep_NAME_replay FOLDER   runs each input until one fails, and prints its scenario
 //   sidestep_NAME_replay FILE     runs one input, and prints its scenario
 #include <algorithm>
 
@@ -12,6 +12,11 @@ namespace {
 
 namespace fs = std::filesystem;
 
+bool passes_with_scenario(const fs::path& file) {
+  scenario_out = &std::cout;
+  return passes(read_input(file));
+}
+
 bool all_pass(const fs::path& folder) {
   std::vector<fs::path> files;
   for (const fs::directory_entry& entry : fs::recursive_directory_iterator(folder))
@@ -22,16 +27,12 @@ bool all_pass(const fs::path& folder) {
     // Before the run, so that the name also stands above the report of a crash.
     std::cout << file.lexically_relative(folder).string() << std::endl;
     if (passes(read_input(file))) continue;
-    std::cout << "The input is " << file.string() << "\n";
+    std::cout << "\nThe input is " << file.string() << ". Its scenario:\n";
+    passes_with_scenario(file);
     return false;
   }
   std::cout << files.size() << " inputs pass\n";
   return true;
-}
-
-bool passes_with_scenario(const fs::path& file) {
-  scenario_out = &std::cout;
-  return passes(read_input(file));
 }
 
 }  // namespace

@@ -20,7 +20,10 @@ struct CheckedDriver {
     if (log != nullptr && !std::exchange(has_started, true))
       *log << "the tolerance is " << settings.tolerance << " ms\n";
     if (log != nullptr) *log << describe(event) << std::endl;
+    driver.explains = log != nullptr;
     Outcome outcome = driver.step(event);
+    if (log != nullptr && std::holds_alternative<Attempt>(outcome.action))
+      *log << outcome.isolations;
     if (log != nullptr && outcome.action != Action{})
       *log << "    " << describe(outcome.action) << std::endl;
     check.step(event, outcome);

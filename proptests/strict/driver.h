@@ -17,6 +17,7 @@ struct Outcome {
   std::set<std::string> forgotten{};  ///< tried brokers that nothing uses any more
   /// for a Report: the number of its attempt, which the event may leave open
   std::int32_t reported_attempt = 0;
+  std::string isolations{};  ///< until when each of `isolated` is so, if Driver::explains is set
 };
 
 }  // namespace sidestep::proptests
@@ -32,6 +33,8 @@ class Driver {
   ~Driver();
 
   proptests::Outcome step(const events::Event& event);
+
+  bool explains = false;  ///< whether an outcome describes the isolations
 
   Strategy& strategy() { return *strategy_; }
   /// nullptr: the slot has no open send.
