@@ -22,7 +22,7 @@ packages() {
       ;;
     build) packages conform; echo git zlib1g-dev libssl-dev ;;
     grpc) echo libnghttp2-dev libprotozero-dev ;;
-    test) packages reference; packages grpc; echo pkg-config python3 python3-h2 openssl ;;
+    test) packages reference; packages grpc; echo pkg-config python3{,-h2,-jsonschema} openssl ;;
     java) echo python3 maven default-jdk-headless bsdextrautils openssl ;;
     go) echo golang-go ;;
     node) echo nodejs ;;

@@ -1,4 +1,4 @@
-"""Runs every check of this folder that needs no build."""
+"""Runs every check of this folder that needs neither a build nor a library."""
 
 from . import citations, dependencies, excerpts, files, properties, tree, vectors
 

@@ -126,7 +126,7 @@ def check_first_run(root, files):
 
 
 def check(root):
-    names = [name for name in tree.files(root) if re.fullmatch(r"spec/vectors/.*\.json", name)]
+    names = [name for name in tree.files(root) if re.fullmatch(r"spec/vectors/\w+\.json", name)]
     files = {name: json.loads(tree.text(root, name)) for name in names}
     complaints = check_requirements(root, files) + check_skips(root, files)
     complaints += check_first_run(root, files)

@@ -61,9 +61,20 @@ json::object with_untested_requirements(json::object file) {
   return file;
 }
 
+/// Adds `schema` to the header, after `format`.
+json::object with_schema(const json::object& file, const std::string& schema) {
+  json::object members;
+  for (const auto& [name, value] : file) {
+    if (name != "schema") members[name] = value;
+    if (name == "format") members["schema"] = "schemas/" + schema + ".json";
+  }
+  return members;
+}
+
 void write_vectors(const std::string& folder, bool only_checks) {
-  const auto update = [&](const std::string& name, const json::object& file) {
-    const std::string text = pretty(with_untested_requirements(file)) + "\n";
+  const auto update = [&](const std::string& name, const std::string& schema,
+                          const json::object& file) {
+    const std::string text = pretty(with_untested_requirements(with_schema(file, schema))) + "\n";
     if (!only_checks) common::write_file(folder + name, text);
     if (common::read_file(folder + name) != text)
       throw std::runtime_error(folder + name + " is out of date; run: ./dev update");
@@ -74,14 +85,14 @@ void write_vectors(const std::string& folder, bool only_checks) {
     return file;
   };
   for (const std::string rule : {"classic", "modern"}) {
-    update(rule + "_selection.json", selection_vectors(rule));
-    update(rule + "_send.json", send_vectors(rule));
+    update(rule + "_selection.json", "selection", selection_vectors(rule));
+    update(rule + "_send.json", "send", send_vectors(rule));
     const std::string exact = rule + "_exact.json";
-    update(exact, exact_vectors(rule, handwritten(exact)));
+    update(exact, "selection", exact_vectors(rule, handwritten(exact)));
   }
-  for (const char* name : {"keys.json", "route.json", "route_extreme.json", "strict_selection.json",
-                           "validation.json"})
-    update(name, handwritten(name));
+  for (const std::string stem : {"keys", "route", "strict_selection", "validation"})
+    update(stem + ".json", stem, handwritten(stem + ".json"));
+  update("route_extreme.json", "route", handwritten("route_extreme.json"));
 }
 
 }  // namespace
