@@ -55,7 +55,7 @@ runs:
       run: |
         if [ -n "$SIDESTEP_BIN" ]; then PATH=$PATH:$SIDESTEP_BIN; fi
         if [ -n "$RULE" ]; then
-          sidestep conform --rule "$RULE" $OPTIONS -- sh -c "$COMMAND"
+          sidestep conform --rule "$RULE" --markdown "$GITHUB_STEP_SUMMARY" $OPTIONS -- sh -c "$COMMAND"
         else
           judge() { sidestep check --markdown "$GITHUB_STEP_SUMMARY" "$@" -- sh -c "$COMMAND"; }
           if ls sidestep-failures/*.json 2>/dev/null; then

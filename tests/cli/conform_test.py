@@ -555,6 +555,15 @@ class Findings(Ports):
         failed = {test.get("name"): test.find("failure") is not None for test in tests}
         self.assertEqual(failed, {name: name == "last-resort" for name in BUGS})
 
+    def test_the_summary_has_the_verdict_and_the_scenario(self):
+        summary = os.path.join(self.folder, "summary.md")
+        self.conform(BUGS["last-resort"], "--part=vectors", "--markdown", summary)
+        self.assertRegex(
+            content(summary),
+            r"(?s)^### sidestep conform: Does not conform: last-resort.\n\n```text\n"
+            r"own finding, last-resort: .* is reachable\n.*\n```\n$",
+        )
+
     def known_failures(self, *entries):
         known = pathlib.Path(self.folder, "known")
         known.write_text("\n".join(entries), encoding="utf-8")

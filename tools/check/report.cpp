@@ -79,13 +79,6 @@ std::vector<std::string> other_results(const Report& report) {
 /// In bytes. GitHub rejects a comment of more than 65,536 characters.
 constexpr std::size_t kMaxBlock = 4000;
 
-/// A block of text between fences that are longer than any in it.
-std::string fenced(const std::string& text) {
-  std::string fence = "```";
-  while (text.find(fence) != std::string::npos) fence += '`';
-  return fence + "text\n" + text + "\n" + fence + "\n";
-}
-
 /// On one line, with Markdown's special characters escaped.
 std::string in_markdown(const std::string& text) {
   std::string out;
@@ -100,7 +93,8 @@ std::string in_markdown(const std::string& text) {
 std::string foldable(const std::string& title, const std::string& text) {
   const std::string whole = printable(text);
   return "\n<details><summary>" + title + "</summary>\n\n" +
-         fenced(whole.size() > kMaxBlock ? printable(whole.substr(0, kMaxBlock)) + "…" : whole) +
+         common::fenced(whole.size() > kMaxBlock ? printable(whole.substr(0, kMaxBlock)) + "…"
+                                                 : whole) +
          "\n</details>\n";
 }
 

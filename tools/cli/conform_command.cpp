@@ -5,11 +5,13 @@
 #include <memory>
 #include <random>
 
+#include "sidestep/support/json/printable.h"
 #include "sidestep/support/text.h"
 #include "sidestep/testing/java_release.h"
 #include "tools/cli/commands.h"
 #include "tools/cli/options.h"
 #include "tools/cli/terminal.h"
+#include "tools/common/text_layout.h"
 #include "tools/conform/tables.h"
 #include "tools/conform/verdict_report.h"
 
@@ -40,7 +42,7 @@ judged nothing.)";
 constexpr const char* kSeedVariable = "SIDESTEP_SEED";
 
 struct ConformArguments : JudgeArguments {
-  std::string rule, tables;
+  std::string rule, tables, markdown;
   bool has_clock = false, fails_on_inherited = false;
   std::vector<std::string> parts;
   std::uint64_t random = 1000, from = 0;
@@ -61,12 +63,6 @@ conform::AdapterOptions adapter_options(const ConformArguments& arguments) {
               << std::endl;
   };
   return options;
-}
-
-/// Prints the last paragraph of a run, and returns `exit_code`.
-int conclude(const std::string& verdict, int exit_code) {
-  std::cout << "\n" << verdict << std::endl;
-  return exit_code;
 }
 
 testing::KnownFailures known_failures_in(const ConformArguments& arguments) {
@@ -120,8 +116,49 @@ std::string not_judged(const testing::IsolationRule& rule) {
   return selection + other_steps;
 }
 
+/// The last paragraph of a run, and its exit code.
+struct Conclusion {
+  std::string text;
+  int exit_code;
+};
+
+Conclusion conclusion_of(const ConformArguments& arguments, const conform::Verdict& verdict,
+                         const conform::VerdictReport& report) {
+  if (verdict.never_isolates)
+    return {"The port never isolates a broker, so it was not judged by " + arguments.rule +
+                ".\nIf it has no latency tables, use --rule round-robin. Otherwise check that\n"
+                "`case on` and `update` reach it.",
+            kExitCouldNotRun};
+  if (!report.failures().empty())
+    return {"Does not conform: " + support::join(report.failures(), ", ") + ".", kExitFailure};
+  if (verdict.judged.total() <= verdict.too_slow || verdict.was_cut_short)
+    return {"Too few scenarios were judged to give a verdict.", kExitCouldNotRun};
+  // Only a run of all parts can show that a known failure no longer occurs.
+  if (!report.stale().empty() && arguments.parts.size() == kParts.size())
+    return {"Not found any more, so remove from " + arguments.known_failures_file + ": " +
+                support::join(report.stale(), ", ") + ".",
+            kExitFailure};
+  if (!verdict.failed_exit.empty())
+    return {"No own finding, but the adapter failed at its exit.", kExitCouldNotRun};
+  std::string conforms = "Conforms to the guarantees";
+  if (!verdict.known.empty() || !verdict.consequences.empty())
+    conforms += ", except for the known failures";
+  else if (!verdict.findings.empty())
+    conforms += ", except for findings inherited from Java";
+  return {conforms + ".\n" + not_judged(verdict.rule), kExitSuccess};
+}
+
+/// The first sentence of the conclusion is the heading.
+void write_markdown(const std::string& file, const std::string& details,
+                    const Conclusion& conclusion) {
+  const std::string heading = conclusion.text.substr(0, conclusion.text.find('\n'));
+  common::write_file(file, "### sidestep conform: " + heading + "\n\n" +
+                               common::fenced(printable(details + "\n" + conclusion.text)));
+}
+
 int run_conform(const ConformArguments& arguments) {
   arguments.prepare();
+  if (!arguments.markdown.empty()) common::check_writable_file(arguments.markdown);
   // Print the seed now, so that it is logged even if the run is killed.
   if (arguments.has_part("random")) std::cerr << "seed " << arguments.seed << std::endl;
   conform::VerdictOptions options = verdict_options(arguments);
@@ -131,35 +168,17 @@ int run_conform(const ConformArguments& arguments) {
         [&] { return "still running, " + support::counted(done, "random scenario") + " so far"; });
   };
   const conform::Verdict verdict = conform::judge_port(options);
-  if (verdict.never_isolates)
-    return conclude("The port never isolates a broker, so it was not judged by " + arguments.rule +
-                        ".\nIf it has no latency tables, use --rule round-robin. Otherwise check "
-                        "that\n`case on` and `update` reach it.",
-                    kExitCouldNotRun);
   const conform::VerdictReport report(options, verdict);
-  std::cout << report.text() << std::flush;
+  const std::string details = verdict.never_isolates ? "" : report.text();
+  std::cout << details << std::flush;
   for (const std::string& file : report.save(arguments.out))
     std::cout << "written to " << file << "\n";
   if (!arguments.junit.empty()) report.write_junit(arguments.rule, arguments.junit);
 
-  if (!report.failures().empty())
-    return conclude("Does not conform: " + support::join(report.failures(), ", ") + ".",
-                    kExitFailure);
-  if (verdict.judged.total() <= verdict.too_slow || verdict.was_cut_short)
-    return conclude("Too few scenarios were judged to give a verdict.", kExitCouldNotRun);
-  // Only a run of all parts can show that a known failure no longer occurs.
-  if (!report.stale().empty() && arguments.parts.size() == kParts.size())
-    return conclude("Not found any more, so remove from " + arguments.known_failures_file + ": " +
-                        support::join(report.stale(), ", ") + ".",
-                    kExitFailure);
-  if (!verdict.failed_exit.empty())
-    return conclude("No own finding, but the adapter failed at its exit.", kExitCouldNotRun);
-  std::string conforms = "Conforms to the guarantees";
-  if (!verdict.known.empty())
-    conforms += ", except for the known failures";
-  else if (!verdict.findings.empty())
-    conforms += ", except for findings inherited from Java";
-  return conclude(conforms + ".\n" + not_judged(options.rule), kExitSuccess);
+  const Conclusion conclusion = conclusion_of(arguments, verdict, report);
+  std::cout << "\n" << conclusion.text << std::endl;
+  if (!arguments.markdown.empty()) write_markdown(arguments.markdown, details, conclusion);
+  return conclusion.exit_code;
 }
 
 void add_guarantee_options(CLI::App& command, ConformArguments& arguments) {
@@ -219,6 +238,7 @@ void add_conform(CLI::App& app, int& exit_code) {
       ->check(time_limit())
       ->capture_default_str()
       ->type_name("MS");
+  add_file(*command, "--markdown", arguments->markdown, "write a summary for a pull request");
   add_random_options(*command, *arguments);
   add_guarantee_options(*command, *arguments);
   command->callback([arguments, command, &exit_code] {

@@ -25,6 +25,12 @@ std::string requirement_in(const std::string& pages, const std::string& id) {
   return paragraph.substr(0, paragraph.find_last_not_of('\n') + 1);
 }
 
+std::string fenced(const std::string& text) {
+  std::string fence = "```";
+  while (text.find(fence) != std::string::npos) fence += '`';
+  return fence + "text\n" + text + "\n" + fence + "\n";
+}
+
 std::string table(const std::vector<std::vector<std::string>>& rows, std::size_t left) {
   std::vector<std::size_t> widths;
   for (const auto& row : rows) {
