@@ -1,4 +1,4 @@
-# Checks a RocketMQ client in GitHub Actions: docs/test-your-port.md, docs/test-your-client.md
+# Checks a RocketMQ client in GitHub Actions: docs/first-verdict.md
 # Its script has run on Debian, but GitHub has never run it.
 name: sidestep
 description: Check how a RocketMQ client copes with unhealthy brokers

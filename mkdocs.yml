@@ -40,9 +40,10 @@ nav:
       - docs/use-the-core.md
       - docs/rule.md
       - docs/rare-losses.md
+      - docs/first-verdict.md
+      - docs/test-your-client.md
       - docs/test-your-port.md
       - docs/test-in-cpp.md
-      - docs/test-your-client.md
   - API: api/index.html  # see scripts/site/Doxyfile
   - Specification:
       - spec/README.md
@@ -53,6 +54,7 @@ nav:
       - spec/modern.md
       - spec/send.md
       - spec/vectors/README.md
+      - spec/vectors/flags.md
       - spec/releases.md
       - spec/strict/README.md
       - spec/strict/fault-table.md

@@ -1,9 +1,9 @@
-"""Checks the test vectors against their guide.
+"""Checks the test vectors against the page on their flags.
 
 - Each requirement of classic.md and modern.md has an exact vector for its rule, or a reason in the
   list of untested requirements.
-- If the flags that a port skips leave a requirement untested, the file or the guide says so.
-- The guide for ports lists the same flags for a first run as the files.
+- If the flags that a port skips leave a requirement untested, the file or the page says so.
+- The page lists the same flags for a first run as the files.
 - A route with a null member is skipped in a first run.
 - No case makes a port build a huge queue list, even if its integers are wide or unsigned.
   Such cases have a file of their own, which a port runs at its own risk.
@@ -15,8 +15,7 @@ import typing
 
 from . import citations, tree
 
-PAGE = "spec/vectors/README.md"
-PORT_GUIDE = "docs/test-your-port.md"
+PAGE = "spec/vectors/flags.md"
 EXTREME = "spec/vectors/route_extreme.json"
 # modern.md takes requirements over from classic.md as in `- **As SE-3** and IX-7:`.
 HEADING = re.compile(r"^- \*\*[^:\n]+:", re.MULTILINE)
@@ -30,7 +29,7 @@ MAX_QUEUES_OF_A_LONG_LIST = 65537  # one more than QL-14 allows
 
 
 class Row(typing.NamedTuple):
-    """A row of the guide's table of what to skip."""
+    """A row of the page's table of what to skip."""
 
     port: str
     flags: list
@@ -121,8 +120,8 @@ def check_cases(file, vectors):
 def check_first_run(root, files):
     flags = sorted(flag for vectors in files.values() for flag in vectors.get("skipAtFirst", []))
     line = ", ".join(f"`{flag}`" for flag in flags)
-    if line not in tree.text(root, PORT_GUIDE).splitlines():
-        yield f"{PORT_GUIDE}: the flags to skip on a first run must be {line}"
+    if line not in tree.text(root, PAGE).splitlines():
+        yield f"{PAGE}: the flags to skip on a first run must be {line}"
 
 
 def check(root):

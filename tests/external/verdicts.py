@@ -1,4 +1,4 @@
-"""Judges published software by the guarantees, and compares the result with docs/test-your-port.md.
+"""Judges published software by the guarantees, and compares the result with spec/releases.md.
 The reports go to build/report.
 
     verdicts.py tour   the Java clients 4.2.0 and the newest; also prints one scenario
@@ -17,7 +17,7 @@ import sys
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 SIDESTEP = "build/release/bin/sidestep"
 REPORT = pathlib.Path("build/report")
-PAGE = pathlib.Path("docs/test-your-port.md")
+PAGE = pathlib.Path("spec/releases.md")
 JAVA = "tests/external/jars"
 LINE = "{:<28} {:<12} {:<16} {}"
 
