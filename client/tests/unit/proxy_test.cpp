@@ -252,6 +252,39 @@ TEST_F(TwoProxiesOfFiveBrokers, NewConnectionsThatCloseCostNoRetry) {
   EXPECT_TRUE(result.ok()) << brokers_tried(result);
 }
 
+// [PR-73] The connection for the second key is still connecting when that of the first is lost.
+TEST(ProxySiblings, OneThatIsConnectingBeginsWithAProbe) {
+  Workload load(2, 1);
+  load.sim.environment.set_latency(0);
+  SimProxy proxy{load.sim.environment, {"10.0.0.1", 8081}, load.sim.name_server.address()};
+  load.sim.start({.name_servers = "10.0.0.1:8081"});
+  ASSERT_TRUE(load.sim.send(kMessage, with_key(0)).ok());
+  load.sim.environment.inject(fault_in(IoStep::connect, {IoFault::Kind::late, 50}));
+  proxy.react(always({.kind = Reaction::Kind::close, .delay = 10}));
+  load.send(with_key(0));
+  const auto second = load.send(with_key(1));
+  load.run(1000);
+  proxy.react({});
+  finish(load.sim);
+  EXPECT_TRUE(load.result(second).ok());
+  EXPECT_EQ(load.result(second).attempts.front().outcome, core::AttemptOutcome::connect_refused);
+}
+
+// [PR-16] The proxy's "unknown topic" counts as code 14, but the proxy can be reached.
+TEST_F(Proxy, ADeletedTopicDoesNotMoveToTheTemplate) {
+  sim.publish(core::kTemplateTopic, 1);
+  ASSERT_TRUE(sim.send_sync().ok());
+  sim.name_server.remove_route("T");
+  broker.react(on_sends(refusal(kTopicNotExist)));
+  EXPECT_FALSE(sim.send_sync().ok());
+  std::size_t queues = 0;
+  sim.producer->async_queues("T", [&queues](error_code, const client::QueuesResult& result) {
+    queues = result.queues.size();
+  });
+  run(1000);
+  EXPECT_EQ(queues, 4U);
+}
+
 const Reaction kUnknownType = refusal(kMessageIllegal,
                                       "TopicMessageType validate failed, the expected type is "
                                       "UNSPECIFIED, but actual type is NORMAL");

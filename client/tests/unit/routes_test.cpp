@@ -319,6 +319,30 @@ TEST_F(LostTopic, MovesToTheTemplateIfItsOnlyMasterHasBecomeASlave) {
   EXPECT_EQ(brokers_used(sim), "b");
 }
 
+// [PR-16] [PR-17] No send ever tries a master without a writable queue.
+TEST_F(LostTopic, MovesToTheTemplateIfItsMasterWasDrainedBefore) {
+  RouteData drained = sim.route_on({0});
+  drained.queue_datas->front().perm &= ~kWritable;
+  for (test_cluster::NameServer* server : {&sim.name_server, &second})
+    server->set_route("T", drained);
+  sim.environment.run_for(31000);
+  EXPECT_EQ(error_of(sim.send_sync()).kind, SendErrorKind::no_route);
+  for (test_cluster::NameServer* server : {&sim.name_server, &second}) server->remove_route("T");
+  EXPECT_EQ(brokers_used(sim), "b");
+}
+
+// [PR-16]
+TEST_F(LostTopic, KeepsItsRouteIfItsMasterHasOnlyFailedLongAgo) {
+  second.freeze(true);
+  sim.broker(0).stop();
+  EXPECT_FALSE(sim.send_sync().ok());
+  sim.broker(0).start();
+  sim.environment.run_for(10000);
+  second.freeze(false);
+  sim.environment.run_for(31000);
+  EXPECT_EQ(brokers_used(sim), "a");
+}
+
 // [PR-16]
 TEST_F(LostTopic, KeepsItsRouteWhileANameServerIsSilent) {
   second.freeze(true);
@@ -337,7 +361,7 @@ TEST_F(LostTopic, KeepsItsRouteOnceItsMasterRespondsAgain) {
   sim.environment.run_for(1000);
   EXPECT_EQ(error_of(sim.send_sync()).code, kTopicNotExist);
   second.freeze(false);
-  sim.environment.run_for(31000);
+  sim.environment.run_for(1000);
   EXPECT_EQ(error_of(sim.send_sync()).code, kTopicNotExist);
   EXPECT_EQ(sim.broker(1).count(), 0U);
 }

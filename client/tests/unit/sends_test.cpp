@@ -192,6 +192,33 @@ TEST(Sends, AConnectThatIsCutOffDoesNotHideTheEarlierRefusals) {
   EXPECT_CONTAINS(error_of(result).text, "refused");
 }
 
+// [PR-59] No connect is ever answered, and the master moves during the send.
+TEST(Sends, TheErrorOfConnectsThatTimeOutNamesTheLatestAddress) {
+  SimCluster sim(1);
+  sim.environment.inject([](IoStep step, std::size_t, const Address& peer) {
+    const bool is_lost = step == IoStep::connect && peer.host.starts_with("host-");
+    return is_lost ? IoFault{IoFault::Kind::silence} : IoFault{};
+  });
+  sim.environment.after(500, [&sim] {
+    sim.name_server.set_route("T", test_cluster::make_route({{"a", {"host-new", 10911}}}, 1));
+  });
+  sim.start();
+  EXPECT_CONTAINS(error_of(sim.send()).text, "host-new:10911");
+}
+
+// [PR-59] [PR-63] The first response may have stored the message, so it cannot wait again.
+TEST(Sends, ARequestThatIsGivenUpNamesTheCauseOfItsAttempts) {
+  SimCluster sim(1, 1);
+  sim.broker(0).react(on_sends(refusal(kSystemError), 1));
+  sim.start({.linger = 5ms});
+  const auto first = sim.stream(1, 50, kMessage, {.selector = by_key("k")});
+  sim.broker(0).react(on_sends(refusal(kServiceNotAvailable, "disk full")));
+  sim.stream(1, 0, kMessage, {.selector = by_key("k")});
+  finish(sim);
+  EXPECT_CONTAINS(error_of(first->at(0)).text, "later messages were waiting");
+  EXPECT_CONTAINS(error_of(first->at(0)).text, "response code 14: disk full");
+}
+
 // [PR-59]
 TEST(Sends, AMissingResponseIsNamedTogetherWithTheEarlierCause) {
   SimCluster sim(1);

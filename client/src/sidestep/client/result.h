@@ -64,7 +64,7 @@ struct AttemptRecord {
   /// How the attempt ended. If the send ended first: `cancelled` if the send was cancelled or an
   /// earlier attempt was confirmed, and otherwise `timed_out`.
   AttemptOutcome outcome = AttemptOutcome::timed_out;
-  std::int32_t code = 0;  ///< the broker's response code
+  std::int32_t code = 0;  ///< the broker's response code, or the one that it counts as [PR-74]
 };
 
 /// Without an `error`, the broker has stored the message. For a oneway send, the request was only

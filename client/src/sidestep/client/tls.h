@@ -18,7 +18,8 @@ struct Tls {
   std::string key_file{};      ///< the private key of the producer's own certificate
   std::string key_password{};  ///< empty: the key is not encrypted
   /// [PR-33] If false, a certificate that an authority in `ca_file` has signed is accepted for any
-  /// server. Use it only with a private authority. It needs `ca_file`.
+  /// server, even a certificate of another client, and `server_name` is only announced. Use it only
+  /// with a private authority. It needs `ca_file`.
   bool verify_name = true;
 };
 

@@ -59,10 +59,12 @@ bool is_held_up(const Job& job, Time now) {
          now - request.started_at >= max_optional_wait(request.timing->timeout);
 }
 
-SendError given_up_at(const MessageQueue& queue) {
-  return {SendErrorKind::no_response, 0, "",
-          printable_line("broker " + queue.broker_name +
-                         ": no confirmation, and later messages were waiting for the queue")};
+/// [PR-59] `own` is the error with which the request has then ended. It names any earlier cause.
+SendError given_up_at(const MessageQueue& queue, const SendError& own) {
+  const std::string text =
+      printable_line("broker " + queue.broker_name +
+                     ": no confirmation, and later messages were waiting for the queue");
+  return {SendErrorKind::no_response, 0, "", text + " (" + own.text + ")"};
 }
 
 SendError expired_in(const Lane& lane) {
@@ -386,7 +388,8 @@ Jobs SendQueue::fail_or_take_back(InFlightRequest& request, const SendResult& re
       if (is_split) job->max_batch = (request.jobs.size() + 1) / 2;
       take_back(std::move(job), std::move(own.attempts), taken, now);
     } else {
-      if (is_pending && request.is_given_up) own.error = given_up_at(request.lane->queue);
+      if (is_pending && request.is_given_up)
+        own.error = given_up_at(request.lane->queue, *result.error);
       end(*job, std::move(own));
     }
   }

@@ -199,7 +199,7 @@ SendResult Attempts::finish(const core::SendSummary& end) {
 }
 
 SendError Attempts::error_at(const core::SendSummary& end) const {
-  if (end.outcome == SendOutcome::cancelled) return cancelled_error();
+  if (end.outcome == SendOutcome::cancelled) return with_earlier_cause(cancelled_error());
   if (end.outcome == SendOutcome::broker_error) return broker_errors_.at(end.code);
   if (latest_error_) {
     SendError error = *latest_error_;
@@ -261,9 +261,12 @@ void Attempts::close(Open::iterator attempt, const Outcome& outcome) {
   if (outcome.what == AttemptOutcome::response || outcome.counts_as == core::kMessageIllegal)
     routes_.on_confirmed(endpoint.address);
   else if (core::connect_failed(outcome.what) || outcome.counts_as == core::kServiceNotAvailable)
-    routes_.on_unreachable(endpoint.address);
-  else if (outcome.what == AttemptOutcome::broker_error)
-    routes_.on_refused(endpoint.address);
+    routes_.suspect(endpoint.address, context_.now());
+  // [PR-16] A former master that is now a slave responds, but with code 14.
+  if (core::connect_failed(outcome.what) || outcome.code == core::kServiceNotAvailable)
+    routes_.set_reachable(endpoint.address, false);
+  else if (outcome.what == AttemptOutcome::broker_error || outcome.what == AttemptOutcome::written)
+    routes_.set_reachable(endpoint.address, true);
 
   std::string reason;
   if (!outcome.reason.empty()) {
@@ -281,16 +284,22 @@ void Attempts::close(Open::iterator attempt, const Outcome& outcome) {
 void Attempts::record_error(const Attempt& attempt, const Outcome& outcome, SendError error) {
   const bool is_timeout = outcome.what == AttemptOutcome::timed_out ||
                           outcome.what == AttemptOutcome::connect_timed_out;
-  if (is_timeout && !outcome.may_be_stored && latest_error_) return;
-  if (!is_timeout)
+  const bool knows_more = !latest_cause_.empty() || result_.may_be_stored;
+  if (is_timeout && !outcome.may_be_stored && knows_more) return;
+  if (is_timeout)
+    error = with_earlier_cause(std::move(error));
+  else
     latest_cause_ = error.text;
-  else if (!latest_cause_.empty())
-    error.text += "; before that, " + latest_cause_;
 
   has_missed_server_ = error.kind == SendErrorKind::connect_failed &&
                        !attempt.exchange->connection->has_reached_server();
   if (outcome.what == AttemptOutcome::broker_error) broker_errors_[error.code] = error;
   latest_error_ = std::move(error);
+}
+
+SendError Attempts::with_earlier_cause(SendError error) const {
+  if (!latest_cause_.empty()) error.text += "; before that, " + latest_cause_;
+  return error;
 }
 
 milliseconds Attempts::age() const {

@@ -83,6 +83,7 @@ class Attempts {
   void abandon(Open::iterator attempt, AttemptOutcome what);
   void close(Open::iterator attempt, const Outcome& outcome);
   void record_error(const Attempt& attempt, const Outcome& outcome, SendError error);
+  SendError with_earlier_cause(SendError error) const;
   SendError error_at(const core::SendSummary& end) const;
   milliseconds age() const;
 

@@ -67,7 +67,7 @@ bool Connection::is_in_doubt() const {
 }
 
 void Connection::doubt() {
-  if (phase_ == Phase::connecting || phase_ == Phase::awaiting_probe) return;
+  if (phase_ == Phase::awaiting_probe) return;
   has_seen_loss_ = true;
   drain();
 }
@@ -176,7 +176,8 @@ awaitable<void> Connection::connect_and_write(Ptr self, Phase after_connect) {
     co_await connect();
     if (is_closed()) co_return;
     has_reached_server_ = true;
-    enter(after_connect);
+    // [PR-73] A sibling may have been lost during the connect.
+    enter(std::exchange(has_seen_loss_, false) ? Phase::awaiting_probe : after_connect);
     context_.spawn(read(self));
     if (phase_ == Phase::awaiting_probe || group_.probe.is_heartbeat) send_probe();
 

@@ -123,7 +123,8 @@ class Connection : public std::enable_shared_from_this<Connection> {
   bool withdraw(const Exchange& exchange);
   /// Returns a new connection if this one takes no more requests, and otherwise null.
   Ptr renew();
-  /// [PR-73] Takes no new requests, as if it had been lost. The open ones go on.
+  /// [PR-73] Takes no new requests, as if it had been lost, while the open ones go on. One that is
+  /// still connecting begins with a probe instead.
   void doubt();
   /// `if_unsent`: the outcome of the requests that were not sent.
   void close(const std::string& reason, AttemptOutcome if_unsent = AttemptOutcome::connect_refused);

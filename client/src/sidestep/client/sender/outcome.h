@@ -31,7 +31,7 @@ struct Outcome {
 Outcome outcome_of(const protocol::Result<protocol::SendResponse>& response,
                    const Circumstances& circumstances);
 
-/// The kind of error of a send whose last attempt has failed like this.
+/// The kind of error that such an attempt gives its send.
 SendErrorKind kind_of(AttemptOutcome what);
 
 /// [PR-54] Returns a server's remark as one short and printable line, with a remedy if one is

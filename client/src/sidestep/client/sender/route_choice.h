@@ -1,6 +1,7 @@
 // Which route a topic gets if the name servers disagree, as pure functions.
 #pragma once
 
+#include <cstddef>
 #include <functional>
 #include <map>
 #include <set>
@@ -18,6 +19,10 @@ namespace sidestep::client {
 /// A topic's queues, and where to find them.
 struct TopicRoute {
   QueueList list{};
+
+  /// The entry of `route.masters` for a queue of the list, or the end if its broker has no master.
+  std::map<std::string, Address>::const_iterator master_of_queue(const TopicRoute& route,
+                                                                 std::size_t position);
   std::map<std::string, Address> masters{};  ///< by broker name; only valid addresses
   std::vector<std::string> skipped{};        ///< [QL-15] the invalid entries of an ordered topic
   bool is_from_proxy = false;                ///< which names itself as each master

@@ -25,6 +25,8 @@ constexpr std::size_t kTopicsAlwaysKept = 64;
 
 /// How long a master counts as failing. A name server drops a silent broker after 120 s.
 constexpr Duration kFailureMemory = 150s;
+/// [PR-16] How long a master counts as unreachable. It may return while no send tries it.
+constexpr Duration kUnreachableMemory = 10s;
 
 /// Why a query has failed in which no name server has said anything about the topic.
 RouteQueryFailure failure_without_route(const RouteResponses& responses) {
@@ -73,14 +75,9 @@ void Routes::suspect(const Address& master, Time time) {
   failing_from = std::min(failing_from, time);
 }
 
-void Routes::on_unreachable(const Address& master) {
-  suspect(master, context_.now());
-  suspects_.at(master).is_unreachable = true;
-}
-
-void Routes::on_refused(const Address& master) {
+void Routes::set_reachable(const Address& master, bool is_reachable) {
   if (const auto found = suspects_.find(master); found != suspects_.end())
-    found->second.is_unreachable = false;
+    found->second.unreachable_until = is_reachable ? Time() : context_.now() + kUnreachableMemory;
 }
 
 void Routes::forget_idle_topics() {
@@ -174,11 +171,15 @@ std::set<Address> Routes::failing_masters() {
   return failing;
 }
 
+/// Only the masters of writable queues count, because no send tries the others.
 bool Routes::can_reach_a_master(const TopicRoute& route) const {
-  return std::ranges::any_of(route.masters, [this](const auto& master) {
-    const auto found = suspects_.find(master.second);
-    return found == suspects_.end() || !found->second.is_unreachable;
-  });
+  for (std::size_t i = 0; i < route.list.queues.size(); ++i) {
+    const auto master = master_of_queue(route, i);
+    if (master == route.masters.end()) continue;
+    const auto found = suspects_.find(master->second);
+    if (found == suspects_.end() || context_.now() >= found->second.unreachable_until) return true;
+  }
+  return false;
 }
 
 void Routes::apply(Entry& entry, std::span<TopicRoute> offers) {

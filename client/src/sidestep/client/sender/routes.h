@@ -72,11 +72,8 @@ class Routes {
   /// [PR-140] A master counts as failing from `time` on, unless it has confirmed a message by then.
   void suspect(const Address& master, Time time);
   void on_confirmed(const Address& master) { suspects_.erase(master); }
-  /// [PR-16] A connect has failed, or the server has said that it takes no messages at all. The
-  /// master counts as failing, and as unreachable until it gives another response.
-  void on_unreachable(const Address& master);
-  /// The master has given any other error response.
-  void on_refused(const Address& master);
+  /// [PR-16] Records what the latest attempt at a suspected master has shown.
+  void set_reachable(const Address& master, bool is_reachable);
 
   /// [PR-141] So that ever new topics do not use up memory.
   void forget_idle_topics();
@@ -88,7 +85,7 @@ class Routes {
  private:
   struct Suspect {
     Time failing_from;
-    bool is_unreachable = false;
+    Time unreachable_until{};
   };
 
   awaitable<void> poll(std::shared_ptr<Entry> entry);

@@ -68,10 +68,8 @@ const char* explain_refusal(error_code error) {
 
 /// [PR-33] RocketMQ's TLS guide makes such keys. OpenSSL 3 cannot read them, and does not say why.
 constexpr const char* kConvertOldKey =
-    "; if key_password is right, the key may have an old encryption such as PBE-SHA1-RC4-128, "
-    "which "
-    "this command replaces: openssl pkcs8 -topk8 -provider legacy -provider default -in OLD -out "
-    "NEW";
+    "; if key_password is right, the key may have an old encryption such as PBE-SHA1-RC4-128. "
+    "To convert it, run: openssl pkcs8 -topk8 -provider legacy -provider default -in OLD -out NEW";
 
 class TlsStream final : public TcpStream {
  public:
