@@ -24,8 +24,9 @@ void check_selections(const ModernState& s, Millis now) {
     const Selection chosen = select_one_message_queue(s.config, s.table, s.topic, counter, request);
     if (alternative != queues.end() && !is_eligible(chosen.mq)) {
       const Millis until = s.items[chosen.mq.broker].until;
-      fail("isolated_broker_is_never_chosen is violated. At ", now, " ms, broker ",
-           chosen.mq.broker, " is chosen, which is ",
+      fail("isolated_broker_is_never_chosen is violated. At ", now, " ms, ",
+           s.request.last == kNoBroker ? "a first attempt" : "a retry", " with the counter ",
+           counter.value, " chooses broker ", chosen.mq.broker, ", which is ",
            now < until ? "isolated until " + std::to_string(until) + " ms" : "the last broker",
            ". The alternative was broker ", alternative->broker, ".");
     }
