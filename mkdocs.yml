@@ -38,6 +38,7 @@ nav:
   - Guides:
       - docs/building.md
       - docs/use-the-core.md
+      - docs/producer.md
       - docs/rule.md
       - docs/rare-losses.md
       - docs/first-verdict.md
@@ -53,6 +54,7 @@ nav:
       - spec/classic.md
       - spec/modern.md
       - spec/send.md
+      - spec/producer.md
       - spec/vectors/README.md
       - spec/vectors/flags.md
       - spec/releases.md

@@ -31,15 +31,13 @@ slow_recovery() {
   $BIN/fleet_recovery "${1:-1000}"
 }
 
-slow_interop() {
+# client_interop [--quick|--write]
+client_interop() {
   local options=()
   case $* in
     "") options=(--all) ;;
-    --quick) ;;
     --write) options=(--all --report client/docs/real-servers.md) ;;
-    *) die "slow interop has no option $*; its options are --quick and --write" ;;
   esac
-  need build test java
   need_programs socat
   build test sidestep_interop sidestep_service sidestep-client
   python3 -Bm client.tests.real_servers.interop $BIN/sidestep_interop $BIN/sidestep-client \
@@ -83,11 +81,11 @@ time_include() {
 # bench_sends [--write]: needs the results of sidestep_bench.
 bench_sends() {
   need_programs go
-  build test sidestep_bench_client sidestep_bench_bare sidestep
+  build test sidestep_bench_client sidestep_bench_producer sidestep_bench_bare sidestep
   say "timing the compiler"
   time_include sidestep/client/producer.h
   time_include functional map memory string vector
   say "timing sends of sidestep and of the published clients"
-  python3 -Bm client.bench.clients.run build/release/bin/sidestep{_bench_client,_bench_bare,} \
+  python3 -Bm client.bench.clients.run "$BIN"/sidestep{_bench_client,_bench_producer,_bench_bare,} \
     --wire "$REPORT/bench.json" "$@"
 }

@@ -62,7 +62,7 @@ if(SIDESTEP_FUZZING_ENGINE)
   endforeach()
 endif()
 
-if(SIDESTEP_PRODUCER AND SIDESTEP_TOOLS)
+if(TARGET sidestep_test_cluster)
   add_subdirectory(outer)
 endif()
 
@@ -81,7 +81,7 @@ if(SIDESTEP_SANITIZE AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
   sidestep_fuzz_options("-fsanitize=fuzzer-no-link;-ffunction-sections"
     protocol server_protocol support producer properties testing public_classes strict_model_harness
     classic_invariant_harness modern_invariant_harness strict_invariant_harness java_model_harness
-    guarantees_harness protocol_harness)
+    guarantees_harness protocol_harness producer_harness)
 endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang
   AND (SIDESTEP_SANITIZE OR CMAKE_CXX_FLAGS MATCHES "fuzzer-no-link"))

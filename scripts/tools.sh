@@ -15,7 +15,10 @@ packages() {
   if is_debian_12; then boost=1.81 llvm=-$OLDEST_CLANG; fi
   case $1 in
     compiler) echo cmake make ninja-build g++ ;;
-    reference) packages compiler; echo libboost{,-json}$boost-dev libgtest-dev librapidcheck-dev ;;
+    reference)
+      packages compiler
+      echo libboost{,-json}$boost-dev zlib1g-dev libgtest-dev librapidcheck-dev
+      ;;
     conform)
       packages compiler
       echo ccache libboost{,-json}$boost-dev libcli11-dev libpugixml-dev
@@ -33,7 +36,7 @@ packages() {
     doxygen) echo doxygen ;;
     python) echo python3 ;;
     bench) echo libbenchmark-dev ;;
-    cover) echo gcovr ;;
+    cover) echo gcovr libssl-dev ;;  # for the producer's signing hook
     promtool) echo promtool ;;
     socat) echo socat ;;
     shellcheck) echo shellcheck ;;

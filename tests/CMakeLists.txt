@@ -1,7 +1,8 @@
-# The folders mirror src and tools, and their tests run offline. `core` belongs to the reference, so
-# the top folder adds it. `external` needs downloads: ctest runs only the scorecard's unit tests,
-# and ./dev builds the other programs when it needs them.
+# The folders mirror src and tools, and their tests run offline. `core` and `producer` belong to the
+# reference, so the top folder adds them. `external` needs downloads: ctest runs only the
+# scorecard's unit tests, and ./dev builds the other programs when it needs them.
 sidestep_optimize_for_tests(0)
+add_subdirectory(../examples examples)
 add_subdirectory(cli)
 add_subdirectory(common)
 add_subdirectory(protocol)
@@ -13,3 +14,4 @@ add_subdirectory(consumer)
 add_subdirectory(harm)
 add_subdirectory(external/clients)
 add_subdirectory(external/jars)
+add_subdirectory(external/real_servers)

@@ -2,7 +2,6 @@
 add_subdirectory(common/harness)
 add_subdirectory(conform)
 if(SIDESTEP_PRODUCER)
-  add_subdirectory(test_cluster)
   add_subdirectory(check)
 endif()
 add_subdirectory(cli)

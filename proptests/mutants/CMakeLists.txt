@@ -45,6 +45,7 @@ target_link_libraries(sidestep_mutant_proptests PRIVATE rapidcheck GTest::gtest_
 
 # sidestep_test_mutants(PROGRAM FUZZERS): one test for the `test` of each mutant of the caller's
 # folder, which PROGRAM has, and one for each of its `corpora`, which the build folder FUZZERS has.
+# The producer's properties have a program of their own.
 function(sidestep_test_mutants program fuzzers)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS mutants.json)
   file(READ mutants.json mutants)
@@ -54,9 +55,16 @@ function(sidestep_test_mutants program fuzzers)
     string(JSON mutant GET "${mutants}" ${index})
     string(JSON name GET "${mutant}" name)
     string(JSON test ERROR_VARIABLE absent GET "${mutant}" test)
+    set(runner ${program})
+    if(test MATCHES "^Producer\\.")
+      set(runner sidestep_mutant_producer_proptests)
+      if(NOT SIDESTEP_PRODUCER)
+        continue()
+      endif()
+    endif()
     if(test)
       add_test(NAME mutants.${name} CONFIGURATIONS Long
-        COMMAND ${program} --gtest_filter=${test})
+        COMMAND ${runner} --gtest_filter=${test})
       set_tests_properties(mutants.${name} PROPERTIES PASS_REGULAR_EXPRESSION "Falsifiable"
         ENVIRONMENT "SIDESTEP_MUTANT=${name};RC_PARAMS=seed=1 max_success=10000 noshrink=1")
     endif()

@@ -3,7 +3,7 @@ include(CMakePackageConfigHelpers)
 
 set(libraries core)
 if(SIDESTEP_PRODUCER)
-  list(APPEND libraries support protocol)
+  list(APPEND libraries support protocol producer)
 elseif(SIDESTEP_TOOLS AND BUILD_SHARED_LIBS)
   install(TARGETS sidestep_support)  # the command loads it
 endif()
@@ -23,7 +23,7 @@ install(FILES ${PROJECT_BINARY_DIR}/sidestepConfig.cmake
   ${PROJECT_BINARY_DIR}/sidestepConfigVersion.cmake DESTINATION ${SIDESTEP_PACKAGE_DIR})
 
 if(SIDESTEP_PRODUCER)
-  sidestep_install_pkg_config(sidestep "The wire protocol of Apache RocketMQ" "" zlib)
+  sidestep_install_pkg_config(sidestep "A producer for Apache RocketMQ" -lsidestep_producer zlib)
 endif()
 
 install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR})

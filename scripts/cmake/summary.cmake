@@ -29,6 +29,8 @@ sidestep_summarize("the gRPC servers of check" "all commands, SIDESTEP_GRPC, ngh
   SIDESTEP_PRODUCER AND SIDESTEP_TOOLS AND SIDESTEP_GRPC)
 sidestep_summarize("the tests of the core" "SIDESTEP_TESTS, GoogleTest, RapidCheck and Boost.JSON"
   SIDESTEP_TESTS)
+sidestep_summarize("the tests of the producer" "the producer and SIDESTEP_TESTS"
+  SIDESTEP_PRODUCER AND SIDESTEP_TESTS)
 sidestep_summarize("all other tests" "all commands and SIDESTEP_TESTS"
   SIDESTEP_PRODUCER AND SIDESTEP_TOOLS AND SIDESTEP_TESTS)
 sidestep_summarize("the fuzzers" SIDESTEP_FUZZING_ENGINE SIDESTEP_FUZZING_ENGINE)

@@ -10,7 +10,7 @@ import re
 
 from . import tree
 
-PREFIXES = "ST|RT|QL|IX|SE|FT|DT|SL|VA|PR|DL|GU"
+PREFIXES = "ST|RT|QL|IX|SE|FT|DT|SL|VA|TP|PR|DL|GU"
 ID = re.compile(rf"\b(?:{PREFIXES})-\d+\b")
 REQUIREMENT = re.compile(rf"^- \*\*((?:{PREFIXES})-\d+)\*\*", re.MULTILINE)
 CITATION = re.compile(rf"\[((?:{PREFIXES})-\d+(?:, (?:{PREFIXES})-\d+)*)\]")
@@ -37,11 +37,14 @@ def cited(content):
 
 
 def home_of(name):
-    """Where a requirement is implemented: the client's in the client, those of the check in the
-    check, the guarantees in their judge, the rule's in the core."""
-    return {"PR": "client/src/", "DL": "tools/check/", "GU": "src/sidestep/testing/"}.get(
-        name[:2], "src/"
-    )
+    """Where a requirement is implemented: those of the producer, the client and the check in
+    these, the guarantees in their judge, the rule's in the core."""
+    return {
+        "TP": "src/sidestep/producer/",
+        "PR": "client/src/",
+        "DL": "tools/check/",
+        "GU": "src/sidestep/testing/",
+    }.get(name[:2], "src/")
 
 
 def is_checked(file):

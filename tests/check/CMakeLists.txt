@@ -10,7 +10,12 @@ set_tests_properties(check.cases PROPERTIES LABELS check COST 300 TIMEOUT 1800
 add_executable(sidestep_without_grpc
   $<TARGET_OBJECTS:sidestep> ${PROJECT_SOURCE_DIR}/tools/check/servers/without_grpc.cpp)
 target_link_libraries(sidestep_without_grpc
-  PRIVATE sidestep_check sidestep_conform sidestep_test_cluster CLI11::CLI11 sidestep_warnings)
+  PRIVATE sidestep_check sidestep_conform sidestep::producer sidestep_test_cluster CLI11::CLI11
+  OpenSSL::Crypto sidestep_warnings)
 add_dependencies(sidestep_without_grpc sidestep)
 add_test(NAME check.without_grpc
   COMMAND ${RUN_MODULE} tests.check.without_grpc_test $<TARGET_FILE:sidestep_without_grpc>)
+
+# The producer's program for the scorecard: ./dev slow clients.
+add_executable(producer_check_program producer.cpp)
+target_link_libraries(producer_check_program PRIVATE sidestep::producer sidestep_warnings)

@@ -14,7 +14,7 @@ import unittest
 
 from .running import ROOT, SIDESTEP, Scratch, adapter, run
 
-COMMANDS = ["check", "conform", "demo", "serve"]
+COMMANDS = ["check", "conform", "demo", "send", "serve"]
 
 
 class CommandLine(Scratch):

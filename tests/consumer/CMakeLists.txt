@@ -23,12 +23,14 @@ add_test(NAME consumer.part_of_a_build_configures COMMAND ${CMAKE_COMMAND} --fre
   -S ${CMAKE_CURRENT_SOURCE_DIR}/project -B ${work}/configured -G ${CMAKE_GENERATOR}
   -DSIDESTEP_SOURCE=${PROJECT_SOURCE_DIR} ${compiler} ${without} -DOWN_BOOST=ON)
 # This build compiles each file alone, because a unity build hides a missing #include. It also has
-# a packager's settings: shared libraries, hidden visibility and absolute install folders.
+# a packager's settings: shared libraries, hidden visibility and absolute install folders. The
+# producer must not need OpenSSL.
 add_test(NAME consumer.part_of_a_build CONFIGURATIONS Long COMMAND ${CMAKE_CTEST_COMMAND}
   --build-and-test ${CMAKE_CURRENT_SOURCE_DIR}/project ${work}/whole
   --build-generator ${CMAKE_GENERATOR}
   --build-options -DSIDESTEP_SOURCE=${PROJECT_SOURCE_DIR} ${compiler} ${without}
   -DBUILD_SHARED_LIBS=ON -DSIDESTEP_INSTALL=ON -DCMAKE_UNITY_BUILD=OFF
+  -DCMAKE_DISABLE_FIND_PACKAGE_OpenSSL=ON
   -DCMAKE_CXX_VISIBILITY_PRESET=hidden -DCMAKE_VISIBILITY_INLINES_HIDDEN=ON
   -DCMAKE_INSTALL_LIBDIR=${work}/shared/lib -DCMAKE_INSTALL_INCLUDEDIR=${work}/shared/headers
   --test-command consumer)

@@ -18,8 +18,10 @@ endif()
 # The subcommands that need the producer or the test servers.
 target_sources(sidestep PRIVATE
   check_command.cpp
+  send_command.cpp
   serve_command.cpp)
 sidestep_embed(sidestep tools/cli/built_in.h cli::built_in_check_cases tools/check/cases.json)
 sidestep_embed(sidestep tools/cli/built_in.h cli::built_in_pages spec/*.md)
 sidestep_embed(sidestep tools/cli/built_in.h cli::built_in_strict_pages spec/strict/*.md)
-target_link_libraries(sidestep PRIVATE sidestep_check sidestep_test_cluster)
+target_link_libraries(sidestep
+  PRIVATE sidestep_check sidestep::producer sidestep_test_cluster OpenSSL::Crypto)

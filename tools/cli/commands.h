@@ -15,6 +15,7 @@ inline constexpr int kExitCouldNotRun = 2;
 
 void add_check(CLI::App& app, int& exit_code);
 void add_conform(CLI::App& app, int& exit_code);
+void add_send(CLI::App& app, int& exit_code);
 void add_demo(CLI::App& app, int& exit_code);
 void add_serve(CLI::App& app, int& exit_code);
 

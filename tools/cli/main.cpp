@@ -19,12 +19,12 @@ namespace sidestep::cli {
 namespace {
 
 #if WITH_PRODUCER
-constexpr std::array kCommands{add_demo, add_check, add_conform, add_serve};
+constexpr std::array kCommands{add_demo, add_check, add_conform, add_send, add_serve};
 constexpr const char* kOtherCommands = "  sidestep check -- python3 my_program.py\n";
 #else
 constexpr std::array kCommands{add_demo, add_conform};
 constexpr const char* kOtherCommands =
-    "\nFor check and serve, build with -DSIDESTEP_PRODUCER=ON.\n";
+    "\nFor check, send and serve, build with -DSIDESTEP_PRODUCER=ON.\n";
 #endif
 
 /// A subcommand by its name; nullptr if there is none.

@@ -31,10 +31,11 @@ def say(text):
     print(f"bench: {text}", file=sys.stderr, flush=True)
 
 
-def all_of(sidestep_client, bare_client):
+def all_of(sidestep_client, producer, bare_client):
     """The clients that are available. Raises Failed if one does not compile."""
     found = [
         Program("sidestep", "", [os.path.abspath(sidestep_client)]),
+        Program("producer", "", [os.path.abspath(producer)], lacks=("async", "batches")),
         java(),
         go(),
         Program("bare", "", [os.path.abspath(bare_client)]),

@@ -182,6 +182,7 @@ def report(clients, args, folder):
 def arguments():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("client", metavar="CLIENT", help="path of sidestep_bench_client")
+    parser.add_argument("producer", metavar="PRODUCER", help="path of sidestep_bench_producer")
     parser.add_argument("bare", metavar="BARE", help="path of sidestep_bench_bare")
     parser.add_argument(
         "sidestep", metavar="SIDESTEP", help="path of sidestep, which runs the test servers"
@@ -211,7 +212,7 @@ def main():
     os.makedirs(programs.BUILD, exist_ok=True)
     folder = tempfile.mkdtemp(prefix="run-", dir=programs.BUILD)
     try:
-        text = report(programs.all_of(args.client, args.bare), args, folder)
+        text = report(programs.all_of(args.client, args.producer, args.bare), args, folder)
     except processes.Failed as error:
         sys.exit(f"bench: {error}")
     finally:

@@ -3,10 +3,11 @@
 import statistics
 
 OURS = "sidestep"
+PRODUCER = "producer"
 JAVA = "Java"
 GO = "Go"
 BARE = "bare"
-CLIENTS = (OURS, JAVA, GO, BARE)
+CLIENTS = (OURS, PRODUCER, JAVA, GO, BARE)
 
 # (label of the row, name of the figure, format)
 RATE = ("messages per second", "rate", "{:,.0f}")

@@ -1,5 +1,7 @@
 // A small program that uses the library. One of two brokers is failing, so the rule `strict` must
-// select a message queue of the other one. Then the program encodes a send request for this queue.
+// select a message queue of the other one. Then the program encodes a send request for this queue,
+// and lets the producer fail at a name server that is down.
+#include <sidestep/producer/producer.h>
 #include <sidestep/protocol/decoder.h>
 #include <sidestep/protocol/requests.h>
 #include <sidestep/publish_info.h>
@@ -43,6 +45,17 @@ bool can_send(const MessageQueue& queue) {
   return command && *command && **command == protocol::to_command(request);
 }
 
+bool reports_the_missing_name_server() {
+  using namespace sidestep::producer;
+  try {
+    DefaultMQProducer<sidestep::Modern>({.namesrv_addr = "127.0.0.1:1"})
+        .send({own_topic(), "hello"});
+    return false;
+  } catch (const SendError& error) {
+    return error.cause == SendFailure::no_name_server;
+  }
+}
+
 }  // namespace
 
 int main() {
@@ -59,6 +72,10 @@ int main() {
   }
   if (!can_send(*chosen)) {
     std::cerr << "expected to decode the same send request that was encoded\n";
+    return 1;
+  }
+  if (!reports_the_missing_name_server()) {
+    std::cerr << "expected a send to fail with no_name_server\n";
     return 1;
   }
   std::cout << "chose " << chosen->broker_name << " " << chosen->queue_id << "\n";

@@ -37,9 +37,9 @@ def run(command, folder, **environment):
 # Each function installs a client into `out`, and returns the command that starts its program.
 
 
-def cmake(_client, _program, _out):
-    """./dev has built our own producer."""
-    return [SIDESTEP.with_name("client_check_program")]
+def cmake(client, _program, _out):
+    """./dev has built our own programs."""
+    return [SIDESTEP.with_name(client["target"])]
 
 
 def go(client, program, out):

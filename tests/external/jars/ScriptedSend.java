@@ -103,7 +103,7 @@ final class ScriptedSend {
             SendResult result = mode.equals("named")
                     ? producer.send(message, new MessageQueue(message.getTopic(), "a", 0))
                     : producer.send(message);
-            return "stored " + STATUS_CODES.get(STATUSES.indexOf(result.getSendStatus()));
+            return nameOf(result);
         } catch (MQClientException | MQBrokerException | RemotingException | InterruptedException
                 | NullPointerException e) {
             onError.accept(e);
@@ -111,7 +111,11 @@ final class ScriptedSend {
         }
     }
 
-    private static String nameOf(Exception error) {
+    static String nameOf(SendResult result) {
+        return "stored " + STATUS_CODES.get(STATUSES.indexOf(result.getSendStatus()));
+    }
+
+    static String nameOf(Exception error) {
         if (error instanceof MQClientException) {
             return "client_error " + ((MQClientException) error).getResponseCode();
         } else if (error instanceof MQBrokerException) {

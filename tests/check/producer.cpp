@@ -1,0 +1,41 @@
+// The producer as a program for `sidestep check`. Without an argument it has the rule and the
+// defaults of the Java client 5.5.1, with --tuned that client's best settings, and with --classic
+// the rule and the defaults of 4.2.0.
+#include <sidestep/producer/producer.h>
+
+#include <cstdlib>
+#include <iostream>
+#include <sstream>
+
+using namespace sidestep::producer;
+using namespace std::chrono_literals;
+
+template <class Rule>
+void send_lines(DefaultMQProducer<Rule> producer) {
+  for (std::string line; std::getline(std::cin, line);) {
+    Message message;
+    std::string key;
+    std::istringstream(line) >> message.topic >> message.body >> key;
+    try {
+      key.empty() ? producer.send(message) : producer.send_by_key(message, key);
+      std::cout << "ok " << message.body << std::endl;
+    } catch (const SendError& error) {
+      std::cout << "error " << message.body << " " << error.what() << std::endl;
+    }
+  }
+}
+
+int main(int argc, char** argv) {
+  const std::string option = argc > 1 ? argv[1] : "";
+  ProducerSettings settings{.namesrv_addr = std::getenv("NAMESRV_ADDR")};
+  if (option == "--classic") {
+    send_lines(DefaultMQProducer<sidestep::Classic>(settings));
+  } else if (option == "--tuned") {
+    settings.fault_strategy.send_latency_fault_enable = true;
+    settings.send_msg_max_timeout_per_request = 2s;
+    const auto transport = make_tcp_transport({.connect_timeout = 500ms});
+    send_lines(DefaultMQProducer<sidestep::Modern>(settings, transport));
+  } else {
+    send_lines(DefaultMQProducer<sidestep::Modern>(settings));
+  }
+}

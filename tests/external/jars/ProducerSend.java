@@ -1,0 +1,98 @@
+import java.util.Random;
+import java.util.Scanner;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.commons.lang3.reflect.FieldUtils;
+import org.apache.rocketmq.client.impl.producer.TopicPublishInfo;
+import org.apache.rocketmq.client.producer.DefaultMQProducer;
+import org.apache.rocketmq.client.producer.SendResult;
+import org.apache.rocketmq.client.producer.selector.SelectMessageQueueByHash;
+import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.common.message.MessageQueue;
+
+/** Sends with the unchanged jars, as the lines of producer.cpp say, and answers each line. */
+@SuppressWarnings("deprecation") // getDefaultMQProducerImpl, in some releases
+final class ProducerSend {
+    public static void main(String[] arguments) throws Exception {
+        DefaultMQProducer producer = null;
+        for (Scanner in = new Scanner(System.in, "UTF-8"); in.hasNext();) {
+            if (in.next().equals("send")) {
+                System.out.println(send(producer, in));
+                continue;
+            }
+            if (producer != null) {
+                producer.shutdown();
+            }
+            producer = start(in);
+            System.out.println("started");
+        }
+        System.exit(0);
+    }
+
+    /** start NAME_SERVER ISOLATES RETRIES RETRY_NOT_OK ATTEMPT_TIMEOUT POLL_INTERVAL RANDOM */
+    private static DefaultMQProducer start(Scanner in) throws Exception {
+        DefaultMQProducer producer = new DefaultMQProducer("sidestep");
+        producer.setNamesrvAddr(in.next());
+        producer.setSendLatencyFaultEnable(in.nextInt() == 1);
+        producer.setRetryTimesWhenSendFailed(in.nextInt());
+        producer.setRetryAnotherBrokerWhenNotStoreOK(in.nextInt() == 1);
+        int attemptTimeout = in.nextInt();
+        if (attemptTimeout > 0) {
+            Reflect.call(producer, "setSendMsgMaxTimeoutPerRequest", attemptTimeout);
+        }
+        producer.setPollNameServerInterval(in.nextInt());
+        producer.setLatencyMax(new long[] {10_000}); // see settings_of() in producer.cpp
+        producer.setNotAvailableDuration(new long[] {600_000});
+        FieldUtils.writeField(producer.getDefaultMQProducerImpl(), "topicPublishInfoTable",
+                tableWithRandomNumber(in.nextInt()), true);
+        producer.start();
+        return producer;
+    }
+
+    /** A table that makes the counter of each route start and restart at this number. */
+    private static ConcurrentHashMap<String, TopicPublishInfo> tableWithRandomNumber(int number) {
+        Random fixed = new Random() {
+            @Override
+            public int nextInt() {
+                return number;
+            }
+
+            @Override
+            public int nextInt(int bound) {
+                return number;
+            }
+        };
+        return new ConcurrentHashMap<>() {
+            @Override
+            public TopicPublishInfo put(String topic, TopicPublishInfo info) {
+                try {
+                    FieldUtils.writeField(info.getSendWhichQueue(), "random", fixed, true);
+                } catch (IllegalAccessException e) {
+                    throw new IllegalStateException(e);
+                }
+                return super.put(topic, info);
+            }
+        };
+    }
+
+    /** send TOPIC BODY WAY, where WAY is `any`, `named` for the queue b/1, or a sharding key. */
+    private static String send(DefaultMQProducer producer, Scanner in) {
+        Message message = new Message(in.next(), "paid", "k1 k2", in.next().getBytes());
+        message.putUserProperty("colour", "red");
+        String way = in.next();
+        try {
+            SendResult result;
+            if (way.equals("any")) {
+                result = producer.send(message);
+            } else if (way.equals("named")) {
+                result = producer.send(message, new MessageQueue(message.getTopic(), "b", 1));
+            } else {
+                result = producer.send(message, new SelectMessageQueueByHash(), way);
+            }
+            MessageQueue queue = result.getMessageQueue();
+            return ScriptedSend.nameOf(result) + " in " + queue.getBrokerName() + "/"
+                    + queue.getQueueId() + " at " + result.getQueueOffset();
+        } catch (Exception error) {
+            return ScriptedSend.nameOf(error);
+        }
+    }
+}
