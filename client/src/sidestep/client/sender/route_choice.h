@@ -19,15 +19,15 @@ namespace sidestep::client {
 /// A topic's queues, and where to find them.
 struct TopicRoute {
   QueueList list{};
-
-  /// The entry of `route.masters` for a queue of the list, or the end if its broker has no master.
-  std::map<std::string, Address>::const_iterator master_of_queue(const TopicRoute& route,
-                                                                 std::size_t position);
   std::map<std::string, Address> masters{};  ///< by broker name; only valid addresses
   std::vector<std::string> skipped{};        ///< [QL-15] the invalid entries of an ordered topic
   bool is_from_proxy = false;                ///< which names itself as each master
   bool operator==(const TopicRoute&) const = default;
 };
+
+/// The entry of `route.masters` for a queue of the list, or the end if its broker has no master.
+std::map<std::string, Address>::const_iterator master_of_queue(const TopicRoute& route,
+                                                               std::size_t position);
 
 using MapAddress = std::function<std::string(const std::string& address)>;
 
