@@ -14,8 +14,6 @@ PROGRAM = sys.argv.pop(1)
 
 
 class Client(check_test.Checking):
-    expect_good_in_every_case = check_test.AllGood.expect_good_in_every_case
-
     def test_short_cases(self):
         self.expect_good(*only("one-killed", "one-busy", "keys"), "--", PROGRAM)
 

@@ -1,7 +1,7 @@
 """Runs the commands of a page and compares their output with the page.
 
 Fenced `sh` blocks run one after the other with bash, in ROOT, with FOLDER first on PATH. `sh fails`
-must end with an exit code other than 0. `sh slow` is not run here: .ci/run has a stage for each of
+must end with an exit code other than 0. `sh slow` is not run here: the stages of .ci/run cover
 its commands.
 
 A fenced `text` block is the output of the `sh` block before it, or a part of the output. Runs of

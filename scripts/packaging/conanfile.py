@@ -29,7 +29,7 @@ class Sidestep(ConanFile):
         )[1]
 
     def export_sources(self):
-        for pattern in ("CMakeLists.txt", "LICENSE", "scripts/cmake/*", "src/*"):
+        for pattern in ("CMakeLists.txt", "LICENSE", "scripts/cmake/*", "src/*", "client/*"):
             copy(self, pattern, self._root(), self.export_sources_folder)
 
     def layout(self):
@@ -44,7 +44,7 @@ class Sidestep(ConanFile):
     def build(self):
         cmake = CMake(self)
         cmake.configure(
-            variables={"SIDESTEP_TOOLS": "OFF", "SIDESTEP_TLS": "ON" if self.options.tls else "OFF"}
+            variables={"SIDESTEP_TOOLS": "OFF", "SIDESTEP_CLIENT": "ON", "SIDESTEP_TLS": "ON" if self.options.tls else "OFF"}
         )
         cmake.build()
 

@@ -271,6 +271,21 @@ class Checking(Scratch):
         self.assertEqual(got, code, self.out + self.err)
         return self.verdicts()
 
+    def expect_good_in_every_case(self, *program, protocol="remoting", not_judged=()):
+        """Runs again only the cases for which the machine was too busy."""
+        grades = {}
+        again = []
+        for _ in tries():
+            code = self.once(*only(*again), *program)
+            self.assertEqual(self.report()["protocol"], protocol)
+            grades |= {name: one["grade"] for name, one in self.verdicts().items()}
+            again = [name for name, one in self.verdicts().items() if one["figures"] == TOO_BUSY]
+            self.assertEqual(code, 2 if again else 0, self.out)
+            if not again:
+                break
+        expected = {one["id"]: "not judged" if one["id"] in not_judged else "good" for one in CASES}
+        self.assertEqual(grades, expected, self.out)
+
     def expect_good(self, *arguments, protocol="remoting", not_judged=()):
         verdicts = self.check(0, *arguments)
         self.assertEqual(self.report()["protocol"], protocol)
@@ -363,21 +378,6 @@ class AllGood(Checking):
         "no-queue",
         "keys",
     )
-
-    def expect_good_in_every_case(self, *program, protocol="remoting", not_judged=()):
-        """Runs again only the cases for which the machine was too busy."""
-        grades = {}
-        again = []
-        for _ in tries():
-            code = self.once(*only(*again), *program)
-            self.assertEqual(self.report()["protocol"], protocol)
-            grades |= {name: one["grade"] for name, one in self.verdicts().items()}
-            again = [name for name, one in self.verdicts().items() if one["figures"] == TOO_BUSY]
-            self.assertEqual(code, 2 if again else 0, self.out)
-            if not again:
-                break
-        expected = {one["id"]: "not judged" if one["id"] in not_judged else "good" for one in CASES}
-        self.assertEqual(grades, expected, self.out)
 
     @long
     def test_the_plain_client(self):
