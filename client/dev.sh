@@ -52,7 +52,7 @@ compare_rules() {
   (
     cd "$REPORT" || exit
     "$root/$BIN/sidestep_bench_faults"
-    gnuplot "$root/bench/faults.gp" >faults.svg
+    gnuplot "$root/client/bench/faults.gp" >faults.svg
   )
   say "the picture is $REPORT/faults.svg; docs/rule.md explains both"
 }

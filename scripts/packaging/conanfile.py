@@ -44,7 +44,11 @@ class Sidestep(ConanFile):
     def build(self):
         cmake = CMake(self)
         cmake.configure(
-            variables={"SIDESTEP_TOOLS": "OFF", "SIDESTEP_CLIENT": "ON", "SIDESTEP_TLS": "ON" if self.options.tls else "OFF"}
+            variables={
+                "SIDESTEP_TOOLS": "OFF",
+                "SIDESTEP_CLIENT": "ON",
+                "SIDESTEP_TLS": "ON" if self.options.tls else "OFF",
+            }
         )
         cmake.build()
 
