@@ -4,6 +4,7 @@
 #include <atomic>
 #include <cstdlib>
 #include <deque>
+#include <iterator>
 #include <string>
 
 #include "fuzz/support/harness.h"
@@ -29,9 +30,11 @@ client::Millis timeout_of(const InputRecord& record) {
 /// A broker changes how it reacts to sends, or stops. It still answers heartbeats: otherwise it
 /// would count as down [PR-73], and sends would wait for it until their timeout.
 void change_reaction(test_cluster::Cluster& cluster, const InputRecord& record) {
+  using enum test_cluster::Reaction::Kind;
+  constexpr test_cluster::Reaction::Kind kKinds[] = {serve, refuse, silence, close, garbage, half};
   const std::int32_t code = record.y < 192 ? core::kNoPermission : core::kSystemBusy;
   const test_cluster::Reaction reaction{
-      static_cast<test_cluster::Reaction::Kind>(record.x % 6), record.y % 8, code, "no", {}};
+      kKinds[record.x % std::size(kKinds)], record.y % 8, code, "no", {}};
   cluster.with([&](test_cluster::Cluster& c) {
     if (record.target % 4 == 3) return c.broker(record.target / 4 % kBrokers).stop();
     c.broker(record.target % kBrokers).react([reaction](const protocol::Command& request) {

@@ -58,6 +58,19 @@ TEST(Histories, a_short_timeout_does_not_wait_for_the_route_query_of_a_long_one)
   EXPECT_EQ(find_broken_promise(scenario), std::nullopt);
 }
 
+// [PR-63] Each name server offers another broker, and both refuse, so the key moves at each query.
+TEST(Histories, a_key_that_moves_back_and_forth_backs_off) {
+  const Scenario scenario{
+      .setup = {.linger = 5},
+      .steps = {{.action = SetFault{.fault = Fault::busy}},
+                {.action = SetRoute{.route = Route::without_b}},
+                {.action = Send{.target = Target::key_0}},
+                {.action = SetRoute{.route = Route::a_drained, .first_name_server_is_stale = true},
+                 .wait = 1000},
+                {.action = SetFault{.fault = Fault::no_permission}}}};
+  EXPECT_EQ(find_broken_promise(scenario), std::nullopt);
+}
+
 /// Sends that queue up, until each is cancelled 2 ms into a round trip of 10 ms.
 Send cancelled_backlog(int count) {
   return {.target = Target::key_0,

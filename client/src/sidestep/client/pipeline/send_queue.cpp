@@ -19,6 +19,10 @@ namespace {
 /// [PR-63] Keys wait at least so long for a request whose queue has left the route.
 constexpr std::chrono::seconds kWaitForLastResponse{5};
 
+/// [PR-63] [ST-32] The rule's longest back-off. Name servers that disagree can move a key back and
+/// forth, and each new request begins without one.
+constexpr std::chrono::milliseconds kBackOffAfterAnotherMove{333};
+
 LaneId unrouted_id(std::string_view topic) { return {topic, LaneKind::unrouted}; }
 
 /// [PR-43] Sets the queue that the user's selector chooses, or returns what is wrong.
@@ -43,9 +47,13 @@ bool has_pending_job(const InFlightRequest& request) {
 
 /// Takes a job out of its request, so that it can wait again.
 void take_back(JobPtr job, std::vector<AttemptRecord> attempts, Jobs& into, Time now) {
+  job->lingers_until = now;
+  if (job->request->has_moved_keys && !job->earlier_attempts.empty()) {
+    const Duration left = job->submission.deadline() - now;
+    job->lingers_until += std::min<Duration>(kBackOffAfterAnotherMove, max_optional_wait(left));
+  }
   std::ranges::move(attempts, std::back_inserter(job->earlier_attempts));
   job->request = nullptr;
-  job->lingers_until = now;
   const std::uint64_t number = job->number;
   into.emplace(number, std::move(job));
 }
@@ -278,7 +286,10 @@ Time SendQueue::start_requests(Lane& lane, Time now) {
       const Time next_try = make_room(lane, now);
       if (!lane.has_room()) return next_try;
     }
-    const bool is_flushed = lane.first().number <= last_flushed_;
+    const Job& first = lane.first();
+    const bool backs_off = !first.earlier_attempts.empty() && now < first.lingers_until;
+    if (backs_off) return first.lingers_until;
+    const bool is_flushed = first.number <= last_flushed_;
     if (!is_flushed && now < lane.lingers_until()) return lane.lingers_until();
 
     std::unique_ptr<InFlightRequest> request = lane.start_request(now);
