@@ -71,6 +71,15 @@ TEST(Histories, a_key_that_moves_back_and_forth_backs_off) {
   EXPECT_EQ(find_broken_promise(scenario), std::nullopt);
 }
 
+// [PR-55] Random scenarios rarely have a small window, sends that cannot hedge, and a burst to hung
+// brokers together.
+TEST(Histories, a_burst_without_retries_gets_past_hung_brokers) {
+  const Scenario scenario{.setup = {.window = 8, .retries = 0},
+                          .steps = {{.action = SetFault{.fault = Fault::frozen}},
+                                    {.action = Send{.topic = Topic::abc, .count = 140}}}};
+  EXPECT_EQ(find_broken_promise(scenario), std::nullopt);
+}
+
 /// Sends that queue up, until each is cancelled 2 ms into a round trip of 10 ms.
 Send cancelled_backlog(int count) {
   return {.target = Target::key_0,

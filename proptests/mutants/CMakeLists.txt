@@ -65,7 +65,8 @@ function(sidestep_test_mutants program fuzzers)
     if(test)
       add_test(NAME mutants.${name} CONFIGURATIONS Long
         COMMAND ${runner} --gtest_filter=${test})
-      set_tests_properties(mutants.${name} PROPERTIES PASS_REGULAR_EXPRESSION "Falsifiable"
+      set_tests_properties(mutants.${name} PROPERTIES
+        PASS_REGULAR_EXPRESSION "Falsifiable; is broken"
         ENVIRONMENT "SIDESTEP_MUTANT=${name};RC_PARAMS=seed=1 max_success=10000 noshrink=1")
     endif()
     string(JSON corpora ERROR_VARIABLE absent GET "${mutant}" corpora)
