@@ -80,6 +80,19 @@ TEST(Histories, a_burst_without_retries_gets_past_hung_brokers) {
   EXPECT_EQ(find_broken_promise(scenario), std::nullopt);
 }
 
+// [PR-25] [PR-74] Broker a stores the batch, calls itself busy, and leaves the route.
+TEST(Histories, a_key_stays_with_a_batch_that_may_be_stored) {
+  const Scenario scenario{
+      .setup = {},
+      .steps = {{.action = SetFault{.servers = Servers::a,
+                                    .fault = Fault::responding,
+                                    .lasts = 3500,
+                                    .leaves_route = true,
+                                    .response = Response::synchronized_as_busy}},
+                {.action = Send{.mode = Mode::batch, .target = Target::key_0}}}};
+  EXPECT_EQ(find_broken_promise(scenario), std::nullopt);
+}
+
 /// Sends that queue up, until each is cancelled 2 ms into a round trip of 10 ms.
 Send cancelled_backlog(int count) {
   return {.target = Target::key_0,
