@@ -20,7 +20,7 @@ slow_coverage() {
   build client-coverage "${programs[@]}"
   find build/client-coverage -name '*.gcda' -delete
   for program in "${programs[@]}"; do "build/client-coverage/bin/$program" --gtest_brief=1; done
-  gcovr --root . --filter client/src/ --filter src/sidestep/protocol/ -j "$JOBS" \
+  run_gcovr --filter client/src/ --filter src/sidestep/protocol/ -j "$JOBS" \
     build/client-coverage --html-details "$REPORT/client-coverage.html" --txt
 }
 

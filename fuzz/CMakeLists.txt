@@ -1,5 +1,5 @@
 # Fuzz harnesses. Every build makes a program of each that replays inputs. If
-# SIDESTEP_FUZZING_ENGINE is set, each also becomes a fuzzer: .clusterfuzzlite/build.sh does this.
+# SIDESTEP_FUZZING_ENGINE is set, each also becomes a fuzzer: ./dev fuzz does this.
 sidestep_optimize_for_tests(1)
 set(CMAKE_UNITY_BUILD OFF)
 set(SIDESTEP_CORPORA ${CMAKE_CURRENT_SOURCE_DIR}/corpus)
@@ -76,15 +76,11 @@ function(sidestep_fuzz_options options)
 endfunction()
 
 # What the fuzzer needs to see new paths. The model only judges, so its paths do not count.
-# The caller of build.sh may have set it for the whole build.
 if(SIDESTEP_SANITIZE AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
   sidestep_fuzz_options("-fsanitize=fuzzer-no-link;-ffunction-sections"
     protocol server_protocol support producer properties testing public_classes strict_model_harness
     classic_invariant_harness modern_invariant_harness strict_invariant_harness java_model_harness
     guarantees_harness protocol_harness producer_harness)
-endif()
-if(CMAKE_CXX_COMPILER_ID MATCHES Clang
-  AND (SIDESTEP_SANITIZE OR CMAKE_CXX_FLAGS MATCHES "fuzzer-no-link"))
   sidestep_fuzz_options(
     "-fsanitize-coverage-ignorelist=${CMAKE_CURRENT_SOURCE_DIR}/support/not_covered.txt"
     support producer properties java_model_harness)

@@ -14,15 +14,10 @@ packages() {
   # The defaults of Debian 12 are too old: Clang 14, and Boost 1.74 without Boost.JSON.
   if is_debian_12; then boost=1.81 llvm=-$OLDEST_CLANG; fi
   case $1 in
-    compiler) echo cmake make ninja-build g++ ;;
-    reference)
-      packages compiler
-      echo libboost{,-json}$boost-dev zlib1g-dev libgtest-dev librapidcheck-dev
-      ;;
-    conform)
-      packages compiler
-      echo ccache libboost{,-json}$boost-dev libcli11-dev libpugixml-dev
-      ;;
+    compiler) echo cmake make ninja-build g++ ccache ;;
+    producer) packages compiler; echo libboost{,-json}$boost-dev zlib1g-dev ;;
+    reference) packages producer; echo libgtest-dev librapidcheck-dev ;;
+    conform) packages compiler; echo libboost{,-json}$boost-dev libcli11-dev libpugixml-dev ;;
     build) packages conform; echo git zlib1g-dev libssl-dev ;;
     grpc) echo libnghttp2-dev libprotozero-dev ;;
     test) packages reference; packages grpc; echo pkg-config python3{,-h2,-jsonschema} openssl ;;

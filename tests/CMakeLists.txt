@@ -1,11 +1,10 @@
-# The folders mirror src and tools, and their tests run offline. `core` and `producer` belong to the
-# reference, so the top folder adds them. `external` needs downloads: ctest runs only the
-# scorecard's unit tests, and ./dev builds the other programs when it needs them.
+# The folders mirror src and tools, and their tests run offline. The top folder adds those that
+# belong to the reference. `external` needs downloads: ctest runs only the scorecard's unit tests,
+# and ./dev builds the other programs when it needs them.
 sidestep_optimize_for_tests(0)
 add_subdirectory(../examples examples)
 add_subdirectory(cli)
 add_subdirectory(common)
-add_subdirectory(protocol)
 if(SIDESTEP_SANITIZE)
   return()  # the other tests are about tools and pages
 endif()

@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        check: [tidy, threads, properties, recovery, fuzz, mutants, proofs, java, interop, clients, examples, package, compilers, portable, verdicts, vectors]
+        check: [tidy, threads, properties, recovery, fuzz, mutants, proofs, java, interop, coverage, clients, examples, package, compilers, portable, verdicts, vectors]
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git
       - uses: actions/checkout@v4

@@ -21,8 +21,6 @@ if(CMAKE_CXX_COMPILER_ID MATCHES Clang AND NOT MSVC)
   set(watched client session_harness sockets_harness)
   if(SIDESTEP_SANITIZE)
     sidestep_fuzz_options("-fsanitize=fuzzer-no-link;-ffunction-sections" ${watched})
-  endif()
-  if(SIDESTEP_SANITIZE OR CMAKE_CXX_FLAGS MATCHES "fuzzer-no-link")
     sidestep_fuzz_options(
       "-fsanitize-coverage-ignorelist=${PROJECT_SOURCE_DIR}/fuzz/support/not_covered.txt"
       ${watched})

@@ -2,7 +2,7 @@
 
     python3 fuzz/support/fuzz.py [--merge] PROGRAMS SECONDS HARNESS…
 
-PROGRAMS is the folder of the programs that replay and shrink an input.
+PROGRAMS is the folder of the fuzzers, and of the programs that replay and shrink an input.
 --merge adds the inputs that reach new code or a new state to fuzz/corpus.
 """
 
@@ -15,7 +15,6 @@ import subprocess
 import sys
 from pathlib import Path
 
-FUZZERS = Path("build/fuzz/out")
 REPORT = Path("build/report/fuzz")
 SLOWEST_INPUT = 60  # s
 
@@ -25,15 +24,15 @@ def home_of(name):
     return "client/fuzz" if Path("client/fuzz/corpus", name).exists() else "fuzz"
 
 
-def libfuzzer(name, log, *arguments):
-    """Runs the fuzzer with the options that ClusterFuzzLite reads, too. Returns its exit code."""
+def libfuzzer(programs, name, log, *arguments):
+    """Runs the fuzzer with the options of its harness. Returns its exit code."""
     settings = configparser.ConfigParser()
     settings.read(f"{home_of(name)}/support/{name}.options")
     options = [f"-{key}={value}" for key, value in settings["libfuzzer"].items()]
     if Path(f"fuzz/support/{name}.dict").exists():
         options.append(f"-dict=fuzz/support/{name}.dict")
     asan = ":".join(f"{key}={value}" for key, value in settings["asan"].items())
-    command = [FUZZERS / f"{name}_fuzz", f"-timeout={SLOWEST_INPUT}", *options, *arguments]
+    command = [programs / f"{name}_fuzz", f"-timeout={SLOWEST_INPUT}", *options, *arguments]
     with open(log, "ab") as out:
         environment = os.environ | {"ASAN_OPTIONS": asan}
         return subprocess.run(command, stdout=out, stderr=out, env=environment).returncode
@@ -112,7 +111,9 @@ def fuzz(programs, name, seconds, merges):
     )
     print(f"{name}: fuzzing for {seconds} s; the progress is in {log}", file=sys.stderr)
     # The known inputs run first, because -fork leaves out those that fail.
-    failed = libfuzzer(name, log, "-runs=0", *inputs) or libfuzzer(name, log, *search, *inputs)
+    failed = libfuzzer(programs, name, log, "-runs=0", *inputs)
+    if not failed:
+        failed = libfuzzer(programs, name, log, *search, *inputs)
     for path in sorted(folder.iterdir()):
         is_new = path.stat().st_mtime_ns != older.get(path)
         if is_new and path.name.startswith(("crash-", "leak-", "oom-", "timeout-")):
@@ -125,7 +126,7 @@ def fuzz(programs, name, seconds, merges):
         # The tests replay each input, so only a new edge or state counts, and not how often.
         # Ports replay the corpus of `guarantees`, and their bugs are not at the edges of our code.
         counters = f"-use_counters={int(name == 'guarantees')}"
-        if libfuzzer(name, log, "-set_cover_merge=1", counters, corpus, new):
+        if libfuzzer(programs, name, log, "-set_cover_merge=1", counters, corpus, new):
             sys.exit(f"{name}: the merge has failed; see {log}")
         print(f"{name}: {corpus} has {len(list(corpus.iterdir()))} inputs now")
     return None

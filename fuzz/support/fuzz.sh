@@ -18,24 +18,20 @@ prepare_harnesses() {
   find_clang
 }
 
-# fuzzers FOLDER [NAME…]: runs the build script of OSS-Fuzz, with the variables that OSS-Fuzz sets,
-# and puts the fuzzers into build/fuzz/FOLDER.
-# The caller sets WORK and CXXFLAGS.
-fuzzers() {
-  local out=$PWD/build/fuzz/$1; shift
-  mkdir -p "$out"
-  CXX="$SIDESTEP_CLANG" LIB_FUZZING_ENGINE=-fsanitize=fuzzer SRC=${PWD%/*} OUT=$out JOBS=$JOBS \
-    .clusterfuzzlite/build.sh "$@" >&2
+# build_fuzzers PRESET NAME…: they share the libraries with the tests of this preset.
+build_fuzzers() {
+  local preset=$1; shift
+  configure "$preset" -DSIDESTEP_FUZZING_ENGINE=-fsanitize=fuzzer
+  build "$preset" "${@/%/_fuzz}"
 }
 
 fuzz_coverage() {
-  need build python sanitizers
+  local out=build/fuzz-coverage/bin name names folder objects=()
+  need build sanitizers
   find_clang
-  say "building the fuzzers for coverage"
-  WORK=$PWD/build/fuzz/cover-work \
-    CXXFLAGS="-O0 -fprofile-instr-generate -fcoverage-mapping -stdlib=libc++" fuzzers cover
-  local out=build/fuzz/cover name folder objects=()
-  for name in $(harnesses); do
+  read -r -a names <<<"$(harnesses)"
+  build_fuzzers fuzz-coverage "${names[@]}"
+  for name in "${names[@]}"; do
     LLVM_PROFILE_FILE=$out/$name.profraw "$out/${name}_fuzz" \
       -runs=0 "$(home_of "$name")/corpus/$name" >"$out/$name.log" 2>&1 \
       || die "an input of the corpus $name breaks a property; see $out/$name.log"
@@ -69,10 +65,6 @@ cmd_fuzz() {
   done
   [ "${#names[@]}" != 0 ] || read -r -a names <<<"$(harnesses)"
   prepare_harnesses "${names[@]}"
-  say "building the fuzzers: ${names[*]}"
-  configure "$preset"
-  # Shares the libraries with ./dev test --asan.
-  [ "$preset" = asan ] || export SIDESTEP_CLIENT=OFF
-  SIDESTEP_TESTS=ON WORK=$PWD/build/$preset CXXFLAGS="" fuzzers out "${names[@]}"
+  build_fuzzers "$preset" "${names[@]}"
   JOBS=$JOBS python3 -B fuzz/support/fuzz.py $merge "build/$preset/bin" "$seconds" "${names[@]}"
 }

@@ -114,7 +114,7 @@ def build_here(log, folder, compiler):
             ),
         )
         and run(log, "cmake", "--build", build)
-        and run(log, os.path.join(build, "consumer"))
+        and run(log, os.path.join(build, "client_consumer"))
     )
 
 

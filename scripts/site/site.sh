@@ -47,7 +47,7 @@ cmd_site() {
   fetch_npm mermaid 11.4.1
   build_api_reference
   build_stepper
-  NO_MKDOCS_2_WARNING=1 $SITE/venv/bin/python -B -m mkdocs build --strict
+  NO_MKDOCS_2_WARNING=1 $SITE/venv/bin/python -B -m mkdocs build --strict -f scripts/site/mkdocs.yml
   $SITE/venv/bin/python -B tests/external/browser/site_test.py $SITE/html "$REPORT/site"
   say "to read the site, run: python3 -m http.server --bind 127.0.0.1 --directory $SITE/html"
 }

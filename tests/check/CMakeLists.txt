@@ -11,7 +11,7 @@ add_executable(sidestep_without_grpc
   $<TARGET_OBJECTS:sidestep> ${PROJECT_SOURCE_DIR}/tools/check/servers/without_grpc.cpp)
 target_link_libraries(sidestep_without_grpc
   PRIVATE sidestep_check sidestep_conform sidestep::producer sidestep_test_cluster CLI11::CLI11
-  OpenSSL::Crypto sidestep_warnings)
+  OpenSSL::Crypto sidestep_classic_trace sidestep_warnings)
 add_dependencies(sidestep_without_grpc sidestep)
 add_test(NAME check.without_grpc
   COMMAND ${RUN_MODULE} tests.check.without_grpc_test $<TARGET_FILE:sidestep_without_grpc>)

@@ -43,7 +43,7 @@ class CommandLine(Scratch):
                 out = run(command, "--help")[1]
                 self.assertEqual(set(re.findall(r"[: ] sidestep (\w+)", out)), {command})
                 self.assertNotRegex(out, r"[A-Z]=[a-z0-9]|Excludes:|Needs:|Env:|REQUIRED|:\{")
-        self.assertIn("(default: strict; not with --steps)", run("demo", "--help")[1])
+        self.assertIn("(default: modern; not with --steps)", run("demo", "--help")[1])
         self.assertIn("(default: 1; needs --random)", run("check", "--help")[1])
 
     def test_help_is_also_a_command(self):
@@ -124,7 +124,7 @@ class CommandLine(Scratch):
         self.assertIn("b: latency 3000 ms, isolated until 634000 ms", out)
 
     def test_the_demo_names_its_rule_and_gives_healthy_brokers_equal_shares(self):
-        self.assertIn("the rule strict", run("demo")[1])
+        self.assertIn("the rule modern", run("demo")[1])
         for row in run("demo", "--rule", "modern")[1].splitlines()[-5:]:
             shares = [int(cell) for cell in row.split()[2:5]]
             self.assertLessEqual(max(shares) - min(shares), 4, row)  # a broker has four queues

@@ -85,6 +85,15 @@ set_tests_properties(consumer.core_page PROPERTIES FIXTURES_REQUIRED core_instal
 set_tests_properties(consumer.core_fetch_content
   PROPERTIES PASS_REGULAR_EXPRESSION "at 29999 ms:( broker-b/[01])+\n" LABELS consumer)
 
+# Plain CMake configures the reference and its tests without the libraries of the command.
+add_test(NAME consumer.reference_configures COMMAND ${CMAKE_COMMAND} --fresh
+  -S ${PROJECT_SOURCE_DIR} -B ${work}/reference -G ${CMAKE_GENERATOR} ${compiler}
+  -DCMAKE_DISABLE_FIND_PACKAGE_CLI11=ON -DCMAKE_DISABLE_FIND_PACKAGE_pugixml=ON
+  -DCMAKE_DISABLE_FIND_PACKAGE_OpenSSL=ON)
+set_tests_properties(consumer.reference_configures PROPERTIES LABELS consumer
+  PASS_REGULAR_EXPRESSION "built: +the thin producer.*built: +the tests.*left out: the commands"
+  FAIL_REGULAR_EXPRESSION "CMake Error")
+
 # docs/test-your-port.md: `sidestep conform` builds without the producer's libraries. nghttp2 and
 # protozero have no CMake package, so the test hides all that find_path() would find.
 add_test(NAME consumer.conform_alone CONFIGURATIONS Long COMMAND ${CMAKE_CTEST_COMMAND}

@@ -1,5 +1,4 @@
-# The tests for macOS and Windows, as a project of its own. portable.sh cross-compiles it, and
-# .github/workflows/ci.yml builds it natively.
+# The tests for macOS and Windows, as a project of its own. portable.sh cross-compiles it.
 cmake_minimum_required(VERSION 3.25)
 project(portable LANGUAGES CXX)
 set(CMAKE_CXX_STANDARD 20)
@@ -8,11 +7,7 @@ set(CMAKE_UNITY_BUILD ON)
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)
 cmake_path(SET root NORMALIZE ${PROJECT_SOURCE_DIR}/../..)
 
-if(CMAKE_CROSSCOMPILING)
-  include(cross_libraries.cmake)
-else()
-  find_package(GTest REQUIRED)
-endif()
+include(cross_libraries.cmake)
 
 set(SIDESTEP_PRODUCER ON)
 set(SIDESTEP_CLIENT ON)

@@ -1,4 +1,5 @@
 # Tests of src/sidestep/protocol, including frames recorded from real clients and servers.
+sidestep_optimize_for_tests(0)
 
 add_executable(protocol_test
   address_test.cpp

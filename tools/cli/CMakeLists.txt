@@ -1,6 +1,5 @@
 # The command line: one file per subcommand.
 add_executable(sidestep
-  classic_trace.cpp
   conform_command.cpp
   demo_command.cpp
   help_formatter.cpp
@@ -10,7 +9,8 @@ add_executable(sidestep
 target_compile_options(sidestep PRIVATE $<$<CONFIG:Release>:-O1>)  # the libraries do the work
 target_compile_definitions(sidestep
   PRIVATE PROJECT_VERSION="${PROJECT_VERSION}" WITH_PRODUCER=$<BOOL:${SIDESTEP_PRODUCER}>)
-target_link_libraries(sidestep PRIVATE sidestep_conform CLI11::CLI11 sidestep_warnings)
+target_link_libraries(sidestep
+  PRIVATE sidestep_classic_trace sidestep_conform CLI11::CLI11 sidestep_warnings)
 if(NOT SIDESTEP_PRODUCER)
   return()
 endif()

@@ -7,10 +7,10 @@
 
 #include "sidestep/fault_strategy.h"
 #include "sidestep/strict.h"
-#include "tools/cli/classic_trace.h"
 #include "tools/cli/commands.h"
 #include "tools/cli/options.h"
 #include "tools/common/text_layout.h"
+#include "tools/tour/classic_trace.h"
 
 namespace sidestep::cli {
 namespace {
@@ -88,9 +88,9 @@ void run_demo(const std::string& rule) {
 void add_demo(CLI::App& app, int& /*exit_code*/) {
   CLI::App* command = app.add_subcommand("demo", "Watch traffic leave a slow broker and return");
   command->footer(R"(Examples:
-  sidestep demo --rule modern
+  sidestep demo --rule classic
   sidestep demo --steps)");
-  const auto rule = std::make_shared<std::string>("strict");
+  const auto rule = std::make_shared<std::string>("modern");
   command
       ->add_option("--rule", *rule,
                    "classic, modern, strict; without isolation: classic-off, modern-off")
@@ -103,7 +103,7 @@ void add_demo(CLI::App& app, int& /*exit_code*/) {
           ->excludes("--rule");
   command->callback([rule, steps] {
     if (*steps)
-      trace_classic_sends(std::cout);
+      tour::trace_classic_sends(std::cout);
     else
       run_demo(*rule);
   });

@@ -1,9 +1,10 @@
 # ./dev site builds and tests the site. scripts/site/hooks.py collects the pages from the whole project.
 site_name: sidestep
 site_description: The MQFaultStrategy of RocketMQ in C++, formally checked
-site_dir: build/site/html
+docs_dir: ../../docs
+site_dir: ../../build/site/html
 use_directory_urls: false
-hooks: [scripts/site/hooks.py]
+hooks: [hooks.py]
 extra:
   repository: !ENV [SIDESTEP_REPOSITORY, ""]  # the public address of the project; it has none yet
 extra_css: [assets/site.css]
@@ -89,4 +90,3 @@ nav:
       - formal/strict/README.md
       - spec/reports.md
       - CONTRIBUTING.md
-      - SECURITY.md

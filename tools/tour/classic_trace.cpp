@@ -1,10 +1,10 @@
-#include "tools/cli/classic_trace.h"
+#include "tools/tour/classic_trace.h"
 
 #include "sidestep/fault_strategy.h"
 #include "sidestep/support/text.h"
 #include "sidestep/validation.h"
 
-namespace sidestep::cli {
+namespace sidestep::tour {
 namespace {
 
 using namespace std::chrono_literals;
@@ -110,4 +110,4 @@ void trace_classic_sends(std::ostream& out) {
   producer.send(31s, {{AttemptOutcome::timed_out, 3s}, {AttemptOutcome::response, 20ms}});
 }
 
-}  // namespace sidestep::cli
+}  // namespace sidestep::tour

@@ -1,2 +1,0 @@
-language: c++
-base_os_version: ubuntu-24-04
