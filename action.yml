@@ -1,4 +1,4 @@
-# Checks a RocketMQ client in GitHub Actions: docs/first-verdict.md
+# Checks a RocketMQ client in GitHub Actions: docs/test-your-client.md
 # Its script has run on Debian, but GitHub has never run it.
 name: sidestep
 description: Check how a RocketMQ client copes with unhealthy brokers

@@ -40,8 +40,6 @@ nav:
       - docs/use-the-core.md
       - docs/producer.md
       - docs/rule.md
-      - docs/rare-losses.md
-      - docs/first-verdict.md
       - docs/test-your-client.md
       - docs/test-your-port.md
       - docs/test-in-cpp.md
@@ -74,6 +72,7 @@ nav:
       - client/docs/real-servers.md
       - client/docs/speed.md
       - client/docs/internals.md
+      - client/docs/testing.md
   - Results:
       - docs/clients.md
       - docs/java-bugs.md

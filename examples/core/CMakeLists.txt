@@ -2,10 +2,8 @@
 cmake_minimum_required(VERSION 3.25)
 project(app LANGUAGES CXX)
 find_package(sidestep 0.8 CONFIG REQUIRED)
-add_executable(app first.cpp)
-target_link_libraries(app PRIVATE sidestep::core)
 
-foreach(name defects modern pure strict)
+foreach(name classic defects modern pure strict)
   add_executable(${name} ${name}.cpp)
   target_link_libraries(${name} PRIVATE sidestep::core)
 endforeach()

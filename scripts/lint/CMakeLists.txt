@@ -6,6 +6,3 @@ add_test(NAME lint.readme
 add_test(NAME lint.port_page CONFIGURATIONS Long
   COMMAND ${RUN_MODULE} scripts.lint.readme ${PROJECT_SOURCE_DIR}
   --bin $<TARGET_FILE_DIR:sidestep> --page docs/test-your-port.md)
-add_test(NAME lint.first_page CONFIGURATIONS Long
-  COMMAND ${RUN_MODULE} scripts.lint.readme ${PROJECT_SOURCE_DIR}
-  --bin $<TARGET_FILE_DIR:sidestep> --page docs/first-verdict.md)

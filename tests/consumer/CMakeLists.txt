@@ -66,7 +66,7 @@ add_test(NAME consumer.core_page CONFIGURATIONS Long COMMAND ${CMAKE_CTEST_COMMA
   --test-command ${RUN_MODULE} scripts.lint.readme ${PROJECT_SOURCE_DIR}
     --page docs/use-the-core.md --cwd ${work}/core_page)
 # The public classes need no compiled library: these programs link without one.
-foreach(name first modern strict)
+foreach(name classic modern strict)
   add_test(NAME consumer.headers_alone_${name} CONFIGURATIONS Long
     COMMAND ${CMAKE_CXX_COMPILER} -std=c++20
     -I${work}/prefix/include ${PROJECT_SOURCE_DIR}/examples/core/${name}.cpp

@@ -13,7 +13,7 @@ if(SIDESTEP_SOURCE)
   FetchContent_Declare(sidestep SOURCE_DIR ${SIDESTEP_SOURCE})
   FetchContent_MakeAvailable(sidestep)
   # The public classes are only headers, so a compiler sees them only in a program that uses them.
-  foreach(name first modern strict)
+  foreach(name classic modern strict)
     add_executable(core_${name} ${SIDESTEP_SOURCE}/examples/core/${name}.cpp)
     target_link_libraries(core_${name} PRIVATE sidestep::core)
     add_custom_command(TARGET core_${name} POST_BUILD COMMAND core_${name})

@@ -16,7 +16,7 @@ KINDS = {
     "a broker refuses messages": "DL-3",
     "a broker hangs": "DL-22",
     "a server is slow": "DL-13 DL-23",
-    "a broker returns": "DL-5 DL-6 DL-17 DL-28 DL-29",
+    "a broker recovers": "DL-5 DL-6 DL-17 DL-28 DL-29",
     "routes": "DL-1 DL-7",
     "name servers": "DL-18 DL-24",
     "keys": "DL-9",
@@ -58,8 +58,9 @@ each client, except where marked, and tried to reproduce every failure on real s
 own client was developed against these cases. `./dev slow clients --write` generates this page.
 
 Each cell shows the worst result for one kind of fault, and clients are ranked by how many kinds \
-are broken or weak. ✓ is good, plain text is *weak*, **bold text** is *broken*, – was not judged, \
-and † was not reproduced on real servers.
+are broken or weak. A ✓ means *good*, plain text means *weak*, and bold text means *broken*. \
+A dash means that the fault was not judged, and † that the failure was not reproduced on real \
+servers. [scorecard.tsv](../tests/external/clients/scorecard.tsv) has the details of every failure.
 
 [The grade](../spec/check.md#grades) depends on the violated requirement, not on the count. \
 Failing with one of three brokers down is broken, because a single retry elsewhere would succeed, \
@@ -75,12 +76,11 @@ if it happens only when the route is reordered.
 - {remoting_only} cases do not apply to gRPC, where the proxy chooses the queue.
 - A ✓ was observed only on emulated servers, and intermittent bugs can be missed.{not_run}
 
-## Settings and broken cases
+## Settings
 
-Clients use their default settings unless noted here. \
-[scorecard.tsv](../tests/external/clients/scorecard.tsv) has the details of every failure.
+Clients use their default settings unless noted here.
 
-{findings}
+{settings}
 
 ## Results that vary
 
@@ -94,12 +94,8 @@ so there may be more.
 
 Real servers confirmed {confirmed} failures. Another {others} could not be reproduced, and \
 this page omits {refuted} that they refuted. The cluster has a name server and three {version} \
-brokers, each inside a proxy in local mode. Faults are injected with [signals, a firewall, strace \
-and the admin protocol](../tests/external/clients/real_cluster.py).
-
-The judge of `sidestep check` also grades these runs, from the client's results, the commit logs \
-and the packets sent to each broker. A failure is confirmed if one of two runs violates the same \
-requirement, with the same grade and symptom.
+brokers, each inside a proxy in local mode. A failure is confirmed if one of two runs violates \
+the same requirement, with the same grade and symptom.
 """
 
 
@@ -172,17 +168,10 @@ class Score:
         link = f"[{self.client['title']}]({program})"
         return [link, language, *map(str, self.counts()), *map(self.cell, KINDS)]
 
-    def paragraph(self):
-        """Empty if the client has its default settings, and nothing is broken."""
-        broken = [
-            f"\n    - `{row.case}`: {full_figure(row)}"
-            for row in self.failures
-            if row.grade == "broken"
-        ]
-        settings = self.client.get("settings", "")
-        if not settings and not broken:
-            return ""
-        return f"- **{self.client['title']}.** {settings}".strip() + "".join(broken)
+    def settings(self):
+        """Empty if the client has its default settings."""
+        text = self.client.get("settings", "")
+        return text and f"- **{self.client['title']}.** {text}"
 
     def varying_results(self):
         return [
@@ -215,5 +204,5 @@ def page(rows):
         others=statuses.total(),
         table="\n".join(f"| {' | '.join(line)} |" for line in table),
         varying="\n".join(line for score in scores for line in score.varying_results()),
-        findings="\n".join(filter(None, map(Score.paragraph, scores))),
+        settings="\n".join(filter(None, map(Score.settings, scores))),
     )
