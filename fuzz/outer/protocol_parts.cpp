@@ -174,8 +174,10 @@ void check_parts(const protocol::Command& command) {
   check_validation(command.body, command.opaque);
   if (const auto route = protocol::read_route(command.body)) check_route(command, *route);
   if (const auto messages = test_cluster::read_batch(command.body)) {
-    const auto again = protocol::write_batch(*messages);
-    require(again.has_value() && *test_cluster::read_batch(*again) == *messages,
+    std::string again;
+    for (const protocol::BatchMessage& message : *messages)
+      protocol::append_to_batch(again, message.flag, message.body, message.properties);
+    require(*test_cluster::read_batch(again) == *messages,
             "a batch changes when it is written and read");
   }
 }

@@ -10,7 +10,7 @@ import re
 
 from . import tree
 
-PREFIXES = "ST|RT|QL|IX|SE|FT|DT|SL|VA|TP|PR|DL|GU"
+PREFIXES = "ST|RT|QL|IX|SE|FT|SL|VA|TP|PR|DL|GU"
 ID = re.compile(rf"\b(?:{PREFIXES})-\d+\b")
 REQUIREMENT = re.compile(rf"^- \*\*((?:{PREFIXES})-\d+)\*\*", re.MULTILINE)
 CITATION = re.compile(rf"\[((?:{PREFIXES})-\d+(?:, (?:{PREFIXES})-\d+)*)\]")

@@ -77,6 +77,13 @@ TEST(Properties, ErrorsNameTheIndexOfTheBadEntry) {
       << "a property without a value is ignored; the last value of a name counts";
 }
 
+std::string batch_of(const std::vector<BatchMessage>& messages) {
+  std::string batch;
+  for (const BatchMessage& message : messages)
+    append_to_batch(batch, message.flag, message.body, message.properties);
+  return batch;
+}
+
 TEST(Batch, ReadsAndWritesTheExactBytesOfJavasBatch) {
   for (const char* servers : {"4.9.7", "5.4.0"}) {
     const std::string body = body_of(servers, "java/json/send-batch");
@@ -84,16 +91,16 @@ TEST(Batch, ReadsAndWritesTheExactBytesOfJavasBatch) {
     ASSERT_EQ(messages.size(), 3U);
     EXPECT_EQ(messages[1].body, "batch1");
     EXPECT_EQ(read_properties(messages[2].properties)->at("KEYS"), "b2");
-    EXPECT_EQ(*write_batch(messages), body);
+    EXPECT_EQ(batch_of(messages), body);
   }
 }
 
 TEST(Batch, ErrorsNameTheMessageWhereTheBytesEnd) {
-  const std::string body = *write_batch({{.flag = -1,
-                                          .body = "one",
-                                          .properties = "a\x01"
-                                                        "b"},
-                                         {.body = ""}});
+  const std::string body = batch_of({{.flag = -1,
+                                      .body = "one",
+                                      .properties = "a\x01"
+                                                    "b"},
+                                     {.body = ""}});
   EXPECT_EQ(read_batch(body)->at(0).flag, -1);
   const std::size_t first = 22 + 3 + 3;
   for (std::size_t size = 1; size < body.size(); ++size) {
@@ -106,7 +113,7 @@ TEST(Batch, ErrorsNameTheMessageWhereTheBytesEnd) {
 }
 
 TEST(Batch, RejectsLengthsThatDoNotFit) {
-  const std::string good = *write_batch({{.body = "one"}});
+  const std::string good = batch_of({{.body = "one"}});
   const auto changed = [&](std::size_t at, char byte) {
     return std::string(good).replace(at, 1, 1, byte);
   };
@@ -117,9 +124,8 @@ TEST(Batch, RejectsLengthsThatDoNotFit) {
   EXPECT_EQ(error_of(read_batch(changed(19, 2))), "cut messages[0].properties");
   EXPECT_EQ(error_of(read_batch(good.substr(0, 3) + '\x1A' + good.substr(4) + 'x')),
             "surplus messages[0].size");
-  EXPECT_EQ(error_of(write_batch({{}, {.body = {}, .properties = std::string(32768, 'p')}})),
-            "out_of_range messages[1].properties");
-  EXPECT_TRUE(write_batch({{.body = {}, .properties = std::string(32767, 'p')}}));
+  const std::vector<BatchMessage> longest{{.body = {}, .properties = std::string(32767, 'p')}};
+  EXPECT_EQ(*read_batch(batch_of(longest)), longest);
 }
 
 TEST(Compression, DecompressesTheOutputOfEveryLevel) {

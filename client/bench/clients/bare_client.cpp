@@ -76,8 +76,9 @@ class BareClient {
     if (section.kind == "batches") {
       per_frame_ = std::max<std::size_t>(
           kBatchBytes / (protocol::kBatchOverhead + section.body + properties.size()), 1);
-      request.body = *protocol::write_batch(
-          std::vector(per_frame_, protocol::BatchMessage{0, request.body, properties}));
+      const std::string body = std::exchange(request.body, {});
+      for (std::size_t i = 0; i < per_frame_; ++i)
+        protocol::append_to_batch(request.body, 0, body, properties);
       request.properties = "WAIT\x01true\x02";
       request.batch = true;
     }

@@ -4,9 +4,6 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
-#include <vector>
-
-#include "error.h"
 
 namespace sidestep::protocol {
 
@@ -16,10 +13,6 @@ struct BatchMessage {
   std::string properties{};  ///< written by write_properties(); at most 32767 bytes
   bool operator==(const BatchMessage&) const = default;
 };
-
-/// Errors: `out_of_range` if a part is too long. The error names the part:
-/// `messages[2].properties`.
-Result<std::string> write_batch(const std::vector<BatchMessage>& messages);
 
 /// The bytes that a message takes in a batch, apart from its body and its properties.
 inline constexpr std::size_t kBatchOverhead = 22;
