@@ -100,7 +100,7 @@ RC_GTEST_PROP(Classic, retries_avoid_the_last_broker, ()) {
 }
 
 // [SE-8] With it on, a retry looks for the last broker: a defect that `classic` must reproduce.
-RC_GTEST_PROP(Classic, retry_returns_to_an_available_last_broker, ()) {
+RC_GTEST_PROP(Classic, retry_revisits_an_available_last_broker, ()) {
   const Cluster cluster = *any_cluster();
   const BrokerId last = *any_broker(cluster);
   RC_PRE(cluster[last].queues > 0 && !cluster[last].is_isolated());

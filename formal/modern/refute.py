@@ -92,7 +92,7 @@ BUGS = [
     ),
     # An unreachable broker never comes back, as in 5.1.4.
     Bug(
-        "modern-unreachable-broker-never-returns",
+        "modern-unreachable-broker-never-recovers",
         "available_queues_get_messages",
         (
             "destruct (Holds sample (fun _ => [fails 0 false]) (fun _ => 10000) (topic 2) 0)"

@@ -9,7 +9,7 @@ Notation replace_attempts st new := (Send.set_log st (AttemptLog.set_attempts (S
 Definition same_attempt size r i (x : A.t) (a : attempt) :=
   Queue.broker (A.queue x) = target a /\ A.since x = since a /\
   (A.status x =? AttemptStatus.open) = is_open a /\
-  A.stalled x = stalled a /\ A.is_return x = returns a /\
+  A.stalled x = stalled a /\ A.is_revisit x = revisits a /\
   A.overdue_after x = hedging_delay_of r (attempt_timeout_of r) i a /\
   0 <= target a < size /\ is_time (since a) /\ is_time (A.overdue_after x).
 
@@ -132,7 +132,7 @@ Qed.
 
 (* The result that close() records for an attempt. *)
 Definition counted_result a result :=
-  if returns a && (result =? R.rejected) || stalled a && (result =? R.unanswered) then R.none
+  if revisits a && (result =? R.rejected) || stalled a && (result =? R.unanswered) then R.none
   else result.
 
 (* A report of the transport that does not end the whole send. *)
@@ -144,8 +144,8 @@ Lemma result_means a what code now : is_report what ->
   means (feedback_of a what code now) a now (counted_result a (Spec.result_of what code)).
 Proof.
   intros (What & ? & ?). unfold feedback_of, counted_result, Spec.result_of.
-  destruct a as [? ? ? ? is_return has_stalled].
-  each_value what 0 What; try congruence; cbn; each_code code; destruct is_return, has_stalled;
+  destruct a as [? ? ? ? is_revisit has_stalled].
+  each_value what 0 What; try congruence; cbn; each_code code; destruct is_revisit, has_stalled;
     repeat split.
 Qed.
 
@@ -174,20 +174,20 @@ Proof.
   set (a := attempts (the_send g) i) in *.
   apply (put_attempt i (A.set_status (get (attempts_in st) i) AttemptStatus.ended)
            (changed a (since a) false (stalled a))) in Attempts; [|now unfold same_attempt in *].
-  destruct Same as (Target & Since & _ & Stalled & Returns & _ & Broker & Start & _).
+  destruct Same as (Target & Since & _ & Stalled & Revisits & _ & Broker & Start & _).
   pose proof (result_means a what code now What) as Means.
   rewrite (observe_end_cases _ _ _ _ _ _ _ Means). unfold is_oneway. rewrite <- Request.
   set (result := Spec.result_of what code) in *. set (feedback := feedback_of _ _ _ _) in *.
   clearbody a result feedback. pose proof (table_totals Table) as [Size _].
   pose proof (table_items Table (target a)) as [[Cost _] _].
-  enter. do 6 statement. cbn [A.stalled A.is_return]. rewrite Target.
+  enter. do 6 statement. cbn [A.stalled A.is_revisit]. rewrite Target.
   (* The next two statements adjust the update. *)
   apply ensures_two with (P := fun update => exists wait,
     update = FaultUpdate.make (target a) (counted_result a result) wait /\ is_latency a now wait).
-  { unfold counted_result. rewrite <- Stalled, <- Returns, <- Since. clear - Broker Size Cost.
+  { unfold counted_result. rewrite <- Stalled, <- Revisits, <- Since. clear - Broker Size Cost.
     execute; eexists; (split; [f_equal|cbn]; arithmetic). }
   intros ? (wait & -> & Wait).
-  clear Stalled Returns. rewrite <- Since in Start.
+  clear Stalled Revisits. rewrite <- Since in Start.
   destruct (table_after_start_spec Table _ _ Broker Start) as [? Started].
   destruct (update_fault_item_spec Started _ _ _ _ _ _ Broker Now Means Wait) as [? Oneway].
   destruct (update_fault_item_spec Table _ _ _ _ _ _ Broker Now Means Wait) as [? Usual].

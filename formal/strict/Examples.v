@@ -56,7 +56,7 @@ Example failed_broker_is_avoided :
   forbids unhealthy_broker_is_avoided (attempt_at a) (a_fails ++ [begins 2 1000]).
 Proof. now vm_compute. Qed.
 
-Example avoided_broker_returns :
+Example avoided_broker_recovers :
   forbids recovered_broker_gets_share (attempt_at b)
     (a_fails ++ flat_map (fun i => stored (Z.of_nat i) 100 5) (seq 2 29) ++ [begins 31 30000]).
 Proof. now vm_compute. Qed.

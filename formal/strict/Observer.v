@@ -23,7 +23,7 @@ Record attempt := {
   since : Z;             (* the start, or the latest write *)
   time_at_start : Z;     (* the time that the send had left *)
   is_open : bool;
-  returns : bool;        (* the send had tried this broker before *)
+  revisits : bool;        (* the send had tried this broker before *)
   stalled : bool }.      (* the client stalled: see `observe_delay` *)
 
 (* The placeholder for an attempt that has not started. *)
@@ -47,7 +47,7 @@ Definition with_attempts f s :=
 
 (* The attempt with new values for three of its fields. *)
 Definition changed (a : attempt) since is_open stalled :=
-  Build_attempt (target a) since (time_at_start a) is_open (returns a) stalled.
+  Build_attempt (target a) since (time_at_start a) is_open (revisits a) stalled.
 
 (* The number of attempts that have started. *)
 Fixpoint count log :=
@@ -110,10 +110,10 @@ Definition has_stored b := match last b with Stored _ _ | NotDurable => true | _
 (* No attempt at the broker has had a result. *)
 Definition has_no_result b := match last b with Untried => true | _ => false end.
 
-(* It has returned a message error since it stored a message. *)
+(* It has responded with a message error since it stored a message. *)
 Definition has_message_errors b := message_errors b >? 0.
 
-(* It has returned the code 2 within the last 10 s. *)
+(* It has responded with the code 2 within the last 10 s. *)
 Definition was_busy_at now b := negb (busy_at b =? never) && (now - busy_at b <? 10000).
 
 (* How long the broker has been unresponsive. *)
@@ -155,7 +155,7 @@ Inductive feedback := Result (r : result) | MessageError | Unanswered | Nothing.
 Definition feedback_of (a : attempt) what code now :=
   let wait := waited (since a) now in
   let least := if stalled a then 0 else wait in
-  let rejection := if returns a then Nothing else MessageError in
+  let rejection := if revisits a then Nothing else MessageError in
   if what =? AttemptOutcome.response then
     Result (if code =? 0 then Stored least wait else NotDurable)
   else if what =? AttemptOutcome.broker_error then
@@ -314,7 +314,7 @@ Record transition := {
   action : SendAction.t;
   queue : Queue.t;                 (* where the action `attempt` goes *)
   position : Z;                    (* of that queue, if the rule has chosen it *)
-  isolated : Z -> bool }.          (* by broker; only property 1 and `may_return` read this *)
+  isolated : Z -> bool }.          (* by broker; only property 1 and `may_revisit` read this *)
 
 (* The send that the transition belongs to. *)
 Definition send_at m := the_send (ghost m).
@@ -341,9 +341,9 @@ Fixpoint needs_new_connection log :=
   end.
 
 (* [ST-14] The exception to property 4: an attempt has ended, another one is open or the send needs
-   only a new connection, and each untried broker is isolated. The send may then return to a
+   only a new connection, and each untried broker is isolated. The send may then revisit a
    broker. *)
-Definition may_return m :=
+Definition may_revisit m :=
   (0 <? ends (log (send_at m))) &&
   (some_attempt (send_at m) is_open || needs_new_connection (log (send_at m))) &&
   negb (some_broker (topic_list m) (fun b => negb (has_tried (send_at m) b || isolated m b))).

@@ -3,10 +3,10 @@
 From Sidestep Require Import Basics Table Choices Items Logs Attempts.
 Set Default Proof Using "All".
 
-(* Why the send may return to the broker b although the list has an untried one. *)
+(* Why the send may revisit the broker b although the list has an untried one. *)
 Definition is_good_choice m (reconnects : bool) b :=
   has_tried (the_send (ghost m)) b = true -> has_untried_broker m = true ->
-  may_return m = true /\ has_open (the_send (ghost m)) || reconnects = true.
+  may_revisit m = true /\ has_open (the_send (ghost m)) || reconnects = true.
 
 (* No queue has been passed over so often that the cursor cannot reach it in time. And a queue that
    has waited since the first attempt at another queue comes before that queue. *)
@@ -273,7 +273,7 @@ Lemma choice_is_good : is_good_choice m (AttemptLog.reconnects l) chosen.
 Proof.
   pose proof Best as [[P Candidate] _]. intros Tried.
   intros (slot & S & Untried%negb_true_iff)%any_true. destruct (beats slot S Untried) as [Hope _].
-  split; [|lia]. unfold may_return. rewrite !andb_true_iff. cbn [send_at]. splits.
+  split; [|lia]. unfold may_revisit. rewrite !andb_true_iff. cbn [send_at]. splits.
   - destruct (tried_standing _ Tried) as (i & I & ?).
     apply Z.ltb_lt, (counted_closed i (sees_ends Sees) I). lia.
   - pose proof (sees_reconnects Sees). lia.

@@ -44,7 +44,7 @@ Definition copy_of :=
 
 Definition charge_of :=
   if not_connected || (what =? O.no_address) || has_code [1500] then Charge.never
-  else if has_code [2; 14; 215] then Charge.unless_patient
+  else if has_code [2; 14; 215] then Charge.unless_throttled
   else Charge.always.
 
 Definition remedy_of :=

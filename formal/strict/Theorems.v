@@ -55,7 +55,7 @@ Proof. apply Histories.is_kept. intros m Kept. exact (Histories.of_shares m Kept
 
 (* Property 4. While a send that names no queue has a route, time, attempts, an untried broker and
    only transient errors, it does not give up. It then chooses only untried brokers. As an
-   exception, it may return to a broker while each untried broker is isolated, if an attempt is open
+   exception, it may revisit a broker while each untried broker is isolated, if an attempt is open
    or it needs only a new connection. Nothing is claimed about how long it waits. *)
 Theorem tries_every_broker : always Properties.tries_every_broker.
 Proof.

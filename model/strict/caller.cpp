@@ -10,7 +10,7 @@ constexpr std::int64_t kJitterReserve = 100;   ///< a wait that leaves no more t
 constexpr std::int64_t kJitterWhileOpen = 80;  ///< the range of the jitter beside an open attempt
 constexpr std::int64_t kRouteWatchInterval = 500;
 
-/// [ST-54] Keeps sends that have failed together from returning together.
+/// [ST-54] Keeps sends that have failed together from retrying together.
 std::int64_t jitter_of(const Producer& producer, const Send& send, std::int64_t limit) {
   if (!send.begin.jitter || !send.begin.retry_until_timeout) return 0;
   if (!producer.backs_off(send) || send.waits_for_route()) return 0;

@@ -38,7 +38,7 @@ bool AttemptEnd::is_never_charged() const {
   return what == AttemptOutcome::no_address || is_failed_connect() || has_code({kGoAway});
 }
 
-bool AttemptEnd::is_free_if_patient() const {
+bool AttemptEnd::has_throttling_code() const {
   return has_code({kSystemBusy, kServiceNotAvailable, kFlowControl});
 }
 

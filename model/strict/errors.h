@@ -18,7 +18,7 @@ struct AttemptEnd {
   Result result() const;
   bool may_leave_copy() const;
   bool is_never_charged() const;
-  bool is_free_if_patient() const;
+  bool has_throttling_code() const;
   bool needs_new_connection() const;
   bool needs_fresh_route() const;
   bool is_refusal() const;

@@ -43,7 +43,7 @@ struct AttemptState {
   std::string broker;
   Millis waits_since = 0;  ///< its start, or its latest write [ST-22]
   Millis hedging_delay = 0;
-  bool is_return = false;
+  bool is_revisit = false;
   bool open = true;
   bool charged = true;   ///< it counts against the limit on attempts [ST-19]
   bool refused = false;  ///< the broker has refused the message [ST-29]
@@ -60,7 +60,7 @@ struct Send {
   std::optional<Millis> refusals_expire_at{};
   bool reconnects = false;
   bool has_final_error = false;
-  std::optional<Millis> return_at{};
+  std::optional<Millis> revisit_at{};
   bool is_throttled = false;
   bool doubts_route = false;
   Millis refreshing_until = 0;
@@ -74,7 +74,7 @@ struct Send {
   bool may_be_stored = false;    ///< by an attempt that has ended [ST-57]
 
   bool named() const { return begin.queue.has_value(); }
-  bool is_patient() const { return begin.retry_until_timeout; }
+  bool retries_until_timeout() const { return begin.retry_until_timeout; }
   bool waits_for_route() const { return phase != SendPhase::sending; }
   bool is_looking_up() const { return waits_for_route() && phase != SendPhase::refreshing; }
 
@@ -83,7 +83,9 @@ struct Send {
   bool has_tried(const std::string& broker) const {
     return std::ranges::count(attempts, broker, &AttemptState::broker) > 0;
   }
-  std::int64_t returns() const { return std::ranges::count_if(attempts, &AttemptState::is_return); }
+  std::int64_t revisits() const {
+    return std::ranges::count_if(attempts, &AttemptState::is_revisit);
+  }
   std::int64_t max_attempts() const { return begin.oneway ? 1 : std::int64_t{begin.retries} + 1; }
   std::int64_t attempts_left() const {
     return max_attempts() - std::ranges::count_if(attempts, &AttemptState::charged);
@@ -112,7 +114,7 @@ struct Producer {
   bool is_recent(std::optional<Millis> moment, Millis span) const {
     return moment && since(*moment) < span;
   }
-  bool backs_off(const Send& send) const { return send.return_at && now < *send.return_at; }
+  bool backs_off(const Send& send) const { return send.revisit_at && now < *send.revisit_at; }
   Millis remaining(const Send& send) const { return send.begin.timeout - since(send.started); }
   Millis attempt_time(const Send& send) const {
     return std::min(send.attempt_timeout(), remaining(send));

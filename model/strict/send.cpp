@@ -10,7 +10,7 @@ namespace sidestep::model::strict {
 namespace {
 
 constexpr Millis kLateTimer = 100;
-/// [ST-32] Before the first return, the second, and all others.
+/// [ST-32] Before the first revisit, the second, and all others.
 constexpr std::array<Millis, 3> kBackOffs{100, 200, 333};
 
 // ---- Bookkeeping ----
@@ -42,7 +42,7 @@ void wake_up(Producer& producer, Send& send) {
 /// [ST-25] Ends an attempt, and records its result.
 void close(Producer& producer, const Send& send, AttemptState& attempt, Result result) {
   attempt.open = false;
-  if (result == Result::rejected && attempt.is_return) result = Result::none;
+  if (result == Result::rejected && attempt.is_revisit) result = Result::none;
   Millis latency = producer.since(attempt.waits_since);
   if (attempt.stalled) {  // [ST-26] the time was not the broker's fault
     if (result == Result::unanswered) result = Result::none;
@@ -58,7 +58,7 @@ void close(Producer& producer, const Send& send, AttemptState& attempt, Result r
 }
 
 Millis back_off_of(const Producer& producer, const Send& send) {
-  const auto index = std::min(static_cast<std::size_t>(send.returns()), kBackOffs.size() - 1);
+  const auto index = std::min(static_cast<std::size_t>(send.revisits()), kBackOffs.size() - 1);
   return std::min(kBackOffs[index], producer.remaining(send) / 2);
 }
 
@@ -69,12 +69,12 @@ void remember_failure(const Producer& producer, Send& send, AttemptState& attemp
   send.error_code = has_code ? end.code : end.client_code();
   send.has_final_error = end.is_final();
   send.wants_refresh = !end.is_final();
-  send.is_throttled = send.is_patient() && end.is_free_if_patient();
+  send.is_throttled = send.retries_until_timeout() && end.has_throttling_code();
   attempt.charged = !send.is_throttled && !end.is_never_charged();
   if ((end.needs_fresh_route() || end.is_refusal()) && !send.is_throttled) send.doubts_route = true;
-  send.reconnects = end.needs_new_connection() && send.returns() == 0;
-  send.return_at = producer.now + back_off_of(producer, send);
-  if (send.reconnects) send.return_at.reset();
+  send.reconnects = end.needs_new_connection() && send.revisits() == 0;
+  send.revisit_at = producer.now + back_off_of(producer, send);
+  if (send.reconnects) send.revisit_at.reset();
 
   // [ST-29] Refusals count for half of the time, and for the last attempt until the reserve.
   const Millis remaining = producer.remaining(send);
@@ -159,17 +159,17 @@ Action try_queue(Producer& producer, Send& send, const Choice& choice) {
   if (send.has_open_attempt() && !is_worth_hedging(producer, send, choice.broker))
     return select_later(producer, send);
   const Millis remaining = producer.remaining(send);
-  const bool is_return = send.has_tried(choice.broker);
-  if (send.doubts_route && (is_return || send.attempts_left() == 1)) {
+  const bool is_revisit = send.has_tried(choice.broker);
+  if (send.doubts_route && (is_revisit || send.attempts_left() == 1)) {
     send.doubts_route = false;
     send.refreshing_until = producer.now + remaining / 2;
     return query_route(producer, send, SendPhase::refreshing, remaining / 2);
   }
-  if (is_return && send.is_throttled && !send.has_open_attempt() && remaining < send.reserve())
+  if (is_revisit && send.is_throttled && !send.has_open_attempt() && remaining < send.reserve())
     return give_up(producer, send);
-  if (is_return && producer.backs_off(send)) {
-    if (send.begin.retries == 0 && !send.is_patient()) return give_up(producer, send);
-    return wait_for(producer, send, *send.return_at - producer.now);
+  if (is_revisit && producer.backs_off(send)) {
+    if (send.begin.retries == 0 && !send.retries_until_timeout()) return give_up(producer, send);
+    return wait_for(producer, send, *send.revisit_at - producer.now);
   }
   return start_attempt(producer, send, choice);
 }
@@ -195,7 +195,7 @@ Action next(Producer& producer, Send& send) {
   if (send.named()) return try_queue(producer, send, {*send.begin.queue, send.owner_of_named});
   if (const auto choice = select(producer, producer.topics[send.begin.topic], send))
     return try_queue(producer, send, *choice);
-  if (open != nullptr || send.is_patient()) return select_later(producer, send);
+  if (open != nullptr || send.retries_until_timeout()) return select_later(producer, send);
   return give_up(producer, send);
 }
 

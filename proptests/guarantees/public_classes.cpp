@@ -94,7 +94,7 @@ bool is_kept_by_classic(const Script& script, const GuaranteeViolation& violatio
     cluster.apply(call);
     const auto* select = std::get_if<Select>(&call);
     if (select == nullptr) continue;
-    if (!select->last.empty() || cluster.alternatives(*select).empty()) return false;
+    if (!select->last.empty() || cluster.reachable_eligible(*select).empty()) return false;
     const bool has_isolation = cluster.not_isolated(select->topic) != cluster.route(select->topic);
     if (violation.guarantee == Guarantee::shares && has_isolation) return false;
   }

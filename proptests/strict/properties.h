@@ -43,7 +43,7 @@ Finding unhealthy_broker_is_avoided(const Transition& m);
 /// tolerance, gets its share.
 Finding recovered_broker_gets_share(const Transition& m);
 /// 4. A send does not give up or go back while it can try another broker. A retry
-/// prefers a broker whose last response was good. Transition::may_return() is the exception.
+/// prefers a broker whose last response was good. Transition::may_revisit() is the exception.
 Finding tries_every_broker(const Transition& m);
 /// 5. A broker that is about as fast as the fastest gets its share, however slow that is.
 Finding equal_shares(const Transition& m);
@@ -76,7 +76,7 @@ Finding copies_are_bounded(const Transition& m);
 
 // These three are tested and fuzzed, but not proved.
 
-/// 7. While all its results are throttled, a send returns to brokers at most 5 times a second,
+/// 7. While all its results are throttled, a send revisits brokers at most 5 times a second,
 /// after a burst of 12. In its last 2 s, where back-offs shrink, it may do so 24 more times.
 /// With a per-attempt timeout below 200 ms, that limit holds for each broker, and in the total a
 /// hedged request takes one such timeout instead of 200 ms.

@@ -48,7 +48,7 @@ TEST(StrictProperties, HoldInScenarios) {
 }
 
 // [ST-31] [ST-32] Random scenarios seldom change the route during a back-off. This send backs off
-// before it returns to a. Then only b is left, and the route may be stale.
+// before it revisits a. Then only b is left, and the route may be stale.
 TEST(BackOff, CountsAlsoIfARouteQueryFollowsIt) {
   const std::vector<Event> events = {
       SetRoute{"T", detail::queues_of({{"a", 1}, {"b", 1}})},

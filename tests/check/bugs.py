@@ -121,7 +121,7 @@ class RetryTakesTheNextQueue(Client):
         return self.scan(send, lambda queue: 0)
 
 
-class ThirdAttemptReturnsToTheFirstBroker(NeverAvoidsABroker):
+class ThirdAttemptRevisitsTheFirstBroker(NeverAvoidsABroker):
     def choose(self, send):
         return send.made[0] if len(send.made) == 2 else super().choose(send)
 
@@ -170,7 +170,7 @@ class IsolatedBrokersAreNoLastResort(Client):
         )
 
 
-# ---- Slow brokers, and brokers that return ----
+# ---- Slow brokers, and brokers that recover ----
 
 
 class NeverAvoidsASlowBroker(Client):
@@ -178,7 +178,7 @@ class NeverAvoidsASlowBroker(Client):
         pass
 
 
-class ImpatientWithSlowBrokers(Client):
+class GivesUpOnSlowBrokers(Client):
     TIMEOUT = 0.7
 
 

@@ -72,7 +72,7 @@ failed-sends-keep-their-permit | outage | DL-29 broken | still fail 65 s after t
 never-avoids-a-slow-broker | one-slow | DL-13 weak | of the throughput is lost
 never-avoids-a-broker | one-grey | DL-13 weak | of the throughput is lost
 hedges-when-all-are-slow | all-slow | DL-23 weak | 6 of 6 messages are stored twice
-impatient-with-slow-brokers | all-slow | DL-23 weak | 6 of 6 sends fail
+gives-up-on-slow-brokers | all-slow | DL-23 weak | 6 of 6 sends fail
 *resends-an-unflushed-message | unflushed | DL-23 weak | 24 of 24 sends fail
 unresponsive-broker-uses-up-the-time | one-frozen | DL-22 weak | 1 of 30 sends fail
 unresponsive-broker-uses-up-the-time async | one-grey | DL-22 weak | of 12 sends fail
@@ -85,7 +85,7 @@ avoids-queues-instead-of-brokers | down-at-start | DL-4 broken | of 120 sends fa
 retry-prefers-the-failed-broker | one-killed | DL-4 broken | of 24 sends fail
 never-retries always-the-first-queue never-avoids-a-broker | down-at-start | DL-4 broken | first 6
 never-retries always-the-first-queue never-avoids-a-broker | fair-shares | DL-4 weak | 20 of 20
-third-attempt-returns-to-the-first-broker | two-killed | DL-2 weak | of 120 sends fail
+third-attempt-revisits-the-first-broker | two-killed | DL-2 weak | of 120 sends fail
 *one-attempt-too-few | two-killed | DL-2 weak | of 120 sends fail
 *no-retry-with-one-broker | only-broker-blips | DL-3 weak | 1 of 1 sends fail
 no-retry-after-busy | one-busy | DL-3 weak | of 120 sends fail
@@ -467,7 +467,7 @@ class NoFalseAlarms(Checking):
     def test_outlier_ejection_is_not_broken(self):
         self.expect_nothing_broken("outlier-ejection")
 
-    def test_a_machine_that_returns_resets_its_old_connections(self):
+    def test_a_machine_that_recovers_resets_its_old_connections(self):
         """Also if the client's acknowledgement of the last response was lost."""
         route = {"do": "route", "brokers": [{"broker": "a"}]}
         gone = {"do": "state", "servers": ["a"], "state": "gone"}

@@ -65,7 +65,7 @@ TEST_F(ClassicSelection, TheExampleOfTheSpecification) {
 }
 
 // [SE-8] [SE-16]
-TEST_F(ClassicSelection, ARetryReturnsToTheLastBroker) {
+TEST_F(ClassicSelection, ARetryRevisitsTheLastBroker) {
   set_route({{"a", 2}, {"b", 2}}, 1);
   EXPECT_EQ(select(3, "a"), "a0 a0 a0");
   EXPECT_EQ(retry("gone"), "b0");
@@ -187,7 +187,7 @@ TEST_F(ModernSelection, EachLevelOfTheTableBeginsAtItsLatency) {
   }
 }
 
-TEST_F(ModernSelection, AnUnreachableBrokerReturnsAfter10Seconds) {
+TEST_F(ModernSelection, AnUnreachableBrokerIsAvailableAfter10Seconds) {
   set_route({{"a", 1}, {"b", 1}}, 1);
   strategy.update_fault_item("a", 1ms, true, /*reachable=*/false, now);
   now += 9999ms;

@@ -25,7 +25,7 @@ struct DecodeOutcome {
   ErrorKind kind = ErrorKind::refused;
 };
 
-/// What the decoder makes of the prober's bad frames. Servers behave alike: they respond to a
+/// What the decoder makes of the recorded bad frames. Servers behave alike: they respond to a
 /// command, wait if more bytes are needed, and close the connection on an error. The only exception
 /// is `json-bigcode`, which servers read as the largest possible code.
 const std::map<std::string, DecodeOutcome> kBadFrames = {
@@ -66,11 +66,13 @@ const std::map<std::string, DecodeOutcome> kBadFrames = {
     {"bad-type255", {DecodeStatus::error, ErrorKind::serialize_type}},
 };
 
-std::string probe_of(const Recorded& frame) { return frame.id.substr(frame.id.find('/') + 1); }
+std::string request_name_of(const Recorded& frame) {
+  return frame.id.substr(frame.id.find('/') + 1);
+}
 
 DecodeOutcome expected_of(const Recorded& frame) {
-  const std::string probe = probe_of(frame);
-  if (frame.request && probe.starts_with("bad-")) return kBadFrames.at(probe);
+  const std::string request_name = request_name_of(frame);
+  if (frame.request && request_name.starts_with("bad-")) return kBadFrames.at(request_name);
   return {frame.original_size ? DecodeStatus::more : DecodeStatus::command};
 }
 
@@ -94,7 +96,7 @@ TEST(Recorded, EveryFrameDecodesOrFailsAsExpected) {
 TEST(Recorded, ResponsesRepeatTheIdOfTheirRequest) {
   int exchanges = 0;
   for (const Recorded& response : recorded()) {
-    if (response.request || probe_of(response).starts_with("bad-")) continue;
+    if (response.request || request_name_of(response).starts_with("bad-")) continue;
     if (response.id == "broker/send-bigprops") continue;  // its request was not recorded
     const Recorded& request = recorded(response.servers, response.id, true);
     if (request.original_size) continue;

@@ -93,12 +93,12 @@ TEST(Responses, Report_ClientCpp222_AMissingBodyIsNoUnknownTopic) {
       read_route_response(recorded_response("4.9.7", "java/json/route-T4"))->queue_datas->size(),
       2U);
   for (const char* servers : {"4.9.7", "5.4.0"}) {
-    for (const char* probe :
+    for (const char* id :
          {"java/json/route-TBW102", "java/binary/route-notexist", "name-server/route-notopic",
           "name-server/route-emptytopic", "name-server/route-noext"})
-      EXPECT_EQ(read_route_response(recorded_response(servers, probe)).error().code,
+      EXPECT_EQ(read_route_response(recorded_response(servers, id)).error().code,
                 to_int(ResponseCode::topic_not_exist))
-          << servers << probe;
+          << servers << id;
   }
   EXPECT_EQ(read_route_response({}).error().kind, ErrorKind::not_json);
   EXPECT_EQ(read_route_response({}).error().code, std::nullopt);

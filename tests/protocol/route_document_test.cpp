@@ -40,12 +40,11 @@ RouteData two_brokers(std::int32_t perm) {
 
 TEST(RouteDocument, Report_Rust1416_ReadsRealServersRoutesInBothForms) {
   for (const char* servers : {"4.9.7", "5.4.0"}) {
-    for (const char* probe :
+    for (const char* id :
          {"name-server/route-v0", "name-server/route-v399", "name-server/route-v401",
           "name-server/route-v0-std", "java/json/route-T4"})
-      EXPECT_EQ(route(test::decoded(test::recorded(servers, probe, false).bytes).body),
-                two_brokers(6))
-          << servers << " " << probe;
+      EXPECT_EQ(route(test::decoded(test::recorded(servers, id, false).bytes).body), two_brokers(6))
+          << servers << " " << id;
     EXPECT_EQ(
         route(
             test::decoded(test::recorded(servers, "java/binary/route-readonly", false).bytes).body),
@@ -178,9 +177,9 @@ TEST(RouteDocument, ErrorsNameTheLimit) {
 }
 
 TEST(RouteDocument, WritesTheExactBytesOfRealServers) {
-  for (const auto& [probe, keys] : {std::pair{"name-server/route-v0", IntegerKeys::bare},
-                                    std::pair{"name-server/route-v401", IntegerKeys::quoted}}) {
-    const std::string body = test::decoded(test::recorded("5.4.0", probe, false).bytes).body;
+  for (const auto& [id, keys] : {std::pair{"name-server/route-v0", IntegerKeys::bare},
+                                 std::pair{"name-server/route-v401", IntegerKeys::quoted}}) {
+    const std::string body = test::decoded(test::recorded("5.4.0", id, false).bytes).body;
     EXPECT_EQ(write_route(route(body), keys), body);
   }
 }

@@ -113,10 +113,10 @@ void check_writable_folder(const std::string& folder) {
     there = there.parent_path();
   if (!fs::is_directory(there, error))
     throw InvalidInput(folder + ": cannot be written: " + there.string() + " is not a folder");
-  fs::path probe = there / ".sidestep-writable";
-  while (fs::exists(probe, error)) probe += "_";
+  fs::path test_file = there / ".sidestep-writable";
+  while (fs::exists(test_file, error)) test_file += "_";
   try {
-    check_writable_file(probe.string());
+    check_writable_file(test_file.string());
   } catch (const InvalidInput&) {
     throw InvalidInput(folder + ": cannot be written: no file can be created in " + there.string());
   }

@@ -69,7 +69,7 @@ class Measurement {
     return isolation_after({"a", latency}, expected_.after_latency(latency));
   }
 
-  /// Mostly the guess is right, and two more probes confirm it.
+  /// Mostly the guess is right, and two more runs confirm it.
   Millis isolation_after(const Update& update, Millis guess) {
     if (!avoids_a(runner_, {update})) return 0;
     if (!has_clock_) return std::max(guess, shortest_isolation(expected_));

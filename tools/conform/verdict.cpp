@@ -130,8 +130,8 @@ class ConformanceRun {
 
   /// Without a clock of the adapter, an isolation could end in real time while a script runs.
   std::optional<Answers> run_script(const Script& script) {
-    const auto timeout = is_impatient_ ? std::min(kShortTimeout, options_.adapter.timeout)
-                                       : options_.adapter.timeout;
+    const auto timeout = uses_short_timeout_ ? std::min(kShortTimeout, options_.adapter.timeout)
+                                             : options_.adapter.timeout;
     for (int runs = 0; runs < kRunsOnASlowMachine; ++runs) {
       LineAdapter::Transcript transcript = adapter_.run(script, timeout);
       if (options_.has_clock || 2 * transcript.time.count() <= shortest_isolation(verdict_.rule))
@@ -244,10 +244,10 @@ class ConformanceRun {
     const Runner for_a_while = [&](const Script& script) {
       return adapter_.failures() < most_failures ? run_script(script) : std::nullopt;
     };
-    is_impatient_ = has_hung;
+    uses_short_timeout_ = has_hung;
     const Evidence shrunk =
         Search{for_a_while, verdict_.rule, Guarantee::answers}.shrink(scenario, first);
-    is_impatient_ = false;
+    uses_short_timeout_ = false;
 
     std::optional<Evidence> confirmed = failure_in_a_new_process(shrunk.script);
     if (!confirmed) confirmed = failure_in_a_new_process(first.script);
@@ -261,7 +261,7 @@ class ConformanceRun {
           "\nA new process did not fail in this scenario, so earlier scenarios may be the cause.";
     }
     verdict_.findings.push_back({.evidence = *confirmed, .is_inherited = false, .source = source});
-    is_impatient_ = has_hung;
+    uses_short_timeout_ = has_hung;
     most_failures_ = adapter_.failures() + kMaxFailuresAfterAFinding;
   }
 
@@ -270,7 +270,7 @@ class ConformanceRun {
   const Runner runner_ = [this](const Script& script) { return run_script(script); };
   Verdict verdict_;
   std::size_t most_failures_ = kMaxFailuresToShrink + kMaxFailuresAfterAFinding;
-  bool is_impatient_ = false;  ///< whether kShortTimeout applies
+  bool uses_short_timeout_ = false;
 };
 
 }  // namespace

@@ -127,7 +127,7 @@ Series series_for(const Cluster& cluster, const Rounds& rounds) {
     expected.max = 2 * series.turns;
   } else if (rounds.refreshes) {
     if (allowed == cluster.not_isolated(select.topic)) expected.min = 1;
-  } else if (!is_interrupted && cluster.alternatives(select) == route) {
+  } else if (!is_interrupted && cluster.reachable_eligible(select) == route) {
     expected.min = kRounds - kSlack / 2;
     expected.max = kRounds + kSlack / 2;
   } else if (!is_interrupted) {

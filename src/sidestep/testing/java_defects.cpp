@@ -27,7 +27,7 @@ using Defects = std::set<std::pair<Guarantee, Situation>>;
 
 bool may_fall_back(model::Behaviour behaviour, const Cluster& cluster, const Select& select) {
   if (behaviour >= model::v5_1_4) return false;
-  if (cluster.alternatives(select).empty()) return true;
+  if (cluster.reachable_eligible(select).empty()) return true;
   // [SE-8] A retry of classic accepts only a queue of the last broker.
   const bool needs_last = behaviour == model::classic && !select.last.empty();
   return needs_last &&

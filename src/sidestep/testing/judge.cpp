@@ -53,7 +53,7 @@ std::vector<Broker> Cluster::reachable(const std::string& topic) const {
   return brokers;
 }
 
-std::vector<Broker> Cluster::alternatives(const Select& select) const {
+std::vector<Broker> Cluster::reachable_eligible(const Select& select) const {
   std::vector<Broker> brokers = reachable(select.topic);
   std::erase_if(brokers, [&](const Broker& broker) {
     return broker.name == select.last || isolation_left(broker.name) > 0;
@@ -62,7 +62,8 @@ std::vector<Broker> Cluster::alternatives(const Select& select) const {
 }
 
 std::vector<std::vector<std::string>> Cluster::share_groups(const std::string& topic) const {
-  if (const auto brokers = alternatives({topic}); !brokers.empty()) return {queues_of(brokers)};
+  if (const auto brokers = reachable_eligible({topic}); !brokers.empty())
+    return {queues_of(brokers)};
   std::vector<std::vector<std::string>> groups;
   for (const Broker& broker : route(topic)) groups.push_back(queues_of({broker}));
   return groups;
@@ -77,7 +78,7 @@ const Broker* Cluster::reachable_other(const Select& select) const {
 std::optional<Guarantee> Cluster::forbids(const Select& select, const std::string& broker) const {
   const bool is_isolated = isolation_left(broker) > 0;
   if (!is_isolated && broker != select.last) return std::nullopt;
-  if (!alternatives(select).empty())  // [GU-3, GU-4] One choice breaks only one of the two.
+  if (!reachable_eligible(select).empty())  // [GU-3, GU-4] One choice breaks only one of the two.
     return broker == select.last ? Guarantee::moves_on : Guarantee::avoids;
   if (rule_.is_modern && is_isolated && reachable_other(select) != nullptr) {
     // [GU-5] A transport error leaves a broker reachable, so the flag alone misses a dead one.
@@ -189,7 +190,7 @@ class Judge {
              cluster_.reachable_other(select)->name + " is reachable";
     }
     const std::string other =
-        ", and " + cluster_.alternatives(select).front().name + " is not isolated";
+        ", and " + cluster_.reachable_eligible(select).front().name + " is not isolated";
     if (broken == Guarantee::moves_on) return "the retry stays on " + broker + other;
     return broker + " is isolated for " + std::to_string(cluster_.isolation_left(broker)) +
            " ms more" + other;

@@ -90,7 +90,7 @@ class Cluster {
   std::vector<Broker> not_isolated(const std::string& topic) const;
   std::vector<Broker> reachable(const std::string& topic) const;
   /// The brokers of the route that are not isolated, not unreachable and not the last broker.
-  std::vector<Broker> alternatives(const Select& select) const;
+  std::vector<Broker> reachable_eligible(const Select& select) const;
   /// [GU-7] The queues of each group must get equal shares of the first attempts.
   std::vector<std::vector<std::string>> share_groups(const std::string& topic) const;
   /// The first broker of the route that is not unreachable and not the last broker.

@@ -16,7 +16,7 @@ class StrictThrottling : public Fixture {
     core::SendSummary end;
   };
 
-  /// Runs a send to brokers that are all busy, except that a returns `code_of_a`.
+  /// Runs a send to brokers that are all busy, except that a responds with `code_of_a`.
   Trace run(const SendParameters& options, int code_of_a = 2) {
     Trace trace;
     Send send(*strategy, "T", options);
@@ -95,9 +95,9 @@ TEST_F(StrictThrottling, MoreRetriesNeverGiveUpSooner) {
 // A send keeps each attempt until it ends, so this also bounds its memory.
 TEST_F(StrictThrottling, ALongTimeoutCostsThreeAttemptsASecond) {
   reset(brokers(16));
-  SendParameters patient = kAsync;
-  patient.timeout = 300s;
-  EXPECT_NEAR(run(patient).end.attempts, 16 + 3 * 300, 12);
+  SendParameters parameters = kAsync;
+  parameters.timeout = 300s;
+  EXPECT_NEAR(run(parameters).end.attempts, 16 + 3 * 300, 12);
 }
 
 TEST_F(StrictThrottling, KeepsTimeForTheLastResponse) {
@@ -110,7 +110,7 @@ TEST_F(StrictThrottling, KeepsTimeForTheLastResponse) {
   }
 }
 
-TEST_F(StrictThrottling, ReturnsToABusyBrokerWhileAnotherOneHangs) {
+TEST_F(StrictThrottling, RevisitsABusyBrokerWhileAnotherOneHangs) {
   for (const auto& [at, next] :
        {std::pair{13000, "try a0 1000, refresh"}, {39600, "try a0 300, refresh"}}) {
     reset(brokers(3));

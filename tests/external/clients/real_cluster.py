@@ -84,7 +84,7 @@ NORMAL = {
 PERMISSIONS = {"read_only": 4, "write_only": 2}
 SEND_THREADS = 4
 # What a send must meet after a change: a response code, or an exception.
-PROBE_RESULTS = {
+TRIAL_RESULTS = {
     "healthy": 0,
     "slow": 0,
     "busy": 2,
@@ -146,7 +146,7 @@ def ask(address, code, body="", timeout=TIMEOUT, **fields):
         )
 
 
-def grpc_probe():
+def grpc_trial_send():
     """The bytes of a new HTTP/2 connection that sends one message."""
 
     def with_length(content):
@@ -161,7 +161,7 @@ def grpc_probe():
 
     topic = field(1, field(2, MAIN_TOPIC.encode()))
     message_id = field(3, field(3, b"01"))
-    body = field(4, b"probe")
+    body = field(4, b"trial")
     request = field(1, topic + message_id + body)
     headers = {
         b":method": b"POST",
@@ -170,7 +170,7 @@ def grpc_probe():
         b":authority": b"proxy",
         b"content-type": b"application/grpc",
         b"te": b"trailers",
-        b"x-mq-client-id": b"probe",
+        b"x-mq-client-id": b"trial",
     }
     literals = [b"\0" + with_length(name) + with_length(value) for name, value in headers.items()]
     return (
@@ -280,15 +280,15 @@ class Broker(servers.Server):
             attributes="+message.type=" + ("FIFO" if topic == KEY_TOPIC else "NORMAL"),
         )
 
-    def probe(self, timeout):
+    def try_send(self, timeout):
         """What a send meets."""
         try:
             return ask(
                 self.address,
                 SEND,
-                "probe",
+                "trial",
                 timeout,
-                producerGroup="probe",
+                producerGroup="trial",
                 topic=MAIN_TOPIC,
                 defaultTopic="TBW102",
                 queueId=0,
@@ -301,12 +301,12 @@ class Broker(servers.Server):
         except OSError as error:
             return type(error)
 
-    def probe_proxy(self):
+    def try_proxy(self):
         """Raises Failed unless a gRPC send succeeds."""
         with socket.create_connection(
             (self.host, self.grpc_port), TIMEOUT, (ADMIN, 0)
         ) as connection:
-            connection.sendall(grpc_probe())
+            connection.sendall(grpc_trial_send())
             responses = b""
             while PROXY_OK not in responses:
                 if not (more := connection.recv(1 << 16)):
@@ -581,10 +581,10 @@ class Cluster:
         for broker in brokers:
             self.cause(broker, state, delay, other_way)
             self.states[broker.name] = state
-            if state not in PROBE_RESULTS:
+            if state not in TRIAL_RESULTS:
                 continue
-            met = broker.probe(timeout=0.5 if PROBE_RESULTS[state] is TimeoutError else TIMEOUT)
-            if met != PROBE_RESULTS[state]:
+            met = broker.try_send(timeout=0.5 if TRIAL_RESULTS[state] is TimeoutError else TIMEOUT)
+            if met != TRIAL_RESULTS[state]:
                 raise Failed(f"broker {broker.name} should be {state}, but a send meets {met}")
 
     def cause(self, broker, state, delay, other_way):
@@ -597,7 +597,7 @@ class Cluster:
             if self.states[broker.name] == "moved":
                 self.forget(broker, broker.address.replace(broker.host, broker.second_host))
             if self.states[broker.name] == "killed":
-                broker.probe_proxy()  # the first send loads many classes
+                broker.try_proxy()  # the first send loads many classes
                 self.register(broker)
         elif state == "killed":
             if other_way:
@@ -620,7 +620,7 @@ class Cluster:
             broker.reconfigure(asyncSendEnable="false", waitTimeMillsInSendQueue=200)
             broker.delay_disk(FOREVER_MS)
             for _ in range(SEND_THREADS):
-                broker.probe(timeout=0.3)
+                broker.try_send(timeout=0.3)
         elif state == "unavailable":
             broker.reconfigure(
                 **NORMAL | {"brokerRole": "SLAVE", "enableSlaveActingMaster": "true"}

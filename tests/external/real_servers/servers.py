@@ -235,9 +235,9 @@ def free_ports(tries=50):
 
 
 def is_free(port):
-    with socket.socket() as probe:
+    with socket.socket() as listener:
         try:
-            probe.bind(("0.0.0.0", port))
+            listener.bind(("0.0.0.0", port))
         except OSError:
             return False
         return True

@@ -76,8 +76,8 @@ class Remoting final : public Protocol {
       else if (test_cluster::is_send(*request))
         store(*request);
       else
-        respond(*request, test_cluster::response_to(
-                              *request, ResponseCode::success));  // heartbeats and probes
+        respond(*request,
+                test_cluster::response_to(*request, ResponseCode::success));  // such as a heartbeat
     }
   }
 

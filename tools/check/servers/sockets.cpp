@@ -272,8 +272,8 @@ void Sockets::follow_state(const std::string& server) {
     return;
   }
   refusal_counters_.erase(server);
-  const bool machine_returns = state != State::gone && gone_.erase(server) > 0;
-  if (machine_returns) close(server);
+  const bool machine_recovers = state != State::gone && gone_.erase(server) > 0;
+  if (machine_recovers) close(server);
   if (acceptors_[server].empty()) listen(server);
   if (state == State::gone) {
     gone_.insert(server);

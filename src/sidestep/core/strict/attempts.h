@@ -22,7 +22,7 @@ struct AttemptState {
   // Only the send loop uses these.
   Millis since = 0;          ///< [ST-22] its start, or its latest write
   Millis overdue_after = 0;  ///< [ST-21] its hedging delay, counted from `since`
-  bool is_return = false;    ///< the send had tried this broker before
+  bool is_revisit = false;   ///< the send had tried this broker before
   bool stalled = false;      ///< [ST-26] the client has stalled since its start
   bool operator==(const AttemptState&) const = default;
 };

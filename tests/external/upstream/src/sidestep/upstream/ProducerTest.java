@@ -59,7 +59,7 @@ public final class ProducerTest {
     public void shortTimeoutSparesTheOtherSends() throws Exception {
         MessageQueue queue = cluster.addBroker("a");
         cluster.start();
-        Future<SendResult> patient =
+        Future<SendResult> longSend =
                 inThread(new FutureTask<>(() -> cluster.producer.send(Cluster.message(), queue)));
         Cluster.Request waiting = cluster.nextSend();
 
@@ -72,7 +72,7 @@ public final class ProducerTest {
         }
 
         waiting.confirm();
-        assertStored("the other send failed", patient);
+        assertStored("the other send failed", longSend);
     }
 
     @Test
