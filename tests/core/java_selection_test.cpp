@@ -1,5 +1,5 @@
 // The selections of Classic and Modern: the examples of their specifications, and the defects that
-// docs/java-bugs.md and spec/reports.md name. The expectations are derived by hand.
+// docs/java-bugs.md names. The expectations are derived by hand.
 #include <gtest/gtest.h>
 
 #include "sidestep/fault_strategy.h"
