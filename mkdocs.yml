@@ -84,9 +84,6 @@ nav:
       - fuzz/README.md
       - model/README.md
       - formal/README.md
-      - formal/classic/README.md
-      - formal/modern/README.md
       - formal/strict/README.md
-      - spec/reports.md
       - CONTRIBUTING.md
       - SECURITY.md
