@@ -84,8 +84,5 @@ nav:
       - fuzz/README.md
       - model/README.md
       - formal/README.md
-      - formal/classic/README.md
-      - formal/modern/README.md
       - formal/strict/README.md
-      - spec/reports.md
       - CONTRIBUTING.md
