@@ -2,7 +2,7 @@
 #pragma once
 
 #define SIDESTEP_VERSION_MAJOR 0
-#define SIDESTEP_VERSION_MINOR 8
+#define SIDESTEP_VERSION_MINOR 9
 #define SIDESTEP_VERSION_PATCH 0
 
 /// One number for comparisons: 10203 for version 1.2.3.

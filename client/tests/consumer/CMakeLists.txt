@@ -6,7 +6,7 @@ if(SIDESTEP_SOURCE)
   set(SIDESTEP_CLIENT ON CACHE BOOL "")
   add_subdirectory(${SIDESTEP_SOURCE} sidestep)
 else()
-  find_package(sidestep 0.8 CONFIG REQUIRED COMPONENTS client)
+  find_package(sidestep 0.9 CONFIG REQUIRED COMPONENTS client)
 endif()
 
 add_executable(client_consumer consumer.cpp)
