@@ -16,11 +16,6 @@ std::string settings_error(client::Settings settings) {
   return "valid";
 }
 
-TEST(Settings, ANullNetworkIsRefused) {
-  const std::shared_ptr<client::Network> none;
-  EXPECT_THROW(client::Producer(none, {.name_servers = "a:1"}), client::SettingsError);
-}
-
 TEST(Settings, AnErrorNamesTheInvalidSetting) {
   const std::pair<client::Settings, std::string> cases[] = {
       {{.group = ""}, "group"},

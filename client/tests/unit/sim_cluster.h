@@ -39,10 +39,9 @@ using core::kTopicNotExist;
 
 /// Can start a blocking send without waiting for it, so that virtual time needs no threads.
 struct SimProducer : client::Producer {
-  using Producer::Producer;
-  void submit(client::Callback<SendResult> callback, client::Call call) {
-    detail::Access::submit(static_cast<Producer&>(*this), std::move(callback), std::move(call));
-  }
+  SimProducer(std::shared_ptr<client::Network> network, client::Settings settings)
+      : Producer(std::move(network), std::move(settings)) {}
+  using Producer::submit;
 };
 
 /// The brokers are named `a`, `b`, … and all have the topic `T`.

@@ -9,6 +9,7 @@
 #include <thread>
 #include <tuple>
 
+#include "assertion.h"
 #include "sidestep/client/pipeline/pipeline.h"
 #include "sidestep/client/sockets/openssl.h"
 #include "sidestep/client/sockets/platform.h"
@@ -99,11 +100,10 @@ Result result_of(const auto& start, Result if_context_gone) {
 
 struct Producer::Impl {
   Impl(std::shared_ptr<Network> network, Settings settings) {
-    if (!network) throw SettingsError("network", "must not be null");
     check(settings);
     if (settings.tls) {
       encrypted = std::dynamic_pointer_cast<TcpNetwork>(network);
-      if (!encrypted) throw SettingsError("tls", "needs a real network");
+      SIDESTEP_ASSERT(encrypted != nullptr);
       encrypted->set_streams(load_tls(*settings.tls));
     }
     pipeline = Pipeline::create(std::move(network), std::move(settings));

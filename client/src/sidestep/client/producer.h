@@ -20,7 +20,6 @@
 #include <utility>
 #include <vector>
 
-#include <sidestep/detail/access.h>
 #include <sidestep/version.h>
 #include "completion.h"
 #include "counters.h"
@@ -29,6 +28,10 @@
 
 namespace boost::asio {
 class io_context;  // its header takes long to compile
+}
+
+namespace sidestep::test {
+struct SimProducer;  // runs a producer in virtual time
 }
 
 namespace sidestep::client {
@@ -53,9 +56,6 @@ class Producer {
   Producer(boost::asio::io_context& context, Settings settings);
   /// The same for any executor, such as a strand or that of a thread pool.
   Producer(const executor_type& executor, Settings settings);
-  /// Runs on another implementation of sender/network.h, such as one in virtual time. It cannot
-  /// have Settings::tls.
-  Producer(std::shared_ptr<Network> network, Settings settings);
   /// Shuts the producer down if you have not, and waits for pending sends like shutdown(). If the
   /// producer does not have its own thread, the destructor does not wait: then the context must
   /// exist until the shutdown has ended and all handlers have run.
@@ -200,8 +200,11 @@ class Producer {
   std::size_t pending() const;
 
  private:
-  friend struct detail::Access;
+  friend struct test::SimProducer;
   struct Impl;
+
+  /// Settings::tls needs a TcpNetwork.
+  Producer(std::shared_ptr<Network> network, Settings settings);
 
   /// Starts a send of any mode, by passing it to Pipeline::submit() in pipeline/pipeline.h.
   void submit(Callback<SendResult> callback, Call call);
