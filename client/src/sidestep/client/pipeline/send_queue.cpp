@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "batching.h"
+#include "sidestep/core/strict/send_state.h"
 #include "sidestep/publish_info.h"
 #include "sidestep/send_types.h"
 #include "sidestep/support/json/printable.h"
@@ -19,9 +20,9 @@ namespace {
 /// [PR-63] Keys wait at least so long for a request whose queue has left the route.
 constexpr std::chrono::seconds kWaitForLastResponse{5};
 
-/// [PR-63] [ST-32] The rule's longest back-off. Name servers that disagree can move a key back and
-/// forth, and each new request begins without one.
-constexpr std::chrono::milliseconds kBackOffAfterAnotherMove{333};
+/// [PR-63] [ST-32] Name servers that disagree can move a key back and forth. The rule would not
+/// limit the rate of these attempts, because it sees each new request as a new send.
+constexpr std::chrono::milliseconds kBackOffAfterAnotherMove{core::strict::kMaxBackOff};
 
 LaneId unrouted_id(std::string_view topic) { return {topic, LaneKind::unrouted}; }
 
