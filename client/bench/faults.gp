@@ -6,7 +6,7 @@ slow_from = 10; slow_to = 30  # s
 array block = [0, 1, 2, 4]
 array rule = ["no isolation", "classic", "modern", "strict"]
 array origin = ["Java’s default", "Java 4.2.0’s rule", "Java 5.5.1’s rule", "sidestep’s rule"]
-array effect = ["keeps using A", "avoids A for 30 s", "returns to A every 3 s", "only probes A"]
+array effect = ["keeps using A", "avoids A for 30 s", "revisits A every 3 s", "rarely tries A"]
 share(messages) = messages / (column(2) + column(3) + column(4))
 colour_of_a(time) = time >= slow_from && time < slow_to ? 0xe8590c : 0x74a3c7
 

@@ -89,7 +89,7 @@ class Runner {
     network_ = network;
     producer_ = std::make_unique<test::SimProducer>(network, std::move(settings));
     producer_->start();
-    if (!setup.is_cold) probe();
+    if (!setup.is_cold) send_controls();
   }
 
   void perform(const Step& step) {
@@ -105,7 +105,7 @@ class Runner {
     environment_.run_for(kLongestTimeout);
     cluster_.recover();
     environment_.run_for(kHeartbeatAndPoll);
-    probe();
+    send_controls();
     environment_.run_for(kUntilAllIsIdle);
     history_.counters = producer_->counters();
     history_.open_connections = environment_.open_streams();
@@ -162,14 +162,14 @@ class Runner {
   }
 
   /// Sends a few messages to each topic, one after the other.
-  void probe() {
+  void send_controls() {
     constexpr Millis kPause = 250;
     for (const Topic topic : {Topic::ab, Topic::abc, Topic::c}) {
       for (Send call : {Send{}, Send{.mode = Mode::blocking}, Send{.target = Target::key_0},
                         Send{.target = Target::key_3}, Send{.target = Target::named_queue}}) {
         call.topic = topic;
         SendRecord& send = add_send(call);
-        send.is_probe = true;
+        send.is_control = true;
         start(send);
         environment_.run_for(kPause);
       }

@@ -40,7 +40,7 @@ struct SendRecord {
   int ahead = 0;            ///< the sends in progress at the call
   int batchable_ahead = 0;  ///< those of them that is_batchable()
   bool is_after_shutdown = false;
-  bool is_probe = false;  ///< made before the first step, or long after the last fault
+  bool is_control = false;  ///< made before the first step, or long after the last fault
   /// When the user or the limit of a shutdown cancels it, if it is still in progress.
   Millis cancelled_at = INT64_MAX;
 

@@ -108,7 +108,7 @@ bool unsent_message_is_not_in_doubt(const History& run, const SendRecord& send) 
   return !send.result.may_be_stored || send.requests > 0 || may_stay_in_batch;
 }
 
-/// [PR-63] Also those of a batch from which the message has returned to the send queue.
+/// [PR-63] Also those of a batch from which the message has gone back to the send queue.
 bool result_lists_each_request(const History&, const SendRecord& send) {
   return !send.result.ok() || std::ssize(send.result.attempts) >= send.requests;
 }
@@ -345,7 +345,7 @@ bool waiting_send_succeeds_after_recovery(const History& run, const SendRecord& 
 
 /// [PR-153] No fault leaves the producer broken, with any settings.
 bool new_send_succeeds_after_recovery(const History& run, const SendRecord& send) {
-  return !send.is_probe || !is_eligible(run, send) || send.result.ok();
+  return !send.is_control || !is_eligible(run, send) || send.result.ok();
 }
 
 // ---- The judge ----

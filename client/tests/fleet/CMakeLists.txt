@@ -1,6 +1,6 @@
 sidestep_optimize_for_tests(2)
 
-add_library(sidestep_fleet STATIC fleet.cpp probes.cpp scenarios.cpp)
+add_library(sidestep_fleet STATIC fleet.cpp rare_scenarios.cpp scenarios.cpp)
 target_link_libraries(sidestep_fleet PUBLIC sidestep_sim PRIVATE sidestep_warnings)
 
 add_executable(fleet_test fleet_test.cpp outage_test.cpp)

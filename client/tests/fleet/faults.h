@@ -1,4 +1,4 @@
-// The faults that the scenarios of the fleet and its probes share.
+// The faults that the common and the rare scenarios of the fleet share.
 #pragma once
 
 #include "client/tests/fleet/fleet.h"
@@ -12,7 +12,7 @@ using test_cluster::Reaction;
 inline Action slow(Millis delay) {
   return [=](Broker& broker) { broker.slow_down(delay); };
 }
-/// The broker returns this code to the next `count` messages.
+/// The broker responds with this code to the next `count` messages.
 inline Action reject(std::int32_t code, int count = std::numeric_limits<int>::max()) {
   return [=](Broker& broker) { broker.react(test::on_sends(test::refusal(code), count)); };
 }

@@ -44,7 +44,7 @@ struct Scenario {
 
 extern const std::vector<Scenario> kScenarios;
 /// Rare situations, each aimed at a mechanism of `strict`. The comparison of the rules omits them.
-extern const std::vector<Scenario> kProbes;
+extern const std::vector<Scenario> kRareScenarios;
 /// A random cluster with one to three random faults, which end a minute before the sends do. It has
 /// no limits.
 Scenario random_scenario(std::uint32_t seed);

@@ -26,7 +26,7 @@ TEST_P(Fleet, Blocking) { expect_within(scenario.blocking_limits, core::Mode::sy
 TEST_P(Fleet, Async) { expect_within(scenario.async_limits, core::Mode::async); }
 
 INSTANTIATE_TEST_SUITE_P(, Fleet, testing::ValuesIn(kScenarios), testing::PrintToStringParamName());
-INSTANTIATE_TEST_SUITE_P(Probes, Fleet, testing::ValuesIn(kProbes),
+INSTANTIATE_TEST_SUITE_P(Rare, Fleet, testing::ValuesIn(kRareScenarios),
                          testing::PrintToStringParamName());
 
 }  // namespace

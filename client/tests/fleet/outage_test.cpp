@@ -29,7 +29,7 @@ Millis longest_time_unused(Setup setup) {
 }
 
 // [ST-9] An isolation should not withhold capacity that the cluster needs.
-TEST(FleetRestart, ABrokerReturnsSoonerIfTheOthersAreLoaded) {
+TEST(FleetRestart, ABrokerIsAvailableAgainSoonerIfTheOthersAreLoaded) {
   EXPECT_LE(longest_time_unused({.producers = 1, .rate = 1000, .load = 0.01}), 11000);
   EXPECT_LE(longest_time_unused({.producers = 1, .rate = 50, .load = 0.7}), 1000);
 }

@@ -51,8 +51,8 @@ def forwarded(server):
 
 
 def accepts_connections(port):
-    with socket.socket() as probe:
-        return probe.connect_ex(("127.0.0.1", port)) == 0
+    with socket.socket() as connection:
+        return connection.connect_ex(("127.0.0.1", port)) == 0
 
 
 def verify(run, admin, load, max_copies):

@@ -205,7 +205,7 @@ TEST(Window, TheWindowHoldsIfABrokerIsSlowOrAllHang) {
       if (hang) broker->react(on_sends(kSilence));
     }
     const auto results = sim.stream(600, 0);
-    sim.environment.run_for(450);  // before the first probe
+    sim.environment.run_for(450);  // before the first ping
     EXPECT_EQ(requests() - before - results->size(), 64U);
     finish(sim);
   }

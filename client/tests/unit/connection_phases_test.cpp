@@ -40,7 +40,7 @@ struct ConnectionPhases : testing::Test {
   Connection::Ptr successor;
   const Connection::Group group{
       .context = context,
-      .probe = {.command = request, .is_heartbeat = true},
+      .ping = {.command = request, .is_heartbeat = true},
       .hand_over = [this](const auto&, Connection::Ptr next) { successor = std::move(next); }};
   Connection::Ptr connection = Connection::open(group, {sim.broker(0).address()}, Phase::ready);
   client::Mailbox mailbox{*network};
@@ -67,27 +67,27 @@ TEST_F(ConnectionPhases, AFailedConnectIsRenewedAfterAPause) {
 }
 
 // [PR-73]
-TEST_F(ConnectionPhases, AfterALossTheNextOneAwaitsItsProbe) {
+TEST_F(ConnectionPhases, AfterALossTheNextOneAwaitsItsPing) {
   EXPECT_EQ(phase_after(100), Phase::ready);
   sim.broker(0).close_idle(0);
   ASSERT_EQ(phase_after(10), Phase::closed);
   connection = connection->renew();
   const client::Exchange& exchange = send();
-  EXPECT_EQ(phase_after(29), Phase::awaiting_probe);
+  EXPECT_EQ(phase_after(29), Phase::awaiting_ping);
   EXPECT_FALSE(exchange.was_sent);
   EXPECT_EQ(phase_after(1), Phase::ready);
   EXPECT_TRUE(exchange.was_sent);
 }
 
 // [PR-73]
-TEST_F(ConnectionPhases, AnUnansweredProbeIsRepeatedOnTheNextOne) {
+TEST_F(ConnectionPhases, AnUnansweredPingIsRepeatedOnTheNextOne) {
   EXPECT_EQ(phase_after(100), Phase::ready);
   sim.broker(0).close_idle(0);
   sim.broker(0).freeze(true);
   for (int i = 0; i < 2; ++i) {
     ASSERT_EQ(phase_after(4000), Phase::closed);
     connection = connection->renew();
-    EXPECT_EQ(phase_after(100), Phase::awaiting_probe);
+    EXPECT_EQ(phase_after(100), Phase::awaiting_ping);
   }
 }
 

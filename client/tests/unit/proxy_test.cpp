@@ -253,7 +253,7 @@ TEST_F(TwoProxiesOfFiveBrokers, NewConnectionsThatCloseCostNoRetry) {
 }
 
 // [PR-73] The connection for the second key is still connecting when that of the first is lost.
-TEST(ProxySiblings, OneThatIsConnectingBeginsWithAProbe) {
+TEST(ProxySiblings, OneThatIsConnectingBeginsWithAPing) {
   Workload load(2, 1);
   load.sim.environment.set_latency(0);
   SimProxy proxy{load.sim.environment, {"10.0.0.1", 8081}, load.sim.name_server.address()};

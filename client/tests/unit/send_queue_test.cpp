@@ -168,7 +168,7 @@ TEST_F(SendQueueTest, AMovedKeyWaitsForItsRequestWhileOthersLeave) {
 
 // [PR-63] The times of a request's attempts count from the first call, and those of a job from its
 // own.
-TEST_F(SendQueueTest, AReturnedJobKeepsItsPlaceAndItsAttempts) {
+TEST_F(SendQueueTest, AJobThatWaitsAgainKeepsItsPlaceAndItsAttempts) {
   add("0");
   pass(2ms);
   add("0");

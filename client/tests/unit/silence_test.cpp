@@ -16,23 +16,23 @@ TEST(Silence, EachStateHasItsAction) {
     Action action;
   };
   const Row table[] = {
-      // A probe comes first, even if the watchdog is late.
+      // A ping comes first, even if the watchdog is late.
       {{499ms, waiting}, Action::wait},
-      {{500ms, waiting}, Action::probe},
-      {{.duration = 1h, .has_requests = false, .is_retransmitting = true}, Action::probe},
+      {{500ms, waiting}, Action::ping},
+      {{.duration = 1h, .has_requests = false, .is_retransmitting = true}, Action::ping},
 
       // Then a successor shows whether the server works.
-      {{749ms, probed, none}, Action::wait},
-      {{750ms, probed, none}, Action::open_successor},
-      {{1h, probed, none}, Action::open_successor},
-      {{800ms, probed, working}, Action::hand_over},
+      {{749ms, pinged, none}, Action::wait},
+      {{750ms, pinged, none}, Action::open_successor},
+      {{1h, pinged, none}, Action::open_successor},
+      {{800ms, pinged, working}, Action::hand_over},
 
       // While the server itself is silent, the connection stays for as long as it has requests.
-      {{.duration = 1h, .stage = probed, .successor = pending, .is_retransmitting = true},
+      {{.duration = 1h, .stage = pinged, .successor = pending, .is_retransmitting = true},
        Action::wait},
-      {{.duration = 9999ms, .stage = probed, .successor = pending, .has_requests = false},
+      {{.duration = 9999ms, .stage = pinged, .successor = pending, .has_requests = false},
        Action::wait},
-      {{.duration = 10s, .stage = probed, .successor = pending, .has_requests = false},
+      {{.duration = 10s, .stage = pinged, .successor = pending, .has_requests = false},
        Action::close},
 
       // If only this connection is silent, it closes when TCP or the time shows that it is dead.

@@ -529,7 +529,7 @@ TEST(Situations, names_second_keeps_busy_broker) {
   check({.brokers = 2, .set_up = set_up});
 }
 
-TEST(Situations, names_old_master_returns) {
+TEST(Situations, names_old_master_recovers) {
   const auto set_up = [](World& w) {
     w.at(10000, [&] { w.last().stop(); });
     w.at(11000, [&] { w.set_route(w.replaced()); });

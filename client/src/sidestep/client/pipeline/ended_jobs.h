@@ -1,4 +1,4 @@
-// Returns the memory of ended jobs to the threads that call the producer. Thread-safe.
+// Hands the memory of ended jobs back to the threads that call the producer. Thread-safe.
 //
 // A caller allocates each job and its message. If the producer's thread freed them, both threads
 // would contend for a lock of the allocator, which took a third of the time with `linger`.

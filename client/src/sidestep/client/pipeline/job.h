@@ -51,7 +51,7 @@ struct Job : ListHook, Scheduled {
   InFlightRequest* request = nullptr;           ///< while it is being sent
   std::size_t max_batch = 1;                    ///< the most messages in a request with this job
   Time lingers_until{};                         ///< until then, it may wait for a fuller batch
-  std::vector<AttemptRecord> earlier_attempts;  ///< of the requests that it has returned from
+  std::vector<AttemptRecord> earlier_attempts;  ///< of the requests that it was taken out of
 };
 
 using JobPtr = std::unique_ptr<Job>;

@@ -45,7 +45,7 @@ class Lane : public Scheduled {
   bool has_waiting() const { return !waiting_.empty(); }
   /// The waiting job that was called first.
   Job& first() const;
-  /// A job that returns or changes lanes finds its place in call order.
+  /// A job that waits again or changes lanes finds its place in call order.
   void insert(JobPtr job);
   /// The job must wait in this lane.
   JobPtr take(Job& job);

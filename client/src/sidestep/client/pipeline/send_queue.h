@@ -8,7 +8,7 @@
 //    route, that is `unrouted` for every job, so no request starts only to wait for a name server.
 // 3. With `linger`, a key has at most one request. Its later jobs wait in that request's lane, even
 //    if the route has moved the key, so they never overtake it [PR-63].
-// 4. A job returns from a request to a lane only if no broker can have stored it [PR-71].
+// 4. A job goes back from a request to a lane only if no broker can have stored it [PR-71].
 //
 // So a job waits only behind those with the same destination [PR-150] [PR-151], follows its route
 // [PR-152], and starts as soon as the requests ahead of it have ended [PR-153].

@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::size_t kChunk = 65536;                ///< bytes for each read and write
 constexpr std::size_t kMaxKeptBuffer = 16 * kChunk;  ///< a larger one is freed after its write
-constexpr std::int32_t kProbeOpaque = 0;             ///< no Exchange has this request id
+constexpr std::int32_t kPingOpaque = 0;              ///< no Exchange has this request id
 
 constexpr Duration kReconnectPause = 100ms;
 constexpr Duration kWatchInterval = 100ms;
@@ -45,7 +45,7 @@ Connection::Connection(const Group& group, Endpoint endpoint)
 
 Connection::Ptr Connection::open(const Group& group, const Endpoint& endpoint,
                                  Phase after_connect) {
-  SIDESTEP_ASSERT(after_connect == Phase::ready || after_connect == Phase::awaiting_probe);
+  SIDESTEP_ASSERT(after_connect == Phase::ready || after_connect == Phase::awaiting_ping);
   auto connection = std::make_shared<Connection>(group, endpoint);
   group.context.spawn(connection->connect_and_write(connection, after_connect));
   group.context.spawn(connection->watch(connection));
@@ -55,19 +55,19 @@ Connection::Ptr Connection::open(const Group& group, const Endpoint& endpoint,
 Connection::Ptr Connection::renew() {
   if (accepts_requests() || is_in_reconnect_pause()) return nullptr;
   drain();
-  const bool needs_probe = group_.probe.is_heartbeat && is_in_doubt();
-  return open(group_, endpoint_, needs_probe ? Phase::awaiting_probe : Phase::ready);
+  const bool needs_ping = group_.ping.is_heartbeat && is_in_doubt();
+  return open(group_, endpoint_, needs_ping ? Phase::awaiting_ping : Phase::ready);
 }
 
 /// [PR-73] A port forwarder accepts connections while its broker is down, and closes them. Each
 /// message on such a connection would count as a possible duplicate.
 bool Connection::is_in_doubt() const {
   const Phase latest = is_closed() ? closure_.previous_phase : phase_;
-  return has_seen_loss_ || latest == Phase::awaiting_probe;
+  return has_seen_loss_ || latest == Phase::awaiting_ping;
 }
 
 void Connection::doubt() {
-  if (phase_ == Phase::awaiting_probe) return;
+  if (phase_ == Phase::awaiting_ping) return;
   has_seen_loss_ = true;
   drain();
 }
@@ -177,9 +177,9 @@ awaitable<void> Connection::connect_and_write(Ptr self, Phase after_connect) {
     if (is_closed()) co_return;
     has_reached_server_ = true;
     // [PR-73] A sibling may have been lost during the connect.
-    enter(std::exchange(has_seen_loss_, false) ? Phase::awaiting_probe : after_connect);
+    enter(std::exchange(has_seen_loss_, false) ? Phase::awaiting_ping : after_connect);
     context_.spawn(read(self));
-    if (phase_ == Phase::awaiting_probe || group_.probe.is_heartbeat) send_probe();
+    if (phase_ == Phase::awaiting_ping || group_.ping.is_heartbeat) send_ping();
 
     std::string bytes;  // a copy, because a sender may give up during the write
     while (!is_closed()) {
@@ -213,8 +213,8 @@ awaitable<void> Connection::connect() {
 /// Replaces `bytes` with the waiting requests, as many as fit into one write.
 void Connection::gather(std::string& bytes) {
   if (bytes.capacity() > kMaxKeptBuffer) std::string().swap(bytes);
-  bytes.assign(probe_frame_);
-  probe_frame_.clear();
+  bytes.assign(ping_frame_);
+  ping_frame_.clear();
   if (!is_established()) return;
   for (auto next = exchanges_.upper_bound(last_sent_);
        next != exchanges_.end() && bytes.size() < kChunk; ++next) {
@@ -270,7 +270,7 @@ awaitable<void> Connection::read(Ptr) {
       if (exchanges_.empty()) continue;
       // A response has ended the silence, but the server may owe more.
       if (exchanges_.begin()->second->was_sent) expect_response();
-      // Unsent requests may have waited for a probe's response, or for a proxy's buffer.
+      // Unsent requests may have waited for a ping's response, or for a proxy's buffer.
       if (!exchanges_.rbegin()->second->was_sent) writer_.notify();
     }
   } catch (const std::runtime_error& error) {
@@ -280,11 +280,11 @@ awaitable<void> Connection::read(Ptr) {
 
 void Connection::deliver(protocol::Command&& command, protocol::ResponseFields&& fields) {
   // Servers have no requests for a producer without transactions.
-  if (!command.response || command.opaque < kProbeOpaque || command.opaque > last_sent_) return;
+  if (!command.response || command.opaque < kPingOpaque || command.opaque > last_sent_) return;
   has_responded_ = true;
   silence_.reset();
   close_successor();
-  if (phase_ == Phase::awaiting_probe) enter(Phase::ready);
+  if (phase_ == Phase::awaiting_ping) enter(Phase::ready);
   // [PR-8] The server is about to stop, but still responds to the open requests.
   if (phase_ == Phase::ready && command.code == core::kGoAway) enter(Phase::draining);
 
@@ -320,7 +320,7 @@ awaitable<void> Connection::watch(Ptr) {
 
     if (now >= next_heartbeat) {  // [PR-24] keeps the producer registered at the broker
       next_heartbeat = now + context_.settings.heartbeat;
-      if (group_.probe.is_heartbeat && !silence_) send_probe();
+      if (group_.ping.is_heartbeat && !silence_) send_ping();
     }
     is_watchdog_idle_ = !needs_watching(now);
     co_await watchdog_.wait(is_watchdog_idle_ ? next_heartbeat : now + kWatchInterval);
@@ -352,12 +352,12 @@ SilenceFacts Connection::silence_facts(Time now) const {
 void Connection::handle_silence(Time now) {
   switch (on_silence(silence_facts(now))) {
     case SilenceAction::wait: break;
-    case SilenceAction::probe:
-      silence_->stage = SilenceStage::probed;
-      send_probe();
+    case SilenceAction::ping:
+      silence_->stage = SilenceStage::pinged;
+      send_ping();
       break;
     case SilenceAction::open_successor:
-      successor_ = open(group_, endpoint_, Phase::awaiting_probe);
+      successor_ = open(group_, endpoint_, Phase::awaiting_ping);
       break;
     case SilenceAction::hand_over:
       silence_->stage = SilenceStage::handed_over;
@@ -377,10 +377,9 @@ void Connection::close_successor() {
   successor_.reset();
 }
 
-void Connection::send_probe() {
-  const protocol::Command& probe = group_.probe.command;
-  if (const auto head = context_.encoder.head(probe, kProbeOpaque))
-    probe_frame_ = *head + probe.body;
+void Connection::send_ping() {
+  const protocol::Command& ping = group_.ping.command;
+  if (const auto head = context_.encoder.head(ping, kPingOpaque)) ping_frame_ = *head + ping.body;
   expect_response();
   writer_.notify();
 }

@@ -39,7 +39,7 @@ struct Endpoint {
 };
 
 /// A request that a kind of server responds to at once.
-struct Probe {
+struct Ping {
   protocol::Command command;
   bool is_heartbeat = false;  ///< each connection also begins with it, and repeats it regularly
 };
@@ -90,17 +90,17 @@ class Connection : public std::enable_shared_from_this<Connection> {
 
   /// A connection only moves down this list, and may skip phases.
   enum class Phase : std::uint8_t {
-    connecting,      ///< requests wait
-    awaiting_probe,  ///< requests wait until the server has responded to a probe
-    ready,           ///< requests are written
-    draining,        ///< the open requests go on, and new ones use another connection
-    closed,          ///< requests fail at once
+    connecting,     ///< requests wait
+    awaiting_ping,  ///< requests wait until the server has responded to a ping
+    ready,          ///< requests are written
+    draining,       ///< the open requests go on, and new ones use another connection
+    closed,         ///< requests fail at once
   };
 
   /// What the connections of a pool have in common. It must outlive their coroutines.
   struct Group {
     Context& context;
-    Probe probe;
+    Ping ping;
     /// Makes a successor the connection for the new requests to its endpoint.
     std::function<void(const Endpoint&, Ptr)> hand_over;
     /// If set, it is called when the server or the network has closed a connection that has worked.
@@ -110,7 +110,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   /// A connection that has written no request for so long closes.
   static constexpr Duration kMaxIdle = 5min;
 
-  /// `after_connect` is `ready` or `awaiting_probe`.
+  /// `after_connect` is `ready` or `awaiting_ping`.
   static Ptr open(const Group& group, const Endpoint& endpoint, Phase after_connect);
   /// Only for open(), which also starts the coroutines.
   Connection(const Group& group, Endpoint endpoint);
@@ -124,7 +124,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   /// Returns a new connection if this one takes no more requests, and otherwise null.
   Ptr renew();
   /// [PR-73] Takes no new requests, as if it had been lost, while the open ones go on. One that is
-  /// still connecting begins with a probe instead.
+  /// still connecting begins with a ping instead.
   void doubt();
   /// `if_unsent`: the outcome of the requests that were not sent.
   void close(const std::string& reason, AttemptOutcome if_unsent = AttemptOutcome::connect_refused);
@@ -137,7 +137,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   bool was_closed_before(Time time) const { return is_closed() && closure_.time <= time; }
   /// The Exchange::response_bytes of all open requests, whether they were sent or not.
   std::size_t expected_bytes() const { return expected_bytes_; }
-  /// Whether the server must respond to a probe before it gets further messages.
+  /// Whether the server must respond to a ping before it gets further messages.
   bool is_in_doubt() const;
 
  private:
@@ -183,7 +183,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   SilenceFacts silence_facts(Time now) const;
   void handle_silence(Time now);
   void close_successor();
-  void send_probe();
+  void send_ping();
   void expect_response();
   void expect_acknowledgement();
   void wake_watchdog();
@@ -194,7 +194,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
 
   Phase phase_ = Phase::connecting;
   bool has_reached_server_ = false;
-  bool has_responded_ = false;  ///< to any request or probe
+  bool has_responded_ = false;  ///< to any request or ping
   bool has_seen_loss_ = false;  ///< of this connection, or of another one to the same proxy
   Closure closure_;             ///< in the phase `closed`
 
@@ -206,7 +206,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   Exchanges exchanges_;
   std::int32_t last_opaque_ = 0;
   std::int32_t last_sent_ = 0;
-  std::string probe_frame_;  ///< waits for the writer
+  std::string ping_frame_;  ///< waits for the writer
   std::size_t expected_bytes_ = 0;
   std::size_t owed_bytes_ = 0;  ///< the part of `expected_bytes_` whose requests were sent
   Time written_at_ = context_.now();

@@ -6,10 +6,10 @@
 
 namespace sidestep::client {
 
-Pool::Pool(Context& context, Probe probe)
+Pool::Pool(Context& context, Ping ping)
     : context_(context),
       group_{.context = context,
-             .probe = std::move(probe),
+             .ping = std::move(ping),
              .hand_over = [this](const Endpoint& endpoint,
                                  Connection::Ptr next) { current_[endpoint] = std::move(next); },
              .on_loss = [this](const Endpoint& lost) { doubt_siblings(lost); }} {}
@@ -23,11 +23,11 @@ Connection& Pool::to(const Endpoint& endpoint) {
   std::erase_if(current_, [this](const auto& entry) {
     return entry.second->was_closed_before(context_.now() - Connection::kMaxIdle);
   });
-  const bool needs_probe = std::ranges::any_of(current_, [&](const auto& entry) {
+  const bool needs_ping = std::ranges::any_of(current_, [&](const auto& entry) {
     return entry.first.is_sibling_of(endpoint) && entry.second->is_in_doubt();
   });
   const Connection::Ptr opened = Connection::open(
-      group_, endpoint, needs_probe ? Connection::Phase::awaiting_probe : Connection::Phase::ready);
+      group_, endpoint, needs_ping ? Connection::Phase::awaiting_ping : Connection::Phase::ready);
   current_.emplace(endpoint, opened);
   return *opened;
 }

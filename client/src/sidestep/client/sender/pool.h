@@ -10,7 +10,7 @@ namespace sidestep::client {
 
 class Pool {
  public:
-  Pool(Context& context, Probe probe);
+  Pool(Context& context, Ping ping);
   Pool(Pool&&) = delete;
 
   /// [PR-3] The connection for a new request, which is opened on first use.

@@ -25,7 +25,7 @@ constexpr std::size_t kTopicsAlwaysKept = 64;
 
 /// How long a master counts as failing. A name server drops a silent broker after 120 s.
 constexpr Duration kFailureMemory = 150s;
-/// [PR-16] How long a master counts as unreachable. It may return while no send tries it.
+/// [PR-16] How long a master counts as unreachable. It may recover while no send tries it.
 constexpr Duration kUnreachableMemory = 10s;
 
 /// Why a query has failed in which no name server has said anything about the topic.

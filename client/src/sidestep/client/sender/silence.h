@@ -1,7 +1,7 @@
 // What to do about a connection whose server owes a response, as a pure function [PR-7].
 //
 // A silent server may be slow, and closing its connection would turn each open request into a
-// duplicate. So a connection is first probed, and counts as dead only if a new one to the same
+// duplicate. So a connection is first pinged, and counts as dead only if a new one to the same
 // server works, its *successor*.
 #pragma once
 
@@ -12,7 +12,7 @@
 namespace sidestep::client {
 
 /// What has been done about a silence so far.
-enum class SilenceStage : std::uint8_t { waiting, probed, handed_over };
+enum class SilenceStage : std::uint8_t { waiting, pinged, handed_over };
 
 enum class SuccessorState : std::uint8_t {
   none,  ///< also if it has failed
@@ -31,7 +31,7 @@ struct SilenceFacts {
 
 enum class SilenceAction : std::uint8_t {
   wait,
-  probe,
+  ping,
   open_successor,
   hand_over,  ///< new requests use the successor, and the open ones stay
   close,
@@ -39,13 +39,13 @@ enum class SilenceAction : std::uint8_t {
 
 constexpr SilenceAction on_silence(const SilenceFacts& facts) {
   using namespace std::chrono_literals;
-  constexpr Duration kProbeAfter = 500ms;
+  constexpr Duration kPingAfter = 500ms;
   constexpr Duration kSuccessorAfter = 750ms;
   constexpr Duration kMaxSilence = 10s;
   constexpr Duration kUploadPerByte = 10us;
 
   if (facts.stage == SilenceStage::waiting)
-    return facts.duration >= kProbeAfter ? SilenceAction::probe : SilenceAction::wait;
+    return facts.duration >= kPingAfter ? SilenceAction::ping : SilenceAction::wait;
 
   const bool is_too_long = facts.duration >= kMaxSilence + kUploadPerByte * facts.upload_bytes;
   if (facts.stage == SilenceStage::handed_over)

@@ -13,9 +13,9 @@ Action capacity(double messages_per_second) {
 }  // namespace
 
 // The limits are {failed %, duplicates %, mean latency in ms}, chosen as in scenarios.cpp.
-const std::vector<Scenario> kProbes = {
-    {.name = "long_outage_one_returns",
-     .description = "all brokers hang, and the oldest sends have timed out when one returns",
+const std::vector<Scenario> kRareScenarios = {
+    {.name = "long_outage_one_recovers",
+     .description = "all brokers hang, and the oldest sends have timed out when one recovers",
      .setup = {.producers = 1, .load = 0.05, .end = 90000},
      .events = {{"abc", hang}, {"c", heal, 50000}},
      .blocking_limits = {66, 0.1, 2000},
@@ -33,7 +33,7 @@ const std::vector<Scenario> kProbes = {
      .blocking_limits = {0.1, 0.1, 390},
      .async_limits = {0.1, 0.1, 390}},
     {.name = "half_give_code_1_rare",
-     .description = "half of the brokers return a system error to rare sends",
+     .description = "half of the brokers respond with a system error to rare sends",
      .setup = kRareSends,
      .events = {{"abd", reject(core::kSystemError)}},
      .blocking_limits = {1.6, 0.1, 60},
@@ -67,7 +67,7 @@ const std::vector<Scenario> kProbes = {
                 {"c", &Broker::start, 26000}},
      .blocking_limits = {0.3, 0.1, 110},
      .async_limits = {0.1, 0.1, 110}},
-    {.name = "one_of_8_returns",
+    {.name = "one_of_8_recovers",
      .description = "eight brokers stop, and one is back after 3 s",
      .setup = {.brokers = 8, .producers = 30, .load = 0.02, .end = 16000},
      .events = {{"abcdefgh", &Broker::stop}, {"e", &Broker::start, 13000}},
