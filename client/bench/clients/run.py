@@ -42,8 +42,9 @@ REAL = [
 
 PAGE = os.path.join(programs.ROOT, "client", "docs", "speed.md")
 RESULTS = "## Results\n\n"  # the report replaces the page from this heading on
-HEAD = """Medians of {rounds} rounds on {machine}, with a load of {load:.1f} at the start. \
-Software: {environments}."""
+HEAD = """The figures are medians of {rounds} rounds on {machine}, with a load of {load:.1f} at \
+the start. The column *noise* has the largest factor between two rounds of the same client, among \
+sidestep, Java and Go. The other clients ran on {environments}."""
 TARGETS = """### Targets
 
 For the test servers. A ratio is sidestep's figure divided by that of the other client."""

@@ -1,4 +1,4 @@
-"""Formats the results of a run as Markdown tables: medians, ratios and failures."""
+"""Formats the results of a run as Markdown tables: medians, ratios, noise and failures."""
 
 import statistics
 
@@ -73,6 +73,13 @@ class Figures:
             else None
         )
 
+    def spread(self, name):
+        """The largest figure of the rounds divided by the smallest, or None if that is unknown."""
+        values = [of_round(measured)[name] for measured in self.rounds]
+        if not self.is_good or len(values) < 2 or not min(values):
+            return None
+        return max(values) / min(values)
+
     def text(self, name, form):
         return (
             form.format(self.median(name)) + ("" if self.is_good else " (!)")
@@ -117,20 +124,23 @@ def of_servers(sections, figures, versions):
                 "",
                 *(f"{client} {versions[client]}".strip() for client in clients),
                 *(f"{OURS} / {client}" for client in others),
+                "noise",
             ]
         ),
-        row(["---", *["---:"] * (len(clients) + len(others))]),
+        row(["---", *["---:"] * (len(clients) + len(others) + 1)]),
     ]
     for section in sections:
         of = {client: figures[str(section), client] for client in clients}
         for label, name, form in ROWS[section.kind]:
             ratios = [written(ratio(of[OURS], of[client], name)) for client in others]
+            spreads = filter(None, (of[client].spread(name) for client in (OURS, *others)))
             lines.append(
                 row(
                     [
                         f"{section}: {label}",
                         *(of[client].text(name, form) for client in clients),
                         *ratios,
+                        written(max(spreads, default=None)),
                     ]
                 )
             )
