@@ -10,14 +10,15 @@ namespace {
 
 using namespace std::string_literals;
 
-Result<std::optional<Command>> decode(char type, const std::string& header) {
+Result<std::optional<Command>> decode(char type, const std::string& header,
+                                      ResponseFields* fields = nullptr) {
   Decoder decoder;
   const auto size = [](std::size_t value) {
     return std::string{static_cast<char>(value >> 16), static_cast<char>(value >> 8),
                        static_cast<char>(value)};
   };
   decoder.feed("\0"s + size(header.size() + 4) + type + size(header.size()) + header);
-  return decoder.next();
+  return decoder.next(fields);
 }
 
 Command json(const std::string& header) {
@@ -70,6 +71,20 @@ TEST(JsonHeader, ReadsNumbersAndBooleansInExtensionFieldsAsText) {
 
 TEST(JsonHeader, IgnoresNullExtensionFields) {
   EXPECT_EQ(json(R"({"extFields":{"a":null,"b":"1"}})").ext, (ExtFields{{"b", "1"}}));
+}
+
+TEST(JsonHeader, ANullCancelsAnEarlierFieldOfAResponse) {
+  ResponseFields fields;
+  ASSERT_TRUE(
+      decode(0, R"({"extFields":{"msgId":"a","queueId":"1","msgId":null,"x":null}})", &fields));
+  EXPECT_EQ(fields, ResponseFields::of({{"queueId", "1"}}));
+}
+
+// The parser passes such a text on in several chunks.
+TEST(JsonHeader, ReadsLongNamesAndValuesWithEscapes) {
+  const std::string name(10000, 'n'), value(10000, 'v');
+  EXPECT_EQ(json(R"({"extFields":{"\t)" + name + R"(":"\t)" + value + R"("}})").ext,
+            (ExtFields{{"\t" + name, "\t" + value}}));
 }
 
 TEST(JsonHeader, ReadsAnEmptyRemarkAsNone) {

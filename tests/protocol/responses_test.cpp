@@ -8,6 +8,7 @@
 #include "recorded.h"
 #include "sidestep/protocol/decoder.h"
 #include "sidestep/protocol/frame.h"
+#include "sidestep/protocol/send_status.h"
 #include "tools/test_cluster/response_writer.h"
 
 namespace sidestep::protocol {
@@ -148,6 +149,15 @@ TEST(Codes, EveryCodeHasItsOwnName) {
   for (const auto& entry : kResponseNames) names.insert(name_of(entry.first));
   EXPECT_EQ(names.size(), std::size(kResponseNames));
   EXPECT_EQ(name_of(ResponseCode::flow_control), "FLOW_CONTROL");
+}
+
+TEST(Responses, EachSendStatusHasTheNameOfItsEnumerator) {
+  const std::pair<SendStatus, const char*> names[] = {
+      {SendStatus::ok, "ok"},
+      {SendStatus::flush_disk_timeout, "flush_disk_timeout"},
+      {SendStatus::slave_not_available, "slave_not_available"},
+      {SendStatus::flush_slave_timeout, "flush_slave_timeout"}};
+  for (const auto& [status, name] : names) EXPECT_STREQ(name_of(status), name);
 }
 
 TEST(Responses, TheDecoderReadsTheFieldsOfASendResponseWithoutAMap) {

@@ -9,6 +9,7 @@
 #include <set>
 
 #include "client/tests/unit/helpers.h"
+#include "sidestep/client/assertion.h"
 
 namespace sidestep::test {
 namespace {
@@ -157,6 +158,10 @@ TEST(Process, InAChildSendsFailAndTheDestructorReturns) {
                               [](const SendResult& result) { return error_of(result).kind; }) == 3;
   }));
   EXPECT_EQ(brokers_tried(producer->send(kMessage)), "a") << "the parent's producer goes on";
+}
+
+TEST(ProcessDeathTest, ABrokenInvariantEndsTheProcessInEveryBuild) {
+  EXPECT_DEATH(SIDESTEP_ASSERT(getpid() == 0), "lifetime_test.cpp:.*the invariant `getpid");
 }
 
 // [PR-69]

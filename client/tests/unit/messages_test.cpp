@@ -216,6 +216,7 @@ TEST_F(Messages, Report_3559_ABadSelectorFailsOnlyItsOwnSend) {
   EXPECT_EQ(refused(kMessage, {.selector = [](auto queues) { return queues.size(); }}), "selector");
   const auto throwing = [](auto) -> std::size_t { throw std::runtime_error("no luck"); };
   EXPECT_EQ(error_of(sim.send(kMessage, {.selector = throwing})).text, "selector: threw: no luck");
+  EXPECT_EQ(refused(kMessage, {.selector = [](auto) -> std::size_t { throw 7; }}), "selector");
   sim.publish("Closed", 0);
   EXPECT_EQ(error_of(sim.send({"Closed", "x"}, {.selector = throwing})).kind,
             SendErrorKind::no_route);

@@ -44,6 +44,7 @@ TEST(Settings, AnErrorNamesTheInvalidSetting) {
       {{.name_server_timeout = 0ms}, "name_server_timeout"},
       {{.credentials = {{"", "secret"}}}, "credentials.access_key"},
       {{.credentials = {{"me", ""}}}, "credentials.secret_key"},
+      {{.credentials = {{"me", "secret", "\xff"}}}, "credentials.security_token"},
       {{.broker_addresses = {{"10.0.0.1:1", "b"}}}, "broker_addresses"}};
   for (const auto& [settings, part] : cases)
     EXPECT_EQ(settings_error(settings).substr(0, part.size() + 1), part + ":");

@@ -150,6 +150,27 @@ TEST(Sockets, AResponseCountsAlthoughABlockedThreadReadsItLate) {
   EXPECT_TRUE(producer.send(kMessage, {.timeout = 1500ms}).ok());
 }
 
+// [PR-59]
+TEST(Sockets, ABlockingBatchIsOneRequest) {
+  RealCluster servers;
+  Producer producer(servers.settings());
+  producer.start();
+  ASSERT_TRUE(producer.send_batch({{"T", "one"}, {"T", "two"}}).ok());
+  servers.with([](test_cluster::Cluster& cluster) {
+    EXPECT_EQ(cluster.broker(0).stored().size(), 1U);
+    EXPECT_EQ(bodies_at(cluster.broker(0)), (std::vector<std::string>{"one", "two"}));
+  });
+}
+
+// [PR-59]
+TEST(Sockets, ABlockingOnewaySendNeedsNoResponse) {
+  RealCluster servers;
+  servers.with([](test_cluster::Cluster& cluster) { cluster.broker(0).react(on_sends(kSilence)); });
+  Producer producer(servers.settings());
+  producer.start();
+  EXPECT_TRUE(producer.send_oneway(kMessage).ok());
+}
+
 // [PR-3]
 TEST(Sockets, AServerMayCloseIdleConnections) {
   test_cluster::Cluster servers(1, 0, /*idle_timeout=*/200);

@@ -2,6 +2,7 @@
 // the others.
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/use_future.hpp>
 #include <cstdlib>
@@ -167,6 +168,22 @@ TEST(Tls, TheErrorSaysWhichSideHasNoTls) {
                   "if the server wants TLS, turn it on");
   EXPECT_CONTAINS(send_result(servers.names.address(), trusting_test_ca()),
                   "if the server does not use TLS, turn it off");
+}
+
+// [PR-33] Unlike a name server without TLS, this server does not close the connection.
+TEST(Tls, TheErrorForAServerThatWritesPlainTextSuggestsTurningTlsOff) {
+  using boost::asio::ip::tcp;
+  boost::asio::io_context context;
+  tcp::acceptor acceptor(context, {boost::asio::ip::address_v4::loopback(), 0});
+  const protocol::Address address{"127.0.0.1", acceptor.local_endpoint().port()};
+  tcp::socket socket(context);
+  std::thread server([&] {
+    acceptor.accept(socket);
+    socket.send(boost::asio::buffer("a greeting in plain text"));
+  });
+  EXPECT_CONTAINS(send_result(address, trusting_test_ca()),
+                  "if the server does not use TLS, turn it off");
+  server.join();
 }
 
 // [PR-33]

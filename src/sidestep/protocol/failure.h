@@ -12,7 +12,6 @@ namespace sidestep::protocol {
 
 struct ErrorException : std::exception {
   explicit ErrorException(Error cause) : error(std::move(cause)) {}
-  const char* what() const noexcept override { return error.text.c_str(); }
   Error error;
 };
 

@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <new>
 
 #include "sidestep/protocol/integer_keys.h"
 #include "sidestep/protocol/route_document.h"
@@ -42,9 +41,6 @@ Result<RouteData> read_route(std::string_view document) {
     return Error{.kind = ErrorKind::not_json, .part = error.place(), .text = error.text};
   } catch (const ValueError& error) {
     return Error{.kind = error_kind_of(error.kind), .part = error.path, .text = error.text};
-  } catch (const std::bad_alloc&) {
-    return Error{
-        .kind = ErrorKind::out_of_range, .part = "document", .text = "does not fit in memory"};
   }
 }
 
