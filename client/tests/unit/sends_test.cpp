@@ -216,6 +216,7 @@ TEST(Sends, ARequestThatIsGivenUpNamesTheCauseOfItsAttempts) {
   sim.stream(1, 0, kMessage, {.selector = by_key("k")});
   finish(sim);
   EXPECT_CONTAINS(error_of(first->at(0)).text, "later messages were waiting");
+  EXPECT_FALSE(contains(error_of(first->at(0)).text, "cancelled"));
   EXPECT_CONTAINS(error_of(first->at(0)).text, "response code 14: disk full");
 }
 

@@ -1,6 +1,7 @@
 #include "send_queue.h"
 
 #include <algorithm>
+#include <boost/algorithm/string/replace.hpp>
 #include <chrono>
 #include <cstddef>
 #include <exception>
@@ -68,12 +69,15 @@ bool is_held_up(const Job& job, Time now) {
          now - request.started_at >= max_optional_wait(request.timing->timeout);
 }
 
-/// [PR-59] `own` is the error with which the request has then ended. It names any earlier cause.
+/// [PR-59] `own` is the error with which the request has then ended. The user has cancelled
+/// nothing, so only the earlier cause that follows the text of a cancellation is kept.
 SendError given_up_at(const MessageQueue& queue, const SendError& own) {
+  if (own.kind != SendErrorKind::cancelled) return own;
   const std::string text =
       printable_line("broker " + queue.broker_name +
                      ": no confirmation, and later messages were waiting for the queue");
-  return {SendErrorKind::no_response, 0, "", text + " (" + own.text + ")"};
+  return {SendErrorKind::no_response, 0, "",
+          boost::replace_first_copy(own.text, cancelled_error().text, text)};
 }
 
 SendError expired_in(const Lane& lane) {
