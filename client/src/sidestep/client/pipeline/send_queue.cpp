@@ -1,6 +1,7 @@
 #include "send_queue.h"
 
 #include <algorithm>
+#include <boost/algorithm/string/replace.hpp>
 #include <chrono>
 #include <cstddef>
 #include <exception>
@@ -8,6 +9,7 @@
 #include <string_view>
 
 #include "batching.h"
+#include "sidestep/core/strict/send_state.h"
 #include "sidestep/publish_info.h"
 #include "sidestep/send_types.h"
 #include "sidestep/support/json/printable.h"
@@ -19,9 +21,9 @@ namespace {
 /// [PR-63] Keys wait at least so long for a request whose queue has left the route.
 constexpr std::chrono::seconds kWaitForLastResponse{5};
 
-/// [PR-63] [ST-32] The rule's longest back-off. Name servers that disagree can move a key back and
-/// forth, and each new request begins without one.
-constexpr std::chrono::milliseconds kBackOffAfterAnotherMove{333};
+/// [PR-63] [ST-32] Name servers that disagree can move a key back and forth. The rule would not
+/// limit the rate of these attempts, because it sees each new request as a new send.
+constexpr std::chrono::milliseconds kBackOffAfterAnotherMove{core::strict::kMaxBackOff};
 
 LaneId unrouted_id(std::string_view topic) { return {topic, LaneKind::unrouted}; }
 
@@ -67,12 +69,15 @@ bool is_held_up(const Job& job, Time now) {
          now - request.started_at >= max_optional_wait(request.timing->timeout);
 }
 
-/// [PR-59] `own` is the error with which the request has then ended. It names any earlier cause.
+/// [PR-59] `own` is the error with which the request has then ended. The user has cancelled
+/// nothing, so only the earlier cause that follows the text of a cancellation is kept.
 SendError given_up_at(const MessageQueue& queue, const SendError& own) {
+  if (own.kind != SendErrorKind::cancelled) return own;
   const std::string text =
       printable_line("broker " + queue.broker_name +
                      ": no confirmation, and later messages were waiting for the queue");
-  return {SendErrorKind::no_response, 0, "", text + " (" + own.text + ")"};
+  return {SendErrorKind::no_response, 0, "",
+          boost::replace_first_copy(own.text, cancelled_error().text, text)};
 }
 
 SendError expired_in(const Lane& lane) {
