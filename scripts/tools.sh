@@ -16,7 +16,7 @@ packages() {
   case $1 in
     compiler) echo cmake make ninja-build g++ ccache ;;
     producer) packages compiler; echo libboost{,-json}$boost-dev zlib1g-dev ;;
-    reference) packages producer; echo libgtest-dev librapidcheck-dev ;;
+    reference) packages producer; echo libgtest-dev librapidcheck-dev libssl-dev ;;
     conform) packages compiler; echo libboost{,-json}$boost-dev libcli11-dev libpugixml-dev ;;
     build) packages conform; echo git zlib1g-dev libssl-dev ;;
     grpc) echo libnghttp2-dev libprotozero-dev ;;
@@ -31,7 +31,7 @@ packages() {
     doxygen) echo doxygen ;;
     python) echo python3 ;;
     bench) echo libbenchmark-dev ;;
-    cover) echo gcovr libssl-dev ;;  # for the producer's signing hook
+    cover) echo gcovr ;;
     promtool) echo promtool ;;
     socat) echo socat ;;
     shellcheck) echo shellcheck ;;

@@ -1,4 +1,4 @@
-"""Builds the library, and a program that uses it, with old and new compilers and releases of Boost.
+"""Builds the libraries, and programs that use them, with old and new compilers and releases of Boost.
 
 Compilers and libraries come from conda-forge, and from bare roots of Debian. With --write, the
 results replace the table of docs/building.md.
@@ -18,7 +18,7 @@ WORK = os.path.join(ROOT, "build/compilers")
 PAGE = os.path.join(ROOT, "docs/building.md")
 TABLE = re.compile(r"(?<=\n)\| compiler \| Boost \|\n\|---\|---\|\n(?:\|.*\n)*")
 # to build the library and the programs
-NEEDED = ("CMakeLists.txt", "scripts/cmake", "src", "client")
+NEEDED = ("CMakeLists.txt", "scripts/cmake", "src", "client", "examples/core", "tests/consumer")
 
 COMPILERS = [("GCC", version) for version in ("11", "12", "13", "14")] + [
     ("Clang", version) for version in ("14", "16", "17", "18", "19")
@@ -104,6 +104,7 @@ def build_here(log, folder, compiler):
             "-B",
             build,
             f"-DSIDESTEP_SOURCE={ROOT}",
+            "-DWITH_REFERENCE=ON",
             *compiler_options(f"{folder}/compiler", compiler),
             f"-DCMAKE_PREFIX_PATH={folder}/libraries",
             "-DCMAKE_FIND_USE_CMAKE_SYSTEM_PATH=OFF",
@@ -114,6 +115,7 @@ def build_here(log, folder, compiler):
             ),
         )
         and run(log, "cmake", "--build", build)
+        and run(log, os.path.join(build, "reference/consumer"))
         and run(log, os.path.join(build, "client_consumer"))
     )
 
@@ -166,9 +168,9 @@ def try_debian(release, boost, package, compiler):
             "-ec",
             (
                 "cmake -G Ninja -S /sidestep/client/tests/consumer -B /build"
-                " -DSIDESTEP_SOURCE=/sidestep"
+                " -DSIDESTEP_SOURCE=/sidestep -DWITH_REFERENCE=ON"
                 f" -DCMAKE_CXX_COMPILER={compiler} -DCMAKE_UNITY_BUILD=ON && cmake --build /build"
-                " && /build/client_consumer"
+                " && /build/reference/consumer && /build/client_consumer"
             ),
         )
 

@@ -35,6 +35,7 @@ build_api_reference() {
 
 cmd_site() {
   no_options site "$@"
+  need_client
   need venv fonts wasm doxygen
   find_clang
   need_programs npm chromium

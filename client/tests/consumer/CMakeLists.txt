@@ -2,8 +2,11 @@
 cmake_minimum_required(VERSION 3.25)
 project(client_consumer LANGUAGES CXX)
 
-if(SIDESTEP_SOURCE)
-  set(SIDESTEP_CLIENT ON CACHE BOOL "")
+set(SIDESTEP_CLIENT ON CACHE BOOL "")
+if(WITH_REFERENCE)
+  # ./dev slow compilers also builds the programs that use the reference, which add sidestep.
+  add_subdirectory(${SIDESTEP_SOURCE}/tests/consumer/project reference)
+elseif(SIDESTEP_SOURCE)
   add_subdirectory(${SIDESTEP_SOURCE} sidestep)
 else()
   find_package(sidestep 0.9 CONFIG REQUIRED COMPONENTS client)
