@@ -70,7 +70,7 @@ class TracedProducer {
     out_ << "  3. select    " << *step.queue << ", ";
     if (topic_.send_which_queue() != counter_before + 1)
       out_ << "from pickOneAtLeast: "
-           << (step.attempt > 1 ? "a retry seeks the last broker, now isolated"
+           << (step.attempt > 1 ? "by a bug, a retry first looks only at the failed broker"
                                 : "every broker is isolated")
            << "\n";
     else if (next == *step.queue)
