@@ -1,4 +1,4 @@
-"""Builds the libraries, and programs that use them, with old and new compilers and releases of Boost.
+"""Builds the libraries and some of their users with old and new compilers and releases of Boost.
 
 Compilers and libraries come from conda-forge, and from bare roots of Debian. With --write, the
 results replace the table of docs/building.md.
