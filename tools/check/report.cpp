@@ -249,26 +249,27 @@ void write_junit(const Report& report, const std::string& file) {
 }
 
 void write_json(const Report& report, const std::string& file) {
-  json::array cases;
+  boost::json::array cases;
   for (const Verdict& verdict : report.verdicts) {
-    json::array violations;
+    boost::json::array violations;
     for (const Violation& violation : verdict.judgement.violations)
       violations.push_back(
-          json::object{{"requirement", violation.requirement},
-                       {"grade", enum_name(violation.grade)},
-                       {"figure", violation.figure},
-                       {"evidence", printable(evidence_of(violation, verdict.record))}});
-    cases.push_back(
-        json::object{{"id", verdict.definition.id},
-                     {"title", printable(verdict.definition.title)},
-                     {"grade", enum_name(verdict.judgement.grade)},
-                     {"known", report.is_known(verdict)},
-                     {"figures", printable(verdict.judgement.figures)},
-                     {"violations", violations},
-                     {"definition", json::parse(write_case(verdict.definition)).at(0)}});
+          boost::json::object{{"requirement", violation.requirement},
+                              {"grade", enum_name(violation.grade)},
+                              {"figure", violation.figure},
+                              {"evidence", printable(evidence_of(violation, verdict.record))}});
+    cases.push_back(boost::json::object{
+        {"id", verdict.definition.id},
+        {"title", printable(verdict.definition.title)},
+        {"grade", enum_name(verdict.judgement.grade)},
+        {"known", report.is_known(verdict)},
+        {"figures", printable(verdict.judgement.figures)},
+        {"violations", violations},
+        {"definition", boost::json::parse(write_case(verdict.definition)).at(0)}});
   }
-  const json::object all{{"protocol", report.is_grpc ? "gRPC" : "remoting"}, {"cases", cases}};
-  common::write_file(file, json::serialize(all) + "\n");
+  const boost::json::object all{{"protocol", report.is_grpc ? "gRPC" : "remoting"},
+                                {"cases", cases}};
+  common::write_file(file, boost::json::serialize(all) + "\n");
 }
 
 void write_markdown(const Report& report, const std::string& file) {
