@@ -39,7 +39,8 @@ final class ProducerSend {
         if (attemptTimeout > 0) {
             Reflect.call(producer, "setSendMsgMaxTimeoutPerRequest", attemptTimeout);
         }
-        producer.setPollNameServerInterval(in.nextInt());
+        // This file is compiled for each release, and the oldest lacks this method.
+        Reflect.call(producer, "setPollNameServerInterval", in.nextInt());
         producer.setLatencyMax(new long[] {10_000}); // see settings_of() in producer.cpp
         producer.setNotAvailableDuration(new long[] {600_000});
         FieldUtils.writeField(producer.getDefaultMQProducerImpl(), "topicPublishInfoTable",
