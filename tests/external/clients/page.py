@@ -54,8 +54,7 @@ SITUATIONS = {
 TEXT = """# Scorecard of published clients
 
 We ran the [{cases} cases](../spec/check.md) of [`sidestep check`](test-your-client.md) against \
-each client, except where marked, and tried to reproduce the failures of the published clients \
-on real servers. Only our \
+each client, except where marked, and tried to reproduce each failure on real servers. Only our \
 own client was developed against these cases. `./dev slow clients --write` generates this page.
 
 Each cell shows the worst result for one kind of fault, and clients are ranked by how many kinds \
