@@ -12,7 +12,7 @@ function(sidestep_mutate target test source changed)
   add_custom_command(OUTPUT ${changed}/stale.txt BYPRODUCTS ${copies}
     COMMAND sidestep_inject ${CMAKE_CURRENT_SOURCE_DIR}/mutants.json ${source} ${changed}
     DEPENDS sidestep_inject mutants.json ${sources} VERBATIM)
-  add_custom_target(${target} DEPENDS ${changed}/stale.txt)
+  add_custom_target(${target} ALL DEPENDS ${changed}/stale.txt)
   add_test(NAME ${test} COMMAND ${CMAKE_COMMAND} -E cat ${changed}/stale.txt)
   set_tests_properties(${test} PROPERTIES FAIL_REGULAR_EXPRESSION "mutant")
 endfunction()
