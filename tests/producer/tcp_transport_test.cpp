@@ -149,19 +149,6 @@ TEST_F(Tcp, AServerThatDoesNotReadCannotBlockAWrite) {
   EXPECT_EQ(call(10 * kShort), AttemptOutcome::timed_out);
 }
 
-// [TP-11]
-TEST_F(Tcp, AHostNameIsLookedUpWithinTheDeadline) {
-  server_.host = "localhost";
-  EXPECT_EQ(call(), AttemptOutcome::response);
-  // The lookup's thread may be faster than its caller.
-  AttemptOutcome outcome{};
-  for (int i = 0; i < 1000 && outcome != AttemptOutcome::name_not_resolved; ++i)
-    outcome = call(0s, Transport::Reuse::no);
-  EXPECT_EQ(outcome, AttemptOutcome::name_not_resolved);
-  server_.host = "a..b";  // the resolver refuses it without a query
-  EXPECT_EQ(call(), AttemptOutcome::name_not_resolved);
-}
-
 // The sanitizers need file descriptors of their own.
 #if defined(__linux__) && !defined(SIDESTEP_SANITIZED)
 // [TP-10]
@@ -189,6 +176,20 @@ TEST_F(Tcp, ALackOfFileDescriptorsIsALocalError) {
   }
 }
 #endif
+
+// [TP-11] This comes after the tests of file descriptors, because an abandoned lookup outlives it,
+// and opens files.
+TEST_F(Tcp, AHostNameIsLookedUpWithinTheDeadline) {
+  server_.host = "localhost";
+  EXPECT_EQ(call(), AttemptOutcome::response);
+  // The lookup's thread may be faster than its caller.
+  AttemptOutcome outcome{};
+  for (int i = 0; i < 1000 && outcome != AttemptOutcome::name_not_resolved; ++i)
+    outcome = call(0s, Transport::Reuse::no);
+  EXPECT_EQ(outcome, AttemptOutcome::name_not_resolved);
+  server_.host = "a..b";  // the resolver refuses it without a query
+  EXPECT_EQ(call(), AttemptOutcome::name_not_resolved);
+}
 
 }  // namespace
 }  // namespace sidestep::producer
