@@ -15,7 +15,7 @@ packages() {
   if is_debian_12; then boost=1.81 llvm=-$OLDEST_CLANG; fi
   case $1 in
     compiler) echo cmake make ninja-build g++ ccache ;;
-    producer) packages compiler; echo libboost{,-json}$boost-dev zlib1g-dev ;;
+    producer) packages compiler; echo libboost{,-json}$boost-dev zlib1g-dev ;;  # zlib: test servers
     reference) packages producer; echo libgtest-dev librapidcheck-dev libssl-dev ;;
     conform) packages compiler; echo libboost{,-json}$boost-dev libcli11-dev libpugixml-dev ;;
     build) packages conform; echo git zlib1g-dev libssl-dev ;;

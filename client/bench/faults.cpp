@@ -25,7 +25,7 @@ const std::vector<std::pair<const char*, Settings>> kRules = {
 };
 
 auto run_with(const Settings& java, const fleet::Scenario& scenario, std::uint32_t seed) {
-  return java ? run(scenario, *java, seed) : run(scenario, {}, core::Mode::sync, seed);
+  return java ? run(scenario, *java, seed) : run(scenario, {}, core::strict::Mode::sync, seed);
 }
 
 /// Prints all metrics of a scenario. Returns the same row with only the failed sends.

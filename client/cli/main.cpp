@@ -237,7 +237,7 @@ void add_options(CLI::App& command, SendArguments& arguments) {
   add_duration(command, "--tolerance", arguments.settings.tolerance,
                "isolate brokers slower than twice the best latency plus this")
       ->check(within<std::int64_t>(1, core::strict::kMaxCost, "a number of ms"))
-      ->default_str(std::to_string(core::kDefaultTolerance));
+      ->default_str(std::to_string(core::strict::kDefaultTolerance));
   add_file(command, "--results", arguments.results, "write a line for each send");
   add_access_options(command, arguments.access);
   command.footer(

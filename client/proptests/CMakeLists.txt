@@ -2,7 +2,8 @@
 add_subdirectory(history)
 sidestep_optimize_for_tests(0)
 
-add_library(sidestep_wire_properties OBJECT prediction.cpp route_choice_test.cpp wire_test.cpp)
+add_library(sidestep_wire_properties OBJECT
+  prediction.cpp route_choice_test.cpp send_head_test.cpp wire_test.cpp)
 target_link_libraries(sidestep_wire_properties
   PUBLIC sidestep_sim sidestep_strict_model rapidcheck GTest::gtest_main PRIVATE sidestep_warnings)
 

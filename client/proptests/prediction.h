@@ -40,8 +40,8 @@ class Predictor {
   Reply deliver(const Open& open);
   void abandon(const Open& open);
 
-  bool is_async() const { return call_.mode == core::Mode::async; }
-  bool is_oneway() const { return call_.mode == core::Mode::oneway; }
+  bool is_async() const { return call_.mode == core::strict::Mode::async; }
+  bool is_oneway() const { return call_.mode == core::strict::Mode::oneway; }
   Millis timeout() const;
   std::int32_t retries() const { return is_async() ? settings_.async_retries : settings_.retries; }
 

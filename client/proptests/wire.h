@@ -51,9 +51,9 @@ inline client::Settings any_settings() {
 
 /// Any kind of send to the topic T, whose broker a has the queue 0.
 inline client::Call any_call(std::string body) {
-  using enum core::Mode;
+  using enum core::strict::Mode;
   client::Call call{.message = {.topic = "T", .body = std::move(body)},
-                    .mode = *one_of<core::Mode>({sync, sync, async, async, async, oneway})};
+                    .mode = *one_of<core::strict::Mode>({sync, sync, async, async, async, oneway})};
   const int destination = *between(0, 9).as("destination");
   if (destination == 8) call.options.queue = {"a", 0};
   if (destination == 9) call.options.selector = client::by_key("key " + call.message.body);

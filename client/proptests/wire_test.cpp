@@ -36,7 +36,7 @@ RC_GTEST_PROP(Wire, strict_requests_are_the_models_attempts, ()) {
 
     wire.script = expected.replies;
     wire.requests.clear();
-    const SendResult result = wire.run(call, /*blocks=*/call.mode != core::Mode::async);
+    const SendResult result = wire.run(call, /*blocks=*/call.mode != core::strict::Mode::async);
     wire.environment.run_for(0);  // a oneway request is still on its way
 
     RC_ASSERT(wire.requests == expected.requests);
@@ -95,11 +95,11 @@ RC_GTEST_PROP(Wire, overlapping_sends_end_once_and_truthfully, ()) {
   for (int i = 0, count = *between(1, 40).as("sends"); i < count; ++i) {
     Send& send = sends.emplace_back();
     send.call = any_call(std::to_string(i));
-    send.call.blocks = send.call.mode != core::Mode::async;
+    send.call.blocks = send.call.mode != core::strict::Mode::async;
     const auto record = [&send](auto&&... values) {
       send.results.push_back(std::get<SendResult&>(std::tie(values...)));
     };
-    if (send.call.mode == core::Mode::async)
+    if (send.call.mode == core::strict::Mode::async)
       wire.producer->async_send(
           send.call.message, send.call.options,
           boost::asio::bind_cancellation_slot(send.cancellation.slot(), record));
@@ -120,9 +120,9 @@ RC_GTEST_PROP(Wire, overlapping_sends_end_once_and_truthfully, ()) {
     const std::string& body = send.call.message.body;
     RC_ASSERT(send.results.size() == 1U);
     const SendResult& result = send.results[0];
-    const bool is_async = send.call.mode == core::Mode::async;
+    const bool is_async = send.call.mode == core::strict::Mode::async;
     RC_ASSERT(wire.copies[body] <= 1 + (is_async ? settings.async_retries : settings.retries));
-    if (result.ok() && send.call.mode != core::Mode::oneway)
+    if (result.ok() && send.call.mode != core::strict::Mode::oneway)
       RC_ASSERT(wire.confirmed.contains(body));
     if (!result.ok() && !result.may_be_stored) RC_ASSERT(wire.copies[body] == 0);
   }

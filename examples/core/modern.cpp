@@ -1,4 +1,4 @@
-#include <sidestep/fault_strategy.h>
+#include <sidestep/send.h>
 
 #include <iostream>
 

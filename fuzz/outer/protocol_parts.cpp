@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sidestep/protocol/batch.h"
-#include "sidestep/protocol/compression.h"
+#include "sidestep/protocol/deflate.h"
 #include "sidestep/protocol/frame.h"
 #include "sidestep/protocol/message_id.h"
 #include "sidestep/protocol/properties.h"
@@ -33,27 +33,6 @@ void check_typed(const protocol::Command& command,
   if (!value) return check_error(value.error());
   const protocol::Result<T> again = read(protocol::to_command(*value));
   require(again.has_value() && *again == *value, "a request changes when it is written and read");
-}
-
-/// A producer encodes its messages without a command. The bytes must be the same.
-void check_send_head(const protocol::Command& command) {
-  const auto request = test_cluster::read_send_request(command);
-  if (!request) return;
-  protocol::Command same = protocol::to_command(*request);
-  same.version = command.version;
-  same.language = command.language;
-  same.opaque = command.opaque;
-  same.response = command.response;
-  same.oneway = command.oneway;
-  same.remark = command.remark;
-  const auto head = protocol::SendHead::prepare(same);
-  require(head.has_value(), "the head of a request that was read cannot be prepared");
-  const auto fast =
-      head->encode({request->sys_flag, request->born, request->flag, request->properties},
-                   same.opaque, request->body.size());
-  const auto slow = protocol::encode_head(same, request->body.size());
-  require(fast.has_value() && slow.has_value() && *fast == *slow,
-          "the fast way to encode a message gives other bytes");
 }
 
 /// The number of queues that a route without an order configuration or a mapping offers.
@@ -166,7 +145,6 @@ std::string stream_of(std::string_view bytes, std::uint8_t form, std::uint8_t bo
 void check_parts(const protocol::Command& command) {
   check_typed(command, test_cluster::read_send_request);
   check_typed(command, test_cluster::read_route_request);
-  check_send_head(command);
   check_as_response(command);
   check_properties(command.body);
   check_compression(command.body, command.opaque);

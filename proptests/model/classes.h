@@ -2,7 +2,7 @@
 #pragma once
 
 #include "proptests/model/model_producer.h"
-#include "sidestep/fault_strategy.h"
+#include "sidestep/send.h"
 
 namespace sidestep::proptests {
 

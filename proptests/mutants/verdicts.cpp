@@ -5,13 +5,13 @@
 #include <ostream>
 #include <utility>
 
-#include "sidestep/core/common/send_events.h"
+#include "sidestep/core/strict/send_events.h"
 
 namespace sidestep::mutants {
 namespace {
 
 using namespace proptests;
-using core::SendActionKind;
+using core::strict::SendActionKind;
 
 /// A scenario names its brokers a, b, c …, and its topics T and U.
 int number_of(const std::string& name) { return name.at(0) - 'a'; }
@@ -45,10 +45,11 @@ class VerdictPrinter {
 
   void take(const SetClock& event) { now_ = event.now; }
   void take(const Forget& event) { print("forget", number_of(event.broker)); }
-  void take(const Timer& event) { print_event(event.slot, core::send_timer()); }
+  void take(const Timer& event) { print_event(event.slot, core::strict::send_timer()); }
   void take(const Report& event) {
     if (outcome_.action == Action{NoAction{}}) return;  // [ST-50] the loop has not seen it
-    print_event(event.slot, core::send_observed(event.what, event.code, outcome_.reported_attempt));
+    print_event(event.slot,
+                core::strict::send_observed(event.what, event.code, outcome_.reported_attempt));
   }
 
   void take(const SetCursor& event) {
@@ -71,12 +72,13 @@ class VerdictPrinter {
   void take(const RouteQueried& event) {
     if (outcome_.action == Action{NoAction{}}) return;  // the driver has not passed it on
     const bool has_queues = !lists_[sends_[event.slot].request.topic].empty();
-    print_event(event.slot, event.failure ? core::send_route_query_failed(*event.failure)
-                                          : core::send_route_query_succeeded(has_queues));
+    print_event(event.slot, event.failure ? core::strict::send_route_query_failed(*event.failure)
+                                          : core::strict::send_route_query_succeeded(has_queues));
   }
 
   void take(const Begin& begin) {
     using namespace core;
+    using namespace core::strict;
     sends_[begin.slot] = {++latest_id_, begin};
     const MessageQueue named = begin.queue.value_or(MessageQueue{"a", 0});
     print("request", begin.oneway ? Mode::oneway : Mode::sync, begin.timeout, begin.retries,
@@ -103,7 +105,7 @@ class VerdictPrinter {
           attempt.queue.queue_id, position - list.begin());
   }
 
-  void print_event(std::int32_t slot, const core::SendEvent& event) {
+  void print_event(std::int32_t slot, const core::strict::SendEvent& event) {
     if (!sends_.contains(slot)) return;
     const Send& send = sends_[slot];
     if (const auto* attempt = std::get_if<Attempt>(&outcome_.action))

@@ -10,7 +10,7 @@
 
 namespace sidestep::proptests {
 
-using core::Mode;
+using core::strict::Mode;
 
 namespace {
 

@@ -23,7 +23,7 @@ install(FILES ${PROJECT_BINARY_DIR}/sidestepConfig.cmake
   ${PROJECT_BINARY_DIR}/sidestepConfigVersion.cmake DESTINATION ${SIDESTEP_PACKAGE_DIR})
 
 if(SIDESTEP_PRODUCER)
-  sidestep_install_pkg_config(sidestep "A producer for Apache RocketMQ" -lsidestep_producer zlib)
+  sidestep_install_pkg_config(sidestep "A producer for Apache RocketMQ" -lsidestep_producer "")
 endif()
 
 install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR})

@@ -11,6 +11,7 @@ add_test(NAME consumer.find_package COMMAND ${CMAKE_CTEST_COMMAND}
   --build-and-test ${CMAKE_CURRENT_SOURCE_DIR}/project ${work}/build
   --build-generator ${CMAKE_GENERATOR}
   --build-options -DCMAKE_PREFIX_PATH=${work}/prefix ${compiler}
+  -DCMAKE_DISABLE_FIND_PACKAGE_ZLIB=ON --no-warn-unused-cli
   --test-command consumer)
 set_tests_properties(consumer.install PROPERTIES FIXTURES_SETUP installed LABELS consumer)
 set_tests_properties(consumer.find_package PROPERTIES FIXTURES_REQUIRED installed LABELS consumer)
@@ -24,13 +25,13 @@ add_test(NAME consumer.part_of_a_build_configures COMMAND ${CMAKE_COMMAND} --fre
   -DSIDESTEP_SOURCE=${PROJECT_SOURCE_DIR} ${compiler} ${without} -DOWN_BOOST=ON)
 # This build compiles each file alone, because a unity build hides a missing #include. It also has
 # a packager's settings: shared libraries, hidden visibility and absolute install folders. The
-# producer must not need OpenSSL.
+# producer must not need OpenSSL or zlib.
 add_test(NAME consumer.part_of_a_build CONFIGURATIONS Long COMMAND ${CMAKE_CTEST_COMMAND}
   --build-and-test ${CMAKE_CURRENT_SOURCE_DIR}/project ${work}/whole
   --build-generator ${CMAKE_GENERATOR}
   --build-options -DSIDESTEP_SOURCE=${PROJECT_SOURCE_DIR} ${compiler} ${without}
   -DBUILD_SHARED_LIBS=ON -DSIDESTEP_INSTALL=ON -DCMAKE_UNITY_BUILD=OFF
-  -DCMAKE_DISABLE_FIND_PACKAGE_OpenSSL=ON
+  -DCMAKE_DISABLE_FIND_PACKAGE_OpenSSL=ON -DCMAKE_DISABLE_FIND_PACKAGE_ZLIB=ON
   -DCMAKE_CXX_VISIBILITY_PRESET=hidden -DCMAKE_VISIBILITY_INLINES_HIDDEN=ON
   -DCMAKE_INSTALL_LIBDIR=${work}/shared/lib -DCMAKE_INSTALL_INCLUDEDIR=${work}/shared/headers
   --test-command consumer)

@@ -23,8 +23,8 @@
 #define min(a, b) (((a) < (b)) ? (a) : (b))
 #define max(a, b) (((a) > (b)) ? (a) : (b))
 
-#include "sidestep/fault_strategy.h"
 #include "sidestep/publish_info.h"
+#include "sidestep/send.h"
 #include "sidestep/strict.h"
 #include "sidestep/validation.h"
 

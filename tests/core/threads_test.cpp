@@ -4,7 +4,7 @@
 #include <atomic>
 #include <thread>
 
-#include "sidestep/fault_strategy.h"
+#include "sidestep/send.h"
 
 namespace sidestep {
 namespace {

@@ -1,6 +1,12 @@
 # Tests of src/sidestep/protocol, including frames recorded from real clients and servers.
 sidestep_optimize_for_tests(0)
 
+add_library(sidestep_recorded_frames STATIC recorded.cpp)
+target_compile_definitions(sidestep_recorded_frames
+  PUBLIC TEST_DATA="${CMAKE_CURRENT_SOURCE_DIR}/data")
+target_link_libraries(sidestep_recorded_frames
+  PUBLIC sidestep_protocol Boost::json PRIVATE sidestep_warnings)
+
 add_executable(protocol_test
   address_test.cpp
   responses_test.cpp
@@ -8,14 +14,12 @@ add_executable(protocol_test
   header_test.cpp
   largest_allocation.cpp
   message_test.cpp
-  recorded.cpp
   recorded_test.cpp
   requests_test.cpp
   route_document_test.cpp
   signature_test.cpp)
 # Replaces operator new: nothing else may see its definition.
 set_source_files_properties(largest_allocation.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-target_compile_definitions(protocol_test PRIVATE TEST_DATA="${CMAKE_CURRENT_SOURCE_DIR}/data")
 target_link_libraries(protocol_test
-  PRIVATE sidestep_server_protocol Boost::json GTest::gtest_main sidestep_warnings)
+  PRIVATE sidestep_server_protocol sidestep_recorded_frames GTest::gtest_main sidestep_warnings)
 gtest_discover_tests(protocol_test PROPERTIES LABELS protocol)

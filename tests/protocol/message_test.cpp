@@ -5,7 +5,7 @@
 #include "largest_allocation.h"
 #include "recorded.h"
 #include "sidestep/protocol/batch.h"
-#include "sidestep/protocol/compression.h"
+#include "sidestep/protocol/deflate.h"
 #include "sidestep/protocol/message_id.h"
 #include "sidestep/protocol/properties.h"
 #include "sidestep/protocol/requests.h"

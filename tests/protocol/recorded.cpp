@@ -58,6 +58,15 @@ const Recorded& recorded(std::string_view servers, std::string_view id, bool req
   return *found;
 }
 
+std::vector<Recorded> java_requests() {
+  std::vector<Recorded> requests;
+  for (const Recorded& frame : recorded()) {
+    if (frame.request && !frame.original_size && frame.id.starts_with("java/"))
+      requests.push_back(frame);
+  }
+  return requests;
+}
+
 Command decoded(std::string_view frame) {
   Decoder decoder;
   decoder.feed(frame);

@@ -28,6 +28,9 @@ const std::vector<Recorded>& recorded();
 /// The frame with this id. Throws if there is none.
 const Recorded& recorded(std::string_view servers, std::string_view id, bool request);
 
+/// The complete requests of the Java client.
+std::vector<Recorded> java_requests();
+
 /// Decodes exactly one complete frame; throws otherwise.
 Command decoded(std::string_view frame);
 

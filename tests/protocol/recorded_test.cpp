@@ -4,7 +4,6 @@
 
 #include <gtest/gtest.h>
 
-#include <boost/json/parse.hpp>
 #include <map>
 
 #include "sidestep/protocol/decoder.h"
@@ -16,6 +15,7 @@ namespace sidestep::protocol {
 namespace {
 
 using namespace test_cluster;
+using test::java_requests;
 using test::Recorded;
 using test::recorded;
 
@@ -110,41 +110,14 @@ TEST(Recorded, ResponsesRepeatTheIdOfTheirRequest) {
   EXPECT_GT(exchanges, 180);
 }
 
-std::vector<Recorded> java_requests() {
-  std::vector<Recorded> requests;
-  for (const Recorded& frame : recorded()) {
-    if (frame.request && !frame.original_size && frame.id.starts_with("java/"))
-      requests.push_back(frame);
-  }
-  return requests;
-}
-
-/// Without the members that 5.x has added for consumers.
-boost::json::value heartbeat_body(const Command& command) {
-  boost::json::value body = boost::json::parse(command.body);
-  for (const char* member : {"heartbeatFingerprint", "withoutSub"}) body.as_object().erase(member);
-  return body;
-}
-
-Heartbeat heartbeat_of(const Command& command) {
-  const boost::json::value body = heartbeat_body(command);
-  Heartbeat request{body.at("clientID").as_string().c_str(), {}};
-  for (const auto& producer : body.at("producerDataSet").as_array())
-    request.producer_groups.emplace_back(producer.at("groupName").as_string().c_str());
-  return request;
-}
-
-/// Reads a recorded request as a typed value, and writes that value as a new command.
-Command rebuilt(const Command& command) {
+/// Reads a recorded request as a typed value, and writes that value as a new command. Returns
+/// nothing if the library has no such type.
+std::optional<Command> rebuilt(const Command& command) {
   switch (static_cast<RequestCode>(command.code)) {
     case RequestCode::send_message_v2:
     case RequestCode::send_batch_message: return to_command(*read_send_request(command));
     case RequestCode::get_routeinfo_by_topic: return to_command(*read_route_request(command));
-    case RequestCode::heart_beat: return to_command(heartbeat_of(command));
-    case RequestCode::unregister_client:
-      return to_command(
-          UnregisterRequest{command.ext.at("clientID"), command.ext.at("producerGroup")});
-    default: return command;  // the end of a transaction has no typed value
+    default: return std::nullopt;
   }
 }
 
@@ -152,17 +125,14 @@ TEST(Recorded, Report_ClientGo1160_WritesJavasRequestsWithTheSameFields) {
   int typed = 0;
   for (const Recorded& frame : java_requests()) {
     const Command command = test::decoded(frame.bytes);
-    Command own = rebuilt(command);
-    EXPECT_EQ(own.code, command.code) << testing::PrintToString(frame);
-    EXPECT_EQ(own.ext, command.ext) << testing::PrintToString(frame);
-    if (command.code == to_int(RequestCode::heart_beat))
-      EXPECT_EQ(boost::json::parse(own.body), heartbeat_body(command))
-          << testing::PrintToString(frame);
-    else
-      EXPECT_EQ(own.body, command.body) << testing::PrintToString(frame);
-    typed += command.code != to_int(RequestCode::end_transaction);
+    const std::optional<Command> own = rebuilt(command);
+    if (!own) continue;
+    EXPECT_EQ(own->code, command.code) << testing::PrintToString(frame);
+    EXPECT_EQ(own->ext, command.ext) << testing::PrintToString(frame);
+    EXPECT_EQ(own->body, command.body) << testing::PrintToString(frame);
+    ++typed;
   }
-  EXPECT_EQ(typed, 60);
+  EXPECT_EQ(typed, 52);
 }
 
 TEST(Recorded, ReencodedJavaFramesDecodeToTheSameCommands) {
@@ -183,14 +153,6 @@ TEST(Recorded, WritesTheExactBytesOfJavasSends) {
         command.code != to_int(RequestCode::send_batch_message))
       continue;
     EXPECT_EQ(*encode(command), frame.bytes) << testing::PrintToString(frame);
-    if (command.form == HeaderForm::json) {
-      const SendRequest request = *read_send_request(command);
-      const SendFields own{request.sys_flag, request.born, request.flag, request.properties};
-      EXPECT_EQ(*SendHead::prepare(command)->encode(own, command.opaque, command.body.size()) +
-                    command.body,
-                frame.bytes)
-          << testing::PrintToString(frame);
-    }
     ++sends;
   }
   EXPECT_EQ(sends, 32);

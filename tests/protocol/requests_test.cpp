@@ -6,7 +6,6 @@
 #include "recorded.h"
 #include "sidestep/protocol/codes.h"
 #include "sidestep/protocol/compression.h"
-#include "sidestep/protocol/frame.h"
 #include "sidestep/protocol/properties.h"
 #include "tools/test_cluster/request_reader.h"
 
@@ -122,38 +121,6 @@ TEST(Requests, ReadsBackTheSendsThatItWrites) {
   EXPECT_EQ(to_command(request).code, 320);
 }
 
-TEST(Requests, APreparedHeadWritesTheSameBytesAsEncodeHead) {
-  const SendRequest plain{
-      .group = R"(,"f":,"j":,"opaque":)", .topic = "\u4e2d", .default_topic = "d", .queue_id = -1};
-  const SendFields own{
-      .sys_flag = 769, .born = 1234567890123, .flag = -7, .properties = "a\x01\"\x02"};
-  Command rest{.language = Language::cpp, .version = 407, .opaque = 9, .oneway = true};
-  for (const bool named : {false, true}) {
-    for (const bool batch : {false, true}) {
-      SendRequest request = plain;
-      request.batch = batch;
-      if (named) request.broker_name = "broker-a";
-      Command command = to_command(request);
-      command.language = rest.language;
-      command.version = rest.version;
-      command.opaque = rest.opaque;
-      command.oneway = rest.oneway;
-      const SendHead head = *SendHead::prepare(command);
-      command.opaque = 10;
-      for (const auto& [name, value] :
-           ExtFields{{"f", "769"}, {"g", "1234567890123"}, {"h", "-7"}, {"i", own.properties}})
-        command.ext[name] = value;
-      EXPECT_EQ(*head.encode(own, 10, 5), *encode_head(command, 5));
-      EXPECT_EQ(head.encode(own, 10, kFrameLimit).error().kind, ErrorKind::frame_too_long);
-      EXPECT_EQ(request_error(head.encode({.properties = "\xff"}, 10, 5)),
-                "not_utf8 header.extFields.i");
-    }
-  }
-  SendRequest bad = plain;
-  bad.topic = "\xff";
-  EXPECT_EQ(request_error(SendHead::prepare(to_command(bad))), "not_utf8 header.extFields.b");
-}
-
 TEST(Requests, ARouteRequestMayAskForStandardJson) {
   const Command command = to_command(RouteRequest{.topic = "T"});
   EXPECT_EQ(command.code, 105);
@@ -169,10 +136,6 @@ TEST(Requests, ARouteRequestMayAskForStandardJson) {
       read_route_request(command_of("4.9.7", "name-server/route-v0-stdfalse"))->standard_json);
   EXPECT_EQ(request_error(read_route_request(command_of("4.9.7", "name-server/route-notopic"))),
             "missing extFields.topic");
-}
-
-TEST(Requests, UnregistersWithoutAGroup) {
-  EXPECT_EQ(to_command(UnregisterRequest{.client_id = "c"}).ext, (ExtFields{{"clientID", "c"}}));
 }
 
 }  // namespace

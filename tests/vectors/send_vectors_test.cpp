@@ -3,7 +3,7 @@
 
 #include <boost/json.hpp>
 
-#include "sidestep/fault_strategy.h"
+#include "sidestep/send.h"
 #include "sidestep/testing/calls.h"
 #include "tools/common/files.h"
 #include "tools/vectors/members.h"

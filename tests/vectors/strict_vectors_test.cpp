@@ -26,7 +26,7 @@ core::strict::AttemptStatus status_in(const json::value& tried) {
 class StrictSubject {
  public:
   StrictSubject(const json::value& options, core::Millis now) : now_(now) {
-    state_.table.tolerance = member_or(options, "tolerance", core::kDefaultTolerance);
+    state_.table.tolerance = member_or(options, "tolerance", core::strict::kDefaultTolerance);
     state_.random = [this] { return random_; };
   }
 
@@ -80,7 +80,7 @@ class StrictSubject {
   json::value select(detail::StrictTopic& topic, const core::strict::AttemptLog& log) {
     const auto [position, next_cursor] =
         select_for(log, state_.table, topic.rotation, state_.cursor_of(topic), now_);
-    if (position == core::kNoPosition) return nullptr;
+    if (position == core::strict::kNoPosition) return nullptr;
     topic.cursor = static_cast<std::int32_t>(next_cursor);
     ++state_.table.selections;
     const MessageQueue& queue = topic.route.queues[topic.rotation.entries[position].list_position];

@@ -5,7 +5,7 @@
 #include <map>
 #include <memory>
 
-#include "sidestep/fault_strategy.h"
+#include "sidestep/send.h"
 #include "sidestep/strict.h"
 #include "tools/cli/commands.h"
 #include "tools/cli/options.h"

@@ -1,6 +1,6 @@
 add_library(sidestep_server_protocol STATIC request_reader.cpp response_writer.cpp)
 target_link_libraries(sidestep_server_protocol
-  PUBLIC sidestep_protocol PRIVATE ZLIB::ZLIB sidestep_warnings)
+  PUBLIC sidestep_protocol ZLIB::ZLIB PRIVATE sidestep_warnings)
 
 # Brokers and a name server that run inside a program, for tests and demonstrations.
 add_library(sidestep_test_cluster STATIC

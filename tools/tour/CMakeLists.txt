@@ -4,7 +4,7 @@ sidestep_optimize_for_tests(0)
 # `sidestep demo --steps` prints the same trace.
 add_library(sidestep_classic_trace STATIC classic_trace.cpp)
 target_link_libraries(sidestep_classic_trace PRIVATE sidestep::core sidestep_warnings)
-if(NOT SIDESTEP_PRODUCER)
+if(NOT TARGET sidestep_test_cluster)
   return()
 endif()
 

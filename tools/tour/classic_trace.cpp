@@ -1,6 +1,6 @@
 #include "tools/tour/classic_trace.h"
 
-#include "sidestep/fault_strategy.h"
+#include "sidestep/send.h"
 #include "sidestep/support/text.h"
 #include "sidestep/validation.h"
 

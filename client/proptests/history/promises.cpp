@@ -159,7 +159,7 @@ bool strict_isolates_only_faulty_brokers(const History& run) {
   }
   const Millis round_trip = 2 * run.setup.latency;  // the cost of a broker before those waits
   for (const auto& [broker, wait] : cancelled_waits(run)) {
-    if (round_trip + wait > core::kDefaultTolerance) faulty.insert(broker);
+    if (round_trip + wait > core::strict::kDefaultTolerance) faulty.insert(broker);
   }
   return std::ranges::includes(faulty, run.isolated);
 }

@@ -68,8 +68,8 @@ Sender java_sender(test::SimCluster& cluster, const JavaSettings& settings, std:
 }  // namespace
 
 std::vector<SendRecord> run(const Scenario& scenario, const client::Settings& settings,
-                            core::Mode mode, std::uint32_t seed) {
-  const bool blocks = mode == core::Mode::sync;
+                            core::strict::Mode mode, std::uint32_t seed) {
+  const bool blocks = mode == core::strict::Mode::sync;
   const Duration timeout = blocks ? settings.timeout : settings.async_timeout;
   return run_senders(scenario, timeout, seed, [&](test::SimCluster& cluster) -> Sender {
     cluster.start(settings);

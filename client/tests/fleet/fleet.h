@@ -66,7 +66,7 @@ struct SendRecord {
 /// Returns a record of each send. Sends start at random times, which depend only on `seed`. So
 /// blocking sends (Mode::sync) overlap, as in an application with enough threads.
 std::vector<SendRecord> run(const Scenario& scenario, const client::Settings& settings,
-                            core::Mode mode, std::uint32_t seed);
+                            core::strict::Mode mode, std::uint32_t seed);
 /// The same with Java's synchronous send instead of real producers; see java_producer.h.
 std::vector<SendRecord> run(const Scenario& scenario, const JavaSettings& settings,
                             std::uint32_t seed);

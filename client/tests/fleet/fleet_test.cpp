@@ -13,7 +13,7 @@ namespace {
 
 class Fleet : public testing::TestWithParam<Scenario> {
  protected:
-  void expect_within(const Metrics& limits, core::Mode mode) const {
+  void expect_within(const Metrics& limits, core::strict::Mode mode) const {
     const Metrics measured = measure(run(scenario, {}, mode, /*seed=*/1));
     EXPECT_LE(measured.failed, limits.failed);
     EXPECT_LE(measured.duplicates, limits.duplicates);
@@ -22,8 +22,8 @@ class Fleet : public testing::TestWithParam<Scenario> {
   const Scenario& scenario = GetParam();
 };
 
-TEST_P(Fleet, Blocking) { expect_within(scenario.blocking_limits, core::Mode::sync); }
-TEST_P(Fleet, Async) { expect_within(scenario.async_limits, core::Mode::async); }
+TEST_P(Fleet, Blocking) { expect_within(scenario.blocking_limits, core::strict::Mode::sync); }
+TEST_P(Fleet, Async) { expect_within(scenario.async_limits, core::strict::Mode::async); }
 
 INSTANTIATE_TEST_SUITE_P(, Fleet, testing::ValuesIn(kScenarios), testing::PrintToStringParamName());
 INSTANTIATE_TEST_SUITE_P(Rare, Fleet, testing::ValuesIn(kRareScenarios),

@@ -5,9 +5,9 @@
 
 #include "client/tests/fleet/fleet.h"
 #include "client/tests/unit/sim_environment.h"
-#include "sidestep/fault_strategy.h"
 #include "sidestep/protocol/decoder.h"
 #include "sidestep/protocol/frame.h"
+#include "sidestep/send.h"
 
 namespace sidestep::fleet {
 

@@ -20,7 +20,7 @@ Millis longest_time_unused(Setup setup) {
     restart.setup.end = back + 15000;
     restart.events = {{"a", &Broker::stop}, {"a", &Broker::start, back}};
     Millis first_use = restart.setup.end;
-    for (const SendRecord& send : run(restart, {}, core::Mode::async, /*seed=*/1)) {
+    for (const SendRecord& send : run(restart, {}, core::strict::Mode::async, /*seed=*/1)) {
       if (send.start >= back && send.broker == "a") first_use = std::min(first_use, send.start);
     }
     longest = std::max(longest, first_use - back);

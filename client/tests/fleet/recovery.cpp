@@ -31,9 +31,9 @@ bool stays_overloaded(Failures strict, Failures java) {
   return strict.tail > 10 && strict.tail > 1.5 * java.tail;
 }
 
-bool recovers(core::Mode mode, const char* workload, std::uint32_t first_seed) {
+bool recovers(core::strict::Mode mode, const char* workload, std::uint32_t first_seed) {
   // Both rules get the same timeout.
-  const fleet::JavaSettings java_settings{.timeout = mode == core::Mode::async ? 30s : 3s};
+  const fleet::JavaSettings java_settings{.timeout = mode == core::strict::Mode::async ? 30s : 3s};
   double strict_mean = 0, java_mean = 0;
   int overloaded = 0;
   for (std::uint32_t i = 0; i < kScenarioCount; ++i) {
@@ -63,7 +63,7 @@ int main(int argc, char** argv) {
     return 2;
   }
   const auto seed = static_cast<std::uint32_t>(std::stoul(argv[1]));
-  const bool blocking_recovers = recovers(core::Mode::sync, "blocking", seed);
-  const bool async_recovers = recovers(core::Mode::async, "async", seed);
+  const bool blocking_recovers = recovers(core::strict::Mode::sync, "blocking", seed);
+  const bool async_recovers = recovers(core::strict::Mode::async, "async", seed);
   return blocking_recovers && async_recovers ? 0 : 1;
 }

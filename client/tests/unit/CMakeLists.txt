@@ -15,6 +15,7 @@ add_executable(client_test
   backpressure_test.cpp
   connection_phases_test.cpp
   connections_test.cpp
+  encoding_test.cpp
   keys_test.cpp
   linger_test.cpp
   messages_test.cpp
@@ -35,7 +36,8 @@ check_cxx_symbol_exists(mallinfo2 malloc.h SIDESTEP_HAS_MALLINFO2)
 if(SIDESTEP_HAS_MALLINFO2 AND NOT SIDESTEP_SANITIZE)  # sanitizers have their own allocator
   target_sources(client_test PRIVATE memory_test.cpp)
 endif()
-target_link_libraries(client_test PRIVATE sidestep_sim sidestep_warnings GTest::gtest_main)
+target_link_libraries(client_test
+  PRIVATE sidestep_sim sidestep_recorded_frames sidestep_warnings GTest::gtest_main)
 target_compile_options(client_test PRIVATE $<$<CONFIG:Release>:-O0>)  # the library does the work
 gtest_discover_tests(client_test TEST_PREFIX client. NO_PRETTY_VALUES)
 

@@ -48,8 +48,9 @@ TEST(Capacity, AnEmptyQueueRefusesABatchThatExceedsItsLimit) {
   sim.start({.max_pending_bytes = 2000});
   const auto send_two_of = [&](std::size_t size) {
     const Message half{"T", std::string(size, 'x')};
-    return sim.run({.batch_messages = {half, half}, .as_batch = true, .mode = core::Mode::async},
-                   /*blocks=*/false);
+    return sim.run(
+        {.batch_messages = {half, half}, .as_batch = true, .mode = core::strict::Mode::async},
+        /*blocks=*/false);
   };
   EXPECT_TRUE(send_two_of(1000).ok());
   EXPECT_EQ(error_of(send_two_of(1001)).part, "max_pending_bytes");

@@ -4,6 +4,7 @@
 #include "client/tests/unit/helpers.h"
 #include "sidestep/client/pipeline/monitor.h"
 #include "sidestep/client/sender/connection.h"
+#include "sidestep/client/sender/registration.h"
 
 namespace sidestep::test {
 namespace {
@@ -36,7 +37,7 @@ struct ConnectionPhases : testing::Test {
   const client::Settings settings{};
   client::Monitor monitor{*network, settings};
   client::Context context{*network, settings, monitor};
-  const protocol::Command request = to_command(protocol::UnregisterRequest{"client", "group"});
+  const protocol::Command request = to_command(client::UnregisterRequest{"client", "group"});
   Connection::Ptr successor;
   const Connection::Group group{
       .context = context,

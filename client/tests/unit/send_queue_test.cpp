@@ -14,8 +14,9 @@ using client::Job;
 class SendQueueTest : public testing::Test, client::SendQueue::Driver {
  protected:
   Job& add(const std::string& key = "", Duration timeout = 30s) {
-    auto job = std::make_unique<Job>(client::Call{.message = kMessage, .mode = core::Mode::async},
-                                     client::Callback<SendResult>{});
+    auto job =
+        std::make_unique<Job>(client::Call{.message = kMessage, .mode = core::strict::Mode::async},
+                              client::Callback<SendResult>{});
     Job& added = *job;
     job->number = ++last_number_;
     job->retries_until_timeout = true;

@@ -1,6 +1,6 @@
 // Which settings are valid, and those for clusters that several networks or users share.
 #include "client/tests/unit/helpers.h"
-#include "sidestep/protocol/names.h"
+#include "sidestep/client/pipeline/name_space.h"
 
 namespace sidestep::test {
 namespace {
@@ -84,8 +84,8 @@ TEST(Settings, NamesInANamespaceAreThoseOfTheJavaClient) {
       {"BenchmarkTest", "BenchmarkTest"},
       {"CID_RMQ_SYS_x", "CID_RMQ_SYS_x"},
       {"DEFAULT_PRODUCER", "ns%DEFAULT_PRODUCER"}};
-  for (const auto& [name, known] : names) EXPECT_EQ(protocol::in_namespace("ns", name), known);
-  EXPECT_EQ(protocol::in_namespace("", "T"), "T");
+  for (const auto& [name, known] : names) EXPECT_EQ(client::in_namespace("ns", name), known);
+  EXPECT_EQ(client::in_namespace("", "T"), "T");
 }
 
 // [PR-35]

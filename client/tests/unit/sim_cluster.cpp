@@ -59,15 +59,15 @@ SendResult SimCluster::run(client::Call call, bool blocks) {
 }
 
 SendResult SimCluster::send(client::Message message, client::SendOptions options) {
-  return run({std::move(message), {}, false, core::Mode::async, std::move(options)}, false);
+  return run({std::move(message), {}, false, core::strict::Mode::async, std::move(options)}, false);
 }
 
 SendResult SimCluster::send_sync(client::Message message, client::SendOptions options) {
-  return run({std::move(message), {}, false, core::Mode::sync, std::move(options)}, true);
+  return run({std::move(message), {}, false, core::strict::Mode::sync, std::move(options)}, true);
 }
 
 SendResult SimCluster::send_oneway() {
-  return run({.message = {.topic = "T", .body = "x"}, .mode = core::Mode::oneway}, false);
+  return run({.message = {.topic = "T", .body = "x"}, .mode = core::strict::Mode::oneway}, false);
 }
 
 std::shared_ptr<std::vector<SendResult>> SimCluster::stream(int count, Millis gap,

@@ -150,7 +150,7 @@ void expect_few_failures(const Situation& situation, const Mode& mode) {
   for (Millis time = 0; time < world.end; time += world.gap) {
     for (std::size_t i = 0; i < world.at_once; ++i, ++sends) {
       client::Call call{.message = {"T", std::to_string(sends) + " " + world.padding},
-                        .mode = mode.blocks ? core::Mode::sync : core::Mode::async};
+                        .mode = mode.blocks ? core::strict::Mode::sync : core::strict::Mode::async};
       if (mode.has_keys) call.options.selector = client::by_key("k" + std::to_string(sends % 16));
       call.blocks = mode.blocks;
       const auto record = [&, sends](const SendResult& result) {

@@ -6,7 +6,6 @@ sidestep_library(protocol
   responses.cpp
   batch.cpp
   binary_header.cpp
-  compression.cpp
   decoder.cpp
   error.cpp
   frame.cpp
@@ -20,13 +19,15 @@ sidestep_library(protocol
   route_reader.cpp
   signature.cpp
   text.cpp)
-target_link_libraries(sidestep_protocol
-  PUBLIC sidestep_support
-  PRIVATE ZLIB::ZLIB)
+target_link_libraries(sidestep_protocol PUBLIC sidestep_support)
 sidestep_use_boost(sidestep_protocol algorithm asio endian locale)
 sidestep_public_headers(protocol
   address.h batch.h codes.h command.h compression.h decoder.h error.h frame.h message_id.h
   properties.h requests.h responses.h route_document.h send_status.h signature.h)
+if(ZLIB_FOUND)
+  sidestep_public_headers(protocol deflate.h)
+  target_link_libraries(sidestep_protocol_headers INTERFACE ZLIB::ZLIB)
+endif()
 if(OPENSSL_FOUND)
   sidestep_public_headers(protocol hmac.h)
   target_link_libraries(sidestep_protocol_headers INTERFACE OpenSSL::Crypto)

@@ -1,12 +1,8 @@
-// Compresses message bodies; the bits of a send request's sys flag.
+// The bits of a send request's sys flag. Compression itself needs zlib, so it has a header of its
+// own: deflate.h.
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
-#include <string>
-#include <string_view>
-
-#include "error.h"
 
 namespace sidestep::protocol {
 
@@ -18,9 +14,5 @@ inline constexpr std::int32_t kLz4 = 0x100, kZlib = 0x300, kCompressionMask = 0x
 
 /// The sys flag of a body made by compress().
 inline constexpr std::int32_t kZlibBody = sys_flag::kCompressed | sys_flag::kZlib;
-
-/// Compresses with zlib. `level` is from 1 (fastest) to 9 (smallest); Java uses 5. Errors:
-/// `out_of_range` for any other level.
-Result<std::string> compress(std::string_view body, int level = 5);
 
 }  // namespace sidestep::protocol

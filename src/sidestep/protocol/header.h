@@ -1,5 +1,4 @@
-// Reads and writes JSON and binary headers. Errors are thrown as ErrorException. Private to this
-// library.
+// Reads and writes JSON and binary headers. Errors are thrown as ErrorException. Not installed.
 #pragma once
 
 #include <cstddef>

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <array>
 
-#include "sidestep/validation.h"
-
 namespace sidestep::protocol {
 
 namespace {
@@ -70,26 +68,10 @@ constexpr std::array<std::string_view, 55> kInternal = {
 };
 static_assert(std::ranges::is_sorted(kInternal));
 
-bool belongs_to_rocketmq(std::string_view name) {
-  return name.starts_with("rmq_sys_") || name.starts_with("CID_RMQ_SYS_") ||
-         name == core::kTemplateTopic || name == "BenchmarkTest" || is_system_topic(name);
-}
-
 }  // namespace
 
 bool is_internal_property(std::string_view name) {
   return std::ranges::binary_search(kInternal, name) || name.starts_with("__RMQ.TRANSIENT.");
-}
-
-std::string in_namespace(const std::string& name_space, const std::string& name) {
-  if (name_space.empty() || name.empty() || belongs_to_rocketmq(name)) return name;
-  const std::string start = name_space + "%";
-  for (const char* special : {"%RETRY%", "%DLQ%"}) {
-    if (!name.starts_with(special)) continue;
-    const std::string group = name.substr(std::string_view(special).size());
-    return special + (group.starts_with(start) ? "" : start) + group;
-  }
-  return name.starts_with(start) ? name : start + name;
 }
 
 }  // namespace sidestep::protocol

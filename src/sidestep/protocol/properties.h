@@ -21,19 +21,6 @@ inline constexpr std::string_view kKeys = "KEYS";  ///< search keys, separated b
 inline constexpr std::string_view kTags = "TAGS";  ///< one word
 /// "true": the broker responds after flushing and replicating as configured
 inline constexpr std::string_view kWait = "WAIT";
-inline constexpr std::string_view kDelay = "DELAY";  ///< delay level, from 1 on
-/// ms until consumers get the message; from 5.0 on
-inline constexpr std::string_view kDelayMs = "TIMER_DELAY_MS";
-/// the absolute delivery time, as Unix time in ms
-inline constexpr std::string_view kDeliverAt = "TIMER_DELIVER_MS";
-/// messages with the same key keep their order
-inline constexpr std::string_view kShardingKey = "__SHARDINGKEY";
-/// the lite topic, within the message's topic, whose consumers get the message
-inline constexpr std::string_view kLiteTopic = "__LITE_TOPIC";
-/// in a topic of the type PRIORITY, the broker chooses the message queue by this number
-inline constexpr std::string_view kPriority = "_SYS_MSG_PRIORITY_";
-/// the light message queues that also get the message: `%LMQ%a,%LMQ%b`
-inline constexpr std::string_view kLightQueues = "INNER_MULTI_DISPATCH";
 /// the client's message id, see message_id.h
 inline constexpr std::string_view kUniqueKey = "UNIQ_KEY";
 }  // namespace property

@@ -12,6 +12,7 @@ sidestep_library(client
   sender/request.cpp
   sender/route_choice.cpp
   sender/routes.cpp
+  sender/send_head.cpp
   pipeline/batching.cpp
   pipeline/capacity.cpp
   pipeline/dispatcher.cpp
@@ -40,7 +41,7 @@ else()
   target_sources(sidestep_client PRIVATE sockets/without_openssl.cpp)
 endif()
 target_link_libraries(sidestep_client
-  PUBLIC sidestep_protocol Threads::Threads)
+  PUBLIC sidestep_protocol Threads::Threads PRIVATE ZLIB::ZLIB)
 target_include_directories(sidestep_client PUBLIC $<BUILD_INTERFACE:${SIDESTEP_INCLUDE}>)
 sidestep_use_boost(sidestep_client algorithm asio container intrusive)
 sidestep_public_headers(client

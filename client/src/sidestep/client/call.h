@@ -6,6 +6,7 @@
 #include <span>
 #include <vector>
 
+#include <sidestep/core/strict/types.h>
 #include "result.h"
 
 namespace sidestep::client {
@@ -15,7 +16,7 @@ struct Call {
   Message message{};  ///< unless `as_batch`
   std::vector<Message> batch_messages{};
   bool as_batch = false;
-  core::Mode mode = core::Mode::sync;
+  core::strict::Mode mode = core::strict::Mode::sync;
   SendOptions options{};
   bool blocks = false;  ///< the caller waits, so the send has the defaults of a blocking one
 

@@ -191,8 +191,9 @@ SendResult Producer::send_batch(std::vector<Message> messages, SendOptions optio
 }
 
 SendResult Producer::send_oneway(Message message, SendOptions options) {
-  return wait_for(
-      {.message = std::move(message), .mode = core::Mode::oneway, .options = std::move(options)});
+  return wait_for({.message = std::move(message),
+                   .mode = core::strict::Mode::oneway,
+                   .options = std::move(options)});
 }
 
 SendResult Producer::wait_for(Call call) {

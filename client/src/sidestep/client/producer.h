@@ -134,7 +134,7 @@ class Producer {
   auto async_send(M&& message, OptionsRef options = {}, Token&& token = {}) {
     return initiate<Token>(token, &Producer::submit,
                            Call{.message = std::forward<M>(message),
-                                .mode = core::Mode::async,
+                                .mode = core::strict::Mode::async,
                                 .options = options.copy()});
   }
   /// The same without options.
@@ -149,7 +149,7 @@ class Producer {
     return initiate<Token>(token, &Producer::submit,
                            Call{.batch_messages = std::move(messages),
                                 .as_batch = true,
-                                .mode = core::Mode::async,
+                                .mode = core::strict::Mode::async,
                                 .options = options.copy()});
   }
   /// The same with the default options.
@@ -162,7 +162,7 @@ class Producer {
   auto async_send_oneway(M&& message, OptionsRef options = {}, Token&& token = {}) {
     return initiate<Token>(token, &Producer::submit,
                            Call{.message = std::forward<M>(message),
-                                .mode = core::Mode::oneway,
+                                .mode = core::strict::Mode::oneway,
                                 .options = options.copy()});
   }
   /// The same with the default options.

@@ -10,6 +10,7 @@
 #include <string>
 #include <utility>
 
+#include <sidestep/core/strict/types.h>
 #include <sidestep/validation.h>
 #include "credentials.h"
 #include "log.h"
@@ -55,7 +56,7 @@ struct Settings {
   Duration attempt_timeout{};
   /// [ST-8] A broker is isolated if its latency, including error penalties, exceeds twice the best
   /// broker's plus this tolerance; 1 ms to 1000 s.
-  Duration tolerance = milliseconds(core::kDefaultTolerance);
+  Duration tolerance = milliseconds(core::strict::kDefaultTolerance);
 
   std::int64_t max_message_size = kDefaultMaxMessageSize;  ///< larger bodies are refused
   std::int64_t compress_above = 4096;   ///< larger bodies are compressed, except those of a batch

@@ -26,12 +26,12 @@ Time needed_until(const Submission& own) { return own.called_at + max_wait(own.t
 
 std::size_t max_batch_of(const Job& job) {
   const Call& call = job.call;
-  if (call.mode == core::Mode::oneway || call.as_batch || !job.submission.compressed.empty() ||
-      check_batchable(call.message))
+  if (call.mode == core::strict::Mode::oneway || call.as_batch ||
+      !job.submission.compressed.empty() || check_batchable(call.message))
     return 1;
   // A chosen queue gets one request per round trip, so that takes all it can, even blocking sends.
   if (call.options.queue || call.options.selector) return SIZE_MAX;
-  return call.mode == core::Mode::async ? kMaxBatchMessages : 1;
+  return call.mode == core::strict::Mode::async ? kMaxBatchMessages : 1;
 }
 
 std::size_t size_in_batch(const Job& job) {

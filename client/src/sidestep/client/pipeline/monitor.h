@@ -34,7 +34,8 @@ inline AttemptStatus status_of(const AttemptRecord& attempt) {
     case AttemptOutcome::timed_out: return timed_out;
     case AttemptOutcome::cancelled:
     case AttemptOutcome::bad_argument: return cancelled;
-    default: return core::may_have_arrived(attempt.outcome) ? connection_lost : connect_failed;
+    case AttemptOutcome::no_address: return connect_failed;
+    default: return core::connect_failed(attempt.outcome) ? connect_failed : connection_lost;
   }
 }
 

@@ -10,8 +10,8 @@
 #include <string_view>
 
 #include "access.h"
-#include "sidestep/protocol/compression.h"
-#include "sidestep/protocol/names.h"
+#include "name_space.h"
+#include "sidestep/protocol/deflate.h"
 
 namespace sidestep::client {
 
@@ -49,7 +49,7 @@ std::string joined_ids(std::span<const Message> messages) {
 
 std::shared_ptr<Pipeline> Pipeline::create(std::shared_ptr<Network> network, Settings settings) {
   // [PR-35] As in Java, the namespace also applies to the group.
-  settings.group = protocol::in_namespace(settings.name_space, settings.group);
+  settings.group = in_namespace(settings.name_space, settings.group);
   auto pipeline = std::make_shared<Pipeline>(UseCreate(), std::move(network), std::move(settings));
   pipeline->context_.owner = pipeline;
   return pipeline;
@@ -93,7 +93,7 @@ void Pipeline::prepare(Job& job) {
   if (call.messages().empty())
     call.options.selector = nullptr;  // the sender refuses the batch
   else
-    job.topic = protocol::in_namespace(settings_.name_space, call.messages().front().topic);
+    job.topic = in_namespace(settings_.name_space, call.messages().front().topic);
 
   Submission& submission = job.submission;
   const auto* keyed = options.selector.target<KeySelector>();
@@ -132,7 +132,7 @@ void Pipeline::compress(Job& job) const {
   if (std::ssize(body) > settings_.max_message_size) return;  // the sender refuses it
   // A compressed message cannot join a batch, so it would hold up its ordered lane.
   const bool joins_ordered_batch =
-      settings_.linger > Duration::zero() && call.mode == core::Mode::async &&
+      settings_.linger > Duration::zero() && call.mode == core::strict::Mode::async &&
       (call.options.queue || call.options.selector) && body.size() <= settings_.batch_size / 2;
   if (joins_ordered_batch && !check_batchable(call.message)) return;
   auto compressed = protocol::compress(body, settings_.compression_level);
@@ -265,7 +265,7 @@ Counters Pipeline::counters() const {
 }
 
 awaitable<QueuesResult> Pipeline::query_queues(std::string name, SharedMailbox mailbox) {
-  name = protocol::in_namespace(settings_.name_space, name);
+  name = in_namespace(settings_.name_space, name);
   QueuesResult result{check_topic(name)};
   if (!result.error) result.error = capacity_.check_open();
   if (result.error) co_return result;

@@ -246,7 +246,7 @@ LaneId SendQueue::lane_id_of(const Job& job) const {
   const std::optional<MessageQueue>& queue = job.submission.queue;
   if (queue && has_linger())
     return {job.topic, LaneKind::ordered, queue->broker_name, queue->queue_id};
-  if (job.call.mode != core::Mode::async) return {job.topic, LaneKind::direct};
+  if (job.call.mode != core::strict::Mode::async) return {job.topic, LaneKind::direct};
   if (queue) return {job.topic, LaneKind::broker, queue->broker_name};
   return {job.topic, job.max_batch > 1 ? LaneKind::batches : LaneKind::singles};
 }

@@ -81,14 +81,15 @@ void Attempts::start(const Step& step) {
 void Attempts::enqueue(Attempt& attempt, const Step& step) {
   Exchange& exchange = attempt.exchange.emplace(handle_.mailbox, step.attempt);
   exchange.body = request_.body(submission_);
-  exchange.is_oneway = submission_.mode == core::Mode::oneway;
+  exchange.is_oneway = submission_.mode == core::strict::Mode::oneway;
   // [ST-22] The write of a first attempt only postpones the send's deadline.
   exchange.write_can_wait = step.attempt == 1 && !exchange.is_oneway;
   if (!exchange.is_oneway)
     routes_.suspect(attempt.endpoint.address, context_.now() + kSuspectAfter);
 
   const bool is_to_proxy = attempt.proxy_step.has_value();
-  const bool is_bulk = is_to_proxy && submission_.is_batch && submission_.mode == core::Mode::async;
+  const bool is_bulk =
+      is_to_proxy && submission_.is_batch && submission_.mode == core::strict::Mode::async;
   if (is_to_proxy) {
     exchange.response_bytes = proxy_response_bytes(submission_.parts.size());
     exchange.on_sent = [this] { hold_unsent(); };
@@ -102,7 +103,7 @@ void Attempts::enqueue(Attempt& attempt, const Step& step) {
 std::optional<Step> Attempts::report(const Event& event, strict::Send& rule) {
   const auto attempt = std::ranges::find(open_, event.number, &Attempt::number);
   if (attempt == open_.end()) return std::nullopt;
-  if (event.what == AttemptOutcome::written && submission_.mode != core::Mode::oneway)
+  if (event.what == AttemptOutcome::written && submission_.mode != core::strict::Mode::oneway)
     return rule.report(event.number, event.what, /*code=*/0, event.time);
   const Outcome outcome = read_outcome(*attempt, event.what);
   // [PR-71] [ST-57] The rule limits the copies and keeps a key on its queue only if it knows this.
@@ -154,7 +155,7 @@ void Attempts::abandon(Open::iterator attempt, AttemptOutcome what) {
 }
 
 void Attempts::leave_replaced_masters() {
-  const bool is_async = submission_.mode == core::Mode::async;
+  const bool is_async = submission_.mode == core::strict::Mode::async;
   const std::int32_t retries =
       is_async ? context_.settings.async_retries : context_.settings.retries;
   const bool has_attempt_left = possible_copies_ + std::ssize(open_) <= retries;

@@ -62,16 +62,16 @@ class Encoder {
                                            .queue_id = attempt.queue->queue_id,
                                            .batch = submission.is_batch,
                                            .broker_name = attempt.broker});
-      command.oneway = submission.mode == core::Mode::oneway;
+      command.oneway = submission.mode == core::strict::Mode::oneway;
       // [PR-67] Before 5.3.3, a proxy finds the broker of a batch only in this field.
       if (submission.is_batch) command.ext.emplace("bname", attempt.broker);
       complete(command);
-      auto prepared = protocol::SendHead::prepare(command);
+      auto prepared = SendHead::prepare(command);
       if (!prepared) return prepared.error();
       if (heads_.size() == kMaxHeads) heads_.clear();
       known = heads_.emplace(key, std::move(*prepared)).first;
     }
-    const protocol::SendHead& shared = known->second;
+    const SendHead& shared = known->second;
     const std::string_view body = request.body(submission);
     return shared.encode(
         request.fields, opaque, body.size(),
@@ -90,8 +90,8 @@ class Encoder {
 
   /// What the send requests to one queue share, by queue id, is_batch, mode, broker and topic.
   template <class Text>
-  using Key = std::tuple<std::int32_t, bool, core::Mode, Text, Text>;
-  std::map<Key<std::string>, protocol::SendHead, std::less<>> heads_;
+  using Key = std::tuple<std::int32_t, bool, core::strict::Mode, Text, Text>;
+  std::map<Key<std::string>, SendHead, std::less<>> heads_;
   const Settings& settings_;
   Access access_;
 };

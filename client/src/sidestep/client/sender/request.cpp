@@ -17,7 +17,23 @@ namespace sidestep::client {
 
 namespace {
 
-namespace property = protocol::property;
+/// Further properties with a meaning for brokers and consumers.
+namespace property {
+using namespace protocol::property;
+constexpr std::string_view kDelay = "DELAY";  ///< delay level, from 1 on
+/// ms until consumers get the message; from 5.0 on
+constexpr std::string_view kDelayMs = "TIMER_DELAY_MS";
+/// the absolute delivery time, as Unix time in ms
+constexpr std::string_view kDeliverAt = "TIMER_DELIVER_MS";
+/// messages with the same key keep their order
+constexpr std::string_view kShardingKey = "__SHARDINGKEY";
+/// the lite topic, within the message's topic, whose consumers get the message
+constexpr std::string_view kLiteTopic = "__LITE_TOPIC";
+/// in a topic of the type PRIORITY, the broker chooses the message queue by this number
+constexpr std::string_view kPriority = "_SYS_MSG_PRIORITY_";
+/// the light message queues that also get the message: `%LMQ%a,%LMQ%b`
+constexpr std::string_view kLightQueues = "INNER_MULTI_DISPATCH";
+}  // namespace property
 
 /// The properties that the members of Message stand for.
 constexpr std::string_view kMembers[] = {property::kKeys,     property::kTags, property::kDelay,

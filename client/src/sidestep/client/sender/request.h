@@ -8,6 +8,7 @@
 #include <string_view>
 #include <variant>
 
+#include "send_head.h"
 #include "sidestep/client/result.h"
 #include "sidestep/client/settings.h"
 #include "sidestep/protocol/requests.h"
@@ -32,7 +33,7 @@ struct Submission {
   bool is_batch = false;
   std::string compressed{};  ///< if not empty, it replaces the body of the only message
   std::string_view topic{};  ///< with its namespace
-  core::Mode mode = core::Mode::sync;
+  core::strict::Mode mode = core::strict::Mode::sync;
   std::optional<MessageQueue> queue{};  ///< if set, the only queue to try
   std::optional<std::string> key{};     ///< otherwise, if set, the key that chooses the queue
   Time called_at{};
@@ -43,7 +44,7 @@ struct Submission {
 
 /// All that the attempts of a send have in common.
 struct Request {
-  protocol::SendFields fields{};
+  SendFields fields{};
   std::string batch{};  ///< the encoded messages of a batch
 
   std::string_view body(const Submission& submission) const;

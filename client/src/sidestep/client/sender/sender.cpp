@@ -4,6 +4,8 @@
 #include <utility>
 #include <variant>
 
+#include "registration.h"
+
 namespace sidestep::client {
 
 Sender::Sender(Context& context, strict::Strategy& rule, const std::vector<Address>& name_servers,
@@ -12,9 +14,8 @@ Sender::Sender(Context& context, strict::Strategy& rule, const std::vector<Addre
       rule_(rule),
       client_id_(std::move(client_id)),
       routes_(context, name_servers, rule),
-      brokers_(context,
-               {.command = to_command(protocol::Heartbeat{client_id_, {context.settings.group}}),
-                .is_heartbeat = true}) {}
+      brokers_(context, {.command = to_command(Heartbeat{client_id_, {context.settings.group}}),
+                         .is_heartbeat = true}) {}
 
 awaitable<SendResult> Sender::send(const Submission& submission, SendHandle& handle) {
   Mailbox& mailbox = handle.mailbox;
@@ -82,7 +83,7 @@ awaitable<void> Sender::close() {
   routes_.stop();
   // [PR-24] The response also shows that the broker has read the oneway messages before it.
   const protocol::Command unregister =
-      to_command(protocol::UnregisterRequest{client_id_, context_.settings.group});
+      to_command(UnregisterRequest{client_id_, context_.settings.group});
   co_await brokers_.send_to_all(unregister, context_.now() + kUnregisterTimeout);
   brokers_.close();
 }

@@ -7,9 +7,10 @@
 // -kTimeEnd and kTimeEnd.
 #pragma once
 
-#include "outcomes.h"
+#include "../common/outcomes.h"
+#include "types.h"
 
-namespace sidestep::core {
+namespace sidestep::core::strict {
 
 /// Whether the topic's cached queue list has queues when the send begins.
 enum class Cached : std::uint8_t { empty, queues };
@@ -84,12 +85,4 @@ enum class SendActionKind : std::uint8_t {
   finish,       ///< the send is over
 };
 
-/// How a send ended.
-struct SendSummary {
-  SendOutcome outcome = SendOutcome::stored;
-  std::int32_t code = 0;      ///< 0 if the outcome has no code
-  std::int32_t attempts = 0;  ///< the number of attempts made
-  bool operator==(const SendSummary&) const = default;
-};
-
-}  // namespace sidestep::core
+}  // namespace sidestep::core::strict
