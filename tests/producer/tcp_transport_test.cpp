@@ -115,6 +115,21 @@ TEST_F(Tcp, ATimeoutAndGoAwayCloseTheConnection) {
   EXPECT_TRUE(has_connections(0));
 }
 
+// [TP-10]
+TEST_F(Tcp, AFailedConnectionTakesTheIdleOnesOfItsServerWithIt) {
+  Cluster other(1);
+  protocol::Address other_server;
+  other.with([&](Cluster& servers) { other_server = servers.broker(0).address(); });
+  transport_->call(other_server, request_, transport_->now() + kAmple, Transport::Reuse::yes);
+  for (int i = 0; i < 4; ++i) call(kAmple, Transport::Reuse::no);
+
+  cluster_.with([](Cluster& servers) { servers.broker(0).drop_traffic_of_open_connections(); });
+  EXPECT_EQ(call(kShort), AttemptOutcome::timed_out);
+  ASSERT_TRUE(has_connections(0));
+  EXPECT_EQ(call(), AttemptOutcome::response);
+  other.with([](Cluster& servers) { EXPECT_EQ(servers.broker(0).connections(), 1U); });
+}
+
 // [SL-60]
 TEST_F(Tcp, EachEventHasItsOutcome) {
   for (const Kind kind : {Kind::close, Kind::garbage, Kind::half}) {

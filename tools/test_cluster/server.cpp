@@ -35,6 +35,10 @@ void Server::close_idle(Millis idle_timeout) {
   }
 }
 
+void Server::drop_traffic_of_open_connections() {
+  for (const Session& session : sessions_) session->drops_traffic = true;
+}
+
 void Server::freeze(bool frozen) {
   frozen_ = frozen;
   if (frozen) return;
@@ -51,6 +55,7 @@ void Server::on_accept(std::unique_ptr<Socket> socket) {
 
 void Server::on_bytes(const Session& session, std::string_view bytes) {
   if (bytes.empty()) return close(session);
+  if (session->drops_traffic) return;
   session->decoder.feed(bytes);
   while (session->socket) {
     const auto next = session->decoder.next();

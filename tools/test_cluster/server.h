@@ -58,6 +58,9 @@ class Server {
   void start();
   /// Closes the connections without a request in the last `idle_timeout` ms.
   void close_idle(Millis idle_timeout);
+  /// Behaves like a firewall that has forgotten the open connections: their requests never arrive.
+  /// New connections work.
+  void drop_traffic_of_open_connections();
   /// The number of requests received, with a response or not.
   std::size_t requests() const { return requests_; }
   /// The number of open connections.
@@ -68,6 +71,7 @@ class Server {
     std::unique_ptr<Socket> socket;  ///< null once it is closed
     Millis last_used = 0;
     protocol::Decoder decoder{};
+    bool drops_traffic = false;
   };
   using Session = std::shared_ptr<Connection>;
 

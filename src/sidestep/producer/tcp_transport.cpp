@@ -157,9 +157,14 @@ class TcpTransport final : public Transport {
     while (connection && !connection->is_open()) connection = take(server);
     if (!connection) connection = connect(server, deadline);
 
-    Command response = connection->call(request, deadline);  // an error closes the connection
-    if (response.code != core::kGoAway) put_back(server, std::move(connection));
-    return response;
+    try {
+      Command response = connection->call(request, deadline);  // an error closes the connection
+      if (response.code != core::kGoAway) put_back(server, std::move(connection));
+      return response;
+    } catch (const TransportError&) {
+      close_idle(server);
+      throw;
+    }
   }
 
  private:
@@ -197,6 +202,13 @@ class TcpTransport final : public Transport {
   void put_back(const Address& server, std::unique_ptr<Connection> connection) {
     const std::scoped_lock lock(mutex_);
     pool_.push_front({server, now(), std::move(connection)});
+  }
+
+  /// [TP-10] What has broken one connection, such as a reboot or a firewall, has probably broken
+  /// the server's idle ones, too. Each of them would cost another attempt.
+  void close_idle(const Address& server) {
+    const std::scoped_lock lock(mutex_);
+    std::erase_if(pool_, [&server](const Idle& idle) { return idle.server == server; });
   }
 
   const TcpSettings settings_;
