@@ -89,10 +89,11 @@ class Send {
     return step;
   }
 
-  /// Completes Step::query, after set_route() or with a failure. A late call acts as timer().
+  /// Completes Step::query, after set_route() or with a failure. From the deadline on, it acts as
+  /// timer().
   Step on_route(Time now, std::optional<RouteQueryFailure> failure = {}) {
     const core::Millis time = checked_time(now);
-    if (end_ || query_ == Query::none || time > deadline_) return timer(now);
+    if (end_ || query_ == Query::none || time >= deadline_) return timer(now);
     const detail::Lock lock(state().mutex);
     return try_to_find_topic_publish_info(time, failure);
   }
