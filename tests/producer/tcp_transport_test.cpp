@@ -1,6 +1,9 @@
 // The transport over real sockets on the loopback interface.
 #include <gtest/gtest.h>
-#ifdef __linux__
+#ifdef __GLIBC__
+#include <dlfcn.h>
+#include <netdb.h>
+#include <pthread.h>
 #include <sys/resource.h>
 #include <unistd.h>
 #endif
@@ -12,6 +15,19 @@
 #include "sidestep/producer/producer.h"
 #include "sidestep/protocol/frame.h"
 #include "tools/test_cluster/cluster.h"
+
+#ifdef __GLIBC__
+/// Replaces the system's resolver in this program, to add a host with two addresses. No test server
+/// listens at the first.
+extern "C" int getaddrinfo(const char* host, const char* port, const addrinfo* hints,
+                           addrinfo** found) {
+  const auto look_up = reinterpret_cast<decltype(&getaddrinfo)>(dlsym(RTLD_NEXT, "getaddrinfo"));
+  if (host == nullptr || host != std::string_view("two-addresses.test"))
+    return look_up(host, port, hints, found);
+  const int error = look_up("127.0.0.2", port, hints, found);
+  return error != 0 ? error : look_up("127.0.0.1", port, hints, &(*found)->ai_next);
+}
+#endif
 
 namespace sidestep::producer {
 namespace {
@@ -53,6 +69,7 @@ class Tcp : public testing::Test {
       EXPECT_TRUE(response.response);
       return AttemptOutcome::response;
     } catch (const TransportError& error) {
+      reason_ = error.what();
       return error.outcome;
     }
   }
@@ -70,6 +87,7 @@ class Tcp : public testing::Test {
 
   Cluster cluster_{1};
   protocol::Address server_;
+  std::string reason_;  ///< of the latest failed call
   protocol::Command request_{.code = to_int(protocol::RequestCode::heart_beat)};
   std::shared_ptr<Transport> transport_ = make_tcp_transport({.connect_timeout = kAmple});
 };
@@ -165,7 +183,7 @@ TEST_F(Tcp, AServerThatDoesNotReadCannotBlockAWrite) {
 }
 
 // The sanitizers need file descriptors of their own.
-#if defined(__linux__) && !defined(SIDESTEP_SANITIZED)
+#if defined(__GLIBC__) && !defined(SIDESTEP_SANITIZED)
 // [TP-10]
 TEST_F(Tcp, AConnectionTakesFourFileDescriptors) {
   const auto count = [] {
@@ -182,13 +200,38 @@ TEST_F(Tcp, ALackOfFileDescriptorsIsALocalError) {
   close(first_free);
   rlimit usual{};
   getrlimit(RLIMIT_NOFILE, &usual);
-  for (const int free : {0, 3}) {  // for the event loop, and then for the socket
+  // None is free for the event loop, for the socket, and for the lookup.
+  for (const auto& [free, host] : {std::pair{0, "127.0.0.1"}, {3, "127.0.0.1"}, {3, "localhost"}}) {
+    server_.host = host;
     const rlimit low{static_cast<rlim_t>(first_free + free), usual.rlim_max};
     setrlimit(RLIMIT_NOFILE, &low);
     const AttemptOutcome outcome = call();
     setrlimit(RLIMIT_NOFILE, &usual);
-    EXPECT_EQ(outcome, AttemptOutcome::bad_argument) << free;
+    EXPECT_EQ(outcome, AttemptOutcome::bad_argument) << free << " " << host;
+    EXPECT_EQ(reason_, "Too many open files");
   }
+}
+
+// [TP-10]
+TEST_F(Tcp, ALackOfThreadsIsALocalError) {
+  pthread_attr_t usual, huge;
+  pthread_getattr_default_np(&usual);
+  pthread_attr_init(&huge);
+  pthread_attr_setstacksize(&huge, SIZE_MAX / 2);
+  pthread_setattr_default_np(&huge);
+  server_.host = "localhost";
+  const AttemptOutcome outcome = call();
+  pthread_setattr_default_np(&usual);
+  EXPECT_EQ(outcome, AttemptOutcome::bad_argument);
+  EXPECT_TRUE(reason_.starts_with("no thread for the lookup: ")) << reason_;
+}
+#endif
+
+#ifdef __GLIBC__
+// [TP-11]
+TEST_F(Tcp, AConnectTriesTheNextAddressOfAHost) {
+  server_.host = "two-addresses.test";
+  EXPECT_EQ(call(), AttemptOutcome::response);
 }
 #endif
 

@@ -5,9 +5,11 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/write.hpp>
+#include <cerrno>
 #include <deque>
 #include <future>
 #include <mutex>
+#include <system_error>
 #include <thread>
 #include <utility>
 #include <vector>
@@ -35,8 +37,11 @@ constexpr std::size_t kReadSize = 4096;
 std::vector<tcp::endpoint> look_up(const Address& server, Time deadline) {
   std::packaged_task<std::vector<tcp::endpoint>()> task([server] {
     asio::io_context io;
-    error_code ignored;
-    const auto found = tcp::resolver(io).resolve(server.host, std::to_string(server.port), ignored);
+    tcp::resolver resolver(io);
+    error_code error;
+    const auto found = resolver.resolve(server.host, std::to_string(server.port), error);
+    // If glibc cannot open its files, it may report an unknown host, and only errno says why.
+    if (error && errno == EMFILE) throw boost::system::system_error(asio::error::no_descriptors);
     return std::vector<tcp::endpoint>(found.begin(), found.end());
   });
   auto result = task.get_future();
@@ -179,10 +184,11 @@ class TcpTransport final : public Transport {
     const Time limit = start + std::min<Duration>(deadline - start, settings_.connect_timeout);
     try {
       return std::make_unique<Connection>(server, limit);
-    } catch (const TransportError&) {
-      throw;
-    } catch (const std::runtime_error& error) {  // no file descriptor or no thread is free
-      throw TransportError(AttemptOutcome::bad_argument, error.what());
+    } catch (const boost::system::system_error& error) {  // no file descriptor is free
+      throw TransportError(AttemptOutcome::bad_argument, error.code().message());
+    } catch (const std::system_error& error) {
+      throw TransportError(AttemptOutcome::bad_argument,
+                           "no thread for the lookup: " + error.code().message());
     }
   }
 
