@@ -81,12 +81,15 @@ void send_until_the_input_ends(std::uint8_t flags, std::string_view lines) {
        .fault_strategy = {.send_latency_fault_enable = (flags & 4) != 0, .seed = 1}},
       servers);
   const Message message{.topic = "T", .body = "hello"};
-  // A refresh, and the timeout. Classic gives the timeout to the query and to each attempt.
-  const Duration limit = 1s + (std::same_as<Rule, Modern> ? 3s : 4 * 3s);
+  // Classic gives the timeout to the query and to each attempt.
+  const Duration limit = std::same_as<Rule, Modern> ? 3s : 4 * 3s;
 
   for (int i = 0; i < 16 && !servers->has_ended(); ++i) {
     servers->codes.clear();
-    const Time start = servers->time += 15s;
+    const Time before_refresh = servers->time += 15s;
+    if (i % 2 == 0) producer.refresh_routes();
+    const Time start = servers->time;
+    require(start - before_refresh <= 1s, "a refresh takes too long");
     try {
       const SendResult result = (flags & 8) != 0    ? producer.send(message, {"a", 0})
                                 : (flags & 16) != 0 ? producer.send_by_key(message, "key")

@@ -40,7 +40,8 @@ inline RouteData route_of(const Route& queues) {
   return route;
 }
 
-/// One thread at a time may use it.
+/// One thread at a time may use it. A test in virtual time ends long before the producer's
+/// background thread wakes up, and calls refresh_routes() itself.
 class ScriptedServers final : public Transport {
  public:
   struct Call {

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include <cstdlib>
+
 namespace sidestep::producer {
 namespace {
 
@@ -13,6 +15,16 @@ TEST(SigningHook, SignsTheValuesOfAllFieldsAndTheBody) {
                                               {"Signature", "7/zfauXrL6LSdBbV8YTfnCWafHk="},
                                               {"a", "do "},
                                               {"b", "ya want "}}));
+}
+
+// [TP-7] [TP-13] The handlers of exit() run in reverse order, so OpenSSL's would come first.
+TEST(SigningHookDeathTest, SignsWhileTheProcessExits) {
+  GTEST_FLAG_SET(death_test_style, "threadsafe");  // a new process, which has not used OpenSSL
+  const auto sign = [] {
+    protocol::Command request;
+    signing_hook("me", "secret")(request);
+  };
+  EXPECT_EXIT((std::atexit(sign), sign(), std::exit(0)), testing::ExitedWithCode(0), "");
 }
 
 TEST(SigningHook, RefusesAnEmptyKey) {

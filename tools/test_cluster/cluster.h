@@ -33,6 +33,7 @@ class Cluster {
 
   /// Creates or replaces the route of a topic: `queues` message queues on each broker.
   void publish(const std::string& topic, std::int32_t queues);
+  NameServer& name_server() { return name_server_; }
   Broker& broker(std::size_t i) { return *brokers_.at(i); }
   std::size_t size() const { return brokers_.size(); }
 
