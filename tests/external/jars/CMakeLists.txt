@@ -13,7 +13,7 @@ target_link_libraries(sidestep_jar_transport
   PRIVATE sidestep_harness sidestep_test_cluster GTest::gtest_main sidestep_warnings)
 
 # The producer against the client 5.5.1, on the same servers: ./dev slow java.
-add_executable(sidestep_jar_producer EXCLUDE_FROM_ALL producer.cpp)
+add_executable(sidestep_jar_producer EXCLUDE_FROM_ALL producer.cpp producer_faults.cpp)
 target_compile_definitions(sidestep_jar_producer
   PRIVATE RUN_ADAPTER="${CMAKE_CURRENT_SOURCE_DIR}/run.sh")
 target_compile_options(sidestep_jar_producer PRIVATE -O0)  # it mostly waits

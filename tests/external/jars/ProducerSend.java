@@ -1,6 +1,11 @@
+import java.util.Collections;
 import java.util.Random;
 import java.util.Scanner;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.apache.commons.lang3.reflect.FieldUtils;
 import org.apache.rocketmq.client.impl.producer.TopicPublishInfo;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
@@ -9,21 +14,24 @@ import org.apache.rocketmq.client.producer.selector.SelectMessageQueueByHash;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageQueue;
 
-/** Sends with the unchanged jars, as the lines of producer.cpp say, and answers each line. */
+/** Sends with the unchanged jars, as the lines of producers.h say, and answers each line. */
 @SuppressWarnings("deprecation") // getDefaultMQProducerImpl, in some releases
 final class ProducerSend {
     public static void main(String[] arguments) throws Exception {
         DefaultMQProducer producer = null;
         for (Scanner in = new Scanner(System.in, "UTF-8"); in.hasNext();) {
-            if (in.next().equals("send")) {
-                System.out.println(send(producer, in));
-                continue;
+            String command = in.next();
+            if (command.equals("send")) {
+                System.out.println(send(producer, in.next(), in.next(), in.next()));
+            } else if (command.equals("burst")) {
+                System.out.println(burst(producer, in.next(), in.nextInt()));
+            } else {
+                if (producer != null) {
+                    producer.shutdown();
+                }
+                producer = start(in);
+                System.out.println("started");
             }
-            if (producer != null) {
-                producer.shutdown();
-            }
-            producer = start(in);
-            System.out.println("started");
         }
         System.exit(0);
     }
@@ -41,7 +49,7 @@ final class ProducerSend {
         }
         // This file is compiled for each release, and the oldest lacks this method.
         Reflect.call(producer, "setPollNameServerInterval", in.nextInt());
-        producer.setLatencyMax(new long[] {10_000}); // see settings_of() in producer.cpp
+        producer.setLatencyMax(new long[] {10_000}); // see settings_of() in producers.h
         producer.setNotAvailableDuration(new long[] {600_000});
         FieldUtils.writeField(producer.getDefaultMQProducerImpl(), "topicPublishInfoTable",
                 tableWithRandomNumber(in.nextInt()), true);
@@ -75,11 +83,23 @@ final class ProducerSend {
         };
     }
 
+    /** burst TOPIC THREADS: each thread sends one message. Returns the number of failures. */
+    private static int burst(DefaultMQProducer producer, String topic, int threads)
+            throws Exception {
+        ExecutorService pool = Executors.newFixedThreadPool(threads);
+        Callable<String> send = () -> send(producer, topic, "burst", "any");
+        int failures = 0;
+        for (Future<String> result : pool.invokeAll(Collections.nCopies(threads, send))) {
+            failures += result.get().startsWith("stored ") ? 0 : 1;
+        }
+        pool.shutdown();
+        return failures;
+    }
+
     /** send TOPIC BODY WAY, where WAY is `any`, `named` for the queue b/1, or a sharding key. */
-    private static String send(DefaultMQProducer producer, Scanner in) {
-        Message message = new Message(in.next(), "paid", "k1 k2", in.next().getBytes());
+    private static String send(DefaultMQProducer producer, String topic, String body, String way) {
+        Message message = new Message(topic, "paid", "k1 k2", body.getBytes());
         message.putUserProperty("colour", "red");
-        String way = in.next();
         try {
             SendResult result;
             if (way.equals("any")) {
