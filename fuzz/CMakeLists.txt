@@ -80,10 +80,10 @@ if(SIDESTEP_SANITIZE AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
   sidestep_fuzz_options("-fsanitize=fuzzer-no-link;-ffunction-sections"
     protocol server_protocol support producer properties testing public_classes strict_model_harness
     classic_invariant_harness modern_invariant_harness strict_invariant_harness java_model_harness
-    guarantees_harness protocol_harness producer_harness)
+    guarantees_harness protocol_harness producer_harness producer_model_harness)
   sidestep_fuzz_options(
     "-fsanitize-coverage-ignorelist=${CMAKE_CURRENT_SOURCE_DIR}/support/not_covered.txt"
-    support producer properties java_model_harness)
+    support producer properties java_model_harness producer_model_harness)
   sidestep_fuzz_options("-O2"
     model_producer strict_model properties)
 endif()
@@ -91,5 +91,5 @@ endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang AND NOT MSVC)
   sidestep_fuzz_options("-fno-sanitize-coverage=trace-cmp"
     producer properties strict_model_harness strict_invariant_harness java_model_harness
-    classic_invariant_harness modern_invariant_harness)
+    classic_invariant_harness modern_invariant_harness producer_model_harness)
 endif()

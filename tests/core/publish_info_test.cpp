@@ -115,6 +115,16 @@ TEST(PublishInfo, AStaticTopicHasAMockBrokerForEachScope) {
   EXPECT_EQ(list_of(mapped({})), "a0");
 }
 
+// [QL-5] An unstable sort mixes the scopes only in a long list.
+TEST(PublishInfo, TheScopesOfALongStaticTopicTakeTurns) {
+  const RouteData route =
+      mapped({{"a", {"a", "t", 1, 100, Ids{}}}, {"b", {"b", "s", 1, 100, Ids{}}}});
+  std::vector<MessageQueue> expected;
+  for (std::int32_t id = 0; id < 100; ++id)
+    expected.insert(expected.end(), {{"__syslo__s", id}, {"__syslo__t", id}});
+  EXPECT_EQ(info_of(route).list.queues, expected);
+}
+
 // [QL-6] [QL-16]
 TEST(PublishInfo, AScopeHasItsLargestTotalAndTheOwnersWithTheLatestEpoch) {
   const RouteData route = mapped({{"a", {"a", "s", 2, 1, Ids{{0, 0}, {1, 1}}}},

@@ -1,0 +1,93 @@
+#include "proptests/producer/comparison.h"
+
+namespace sidestep::proptests {
+namespace {
+
+using namespace producer::test;
+
+/// Each broker has its own. They are not in the order of the names.
+std::int64_t epoch_of(const std::string& broker) { return broker[0] * 5 % 16; }
+
+/// [QL-16] A broker also still lists the queues whose owners have a later epoch, as after a move.
+QueueMapping mapping_of(const std::string& broker, const std::string& scope,
+                        const std::vector<std::string>& owners) {
+  std::map<std::int32_t, std::int32_t> local_ids;
+  std::int32_t id = 0;
+  for (const std::string& owner : owners) {
+    if (!owner.empty() && epoch_of(owner) >= epoch_of(broker))
+      local_ids.emplace(id, static_cast<std::int32_t>(local_ids.size()));
+    ++id;
+  }
+  return {broker, scope, epoch_of(broker), /*total_queues=*/id, local_ids};
+}
+
+RouteData route_data_of(const PublishedRoute& published, const std::string& domain) {
+  RouteData route = route_of(published.brokers);
+  for (BrokerData& broker : *route.broker_datas)
+    broker.broker_addrs = {{0, *broker.broker_name + domain + ":10911"}};
+  route.topic_queue_mapping.emplace();
+  for (const auto& [scope, owners] : published.scopes) {
+    for (const std::string& owner : std::set(owners.begin(), owners.end()))
+      if (!owner.empty())
+        route.topic_queue_mapping->emplace(owner, mapping_of(owner, scope, owners));
+  }
+  return route;
+}
+
+WireRequest request_of(const ScriptedServers::Call& call, std::string subject) {
+  return {call.host, std::move(subject), in_ms(call.start), in_ms(call.deadline),
+          call.reuse == producer::Transport::Reuse::no};
+}
+
+/// Takes the calls out of the servers' records.
+Observation observe(ScriptedServers& servers, const SendEnd& end) {
+  Observation seen;
+  for (const ScriptedServers::Call& call : std::exchange(servers.queries, {}))
+    seen.requests.push_back(request_of(call, call.request.ext.at("topic")));
+  for (const ScriptedServers::Call& call : std::exchange(servers.sends, {})) {
+    const protocol::SendRequest message = call.message();
+    const std::string queue = message.broker_name.value() + "/" + std::to_string(message.queue_id);
+    seen.requests.push_back(request_of(call, queue));
+  }
+  if (const auto* error = std::get_if<producer::SendError>(&end)) {
+    seen.outcome = error->end->outcome;
+    seen.code = error->end->code;
+  } else {
+    const auto& result = std::get<producer::SendResult>(end);
+    seen.outcome = SendOutcome::stored;
+    seen.code = static_cast<std::int32_t>(result.send_status);
+    seen.stored_in = result.message_queue;
+  }
+  return seen;
+}
+
+}  // namespace
+
+template <class Rule>
+Comparison<Rule>::Comparison(const Options& options, PublishedRoute first_route)
+    : scripted_(options.settings()),
+      model_(std::same_as<Rule, Modern> ? model::modern : model::classic, options),
+      route_(std::move(first_route)) {}
+
+template <class Rule>
+auto Comparison<Rule>::play(const Round& round) -> Both {
+  ScriptedServers& servers = *scripted_.servers;
+  if (round.new_route) route_ = *round.new_route;
+  for (auto& [scope, owners] : route_.scopes) {
+    if (round.queues_move) std::ranges::rotate(owners, owners.begin() + 1);
+  }
+  servers.routes["T"] = route_data_of(route_, round.domain);
+  servers.faults["ns1"] = round.name_server;
+  servers.script = round.replies;
+  servers.time += milliseconds(round.pause);
+  Observation expected = model_.play(round, route_, in_ms(servers.time));
+
+  if (round.refreshes) scripted_.producer.refresh_routes();
+  const SendEnd end = send_to(scripted_.producer, round.destination);
+  return {std::move(expected), observe(servers, end)};
+}
+
+template class Comparison<Classic>;
+template class Comparison<Modern>;
+
+}  // namespace sidestep::proptests
