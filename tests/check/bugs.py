@@ -11,7 +11,7 @@ import threading
 import time
 import zlib
 
-from client import BUSY, SUCCESS, Async, Client, Failed
+from client import BUSY, NO_TOPIC, SUCCESS, Async, Client, Failed
 
 
 def as_int32(value):
@@ -144,8 +144,26 @@ class NoRetryWithOneBroker(Client):
 
 
 class NoRetryAfterBusy(Client):
+    FINAL_CODE = BUSY
+
     def retries(self, send, error):
-        return getattr(error, "code", None) != BUSY and super().retries(send, error)
+        return getattr(error, "code", None) != self.FINAL_CODE and super().retries(send, error)
+
+
+class NoRetryAfterASystemError(NoRetryAfterBusy):
+    FINAL_CODE = 1
+
+
+class NoRetryAfterNoPermission(NoRetryAfterBusy):
+    FINAL_CODE = 16
+
+
+class NoRetryAfterNoTopic(NoRetryAfterBusy):
+    FINAL_CODE = NO_TOPIC
+
+
+class NoRetryAfterGoAway(NoRetryAfterBusy):
+    FINAL_CODE = 1500
 
 
 class RetriesOnlyRefusedConnections(Client):
@@ -379,6 +397,15 @@ class KeepsTheFirstAddress(Client):
         )
 
 
+class KeepsAnAddressUntilItRefuses(KeepsTheFirstAddress):
+    def connection(self, address):
+        try:
+            return super().connection(address)
+        except ConnectionRefusedError:
+            self.addresses.clear()
+            raise
+
+
 class CountsTheReadQueues(Client):
     def queue_count(self, data):
         return data["readQueueNums"]
@@ -506,6 +533,15 @@ class StoredIsReportedAsError(Client):
             raise Failed("timeout")
 
 
+class ConcurrentSendsShareTheMessage(Client):
+    """Harmless as long as one send follows the other."""
+
+    def store(self, send, queue):
+        self.message = send
+        time.sleep(0.002)
+        super().store(self.message, queue)
+
+
 class StoresTwice(Client):
     def store(self, send, queue):
         super().store(send, queue)
@@ -583,6 +619,12 @@ class TakesNoHostNames(Client):
         return super().connect(host, port)
 
 
+class SplitsAnAddressAtItsFirstColon(Client):
+    def split_address(self, address):
+        host, port = address.split(":")[:2]
+        return host, int(port)
+
+
 class RedialsADeadBroker(Client):
     dead = set()
 
@@ -610,6 +652,21 @@ class LeaksFailedConnections(Client):
 class LeaksAConnectionForEachSend(Client):
     def keep(self, address, connection):
         super().keep("leaked", connection)
+
+
+# ---- The shutdown ----
+
+
+class LeavesAThreadRunning(Client):
+    def run(self):
+        super().run()
+        threading.Thread(target=threading.Event().wait).start()
+
+
+class CrashesInTheShutdown(Client):
+    def run(self):
+        super().run()
+        sys.exit("a connection is closed twice")
 
 
 # ---- Accidents with one message ----

@@ -57,6 +57,7 @@ stays-on-a-dead-broker | all-down-one-back | DL-6 broken | broker b gets nothing
 gives-up-when-all-brokers-are-isolated | all-down-one-back | DL-6 broken | broker b gets nothing
 list-is-never-replaced | new-broker | DL-7 broken | broker c gets nothing
 keeps-the-first-address | new-address | DL-7 broken | broker a gets nothing
+keeps-an-address-until-it-refuses | new-master | DL-7 broken | broker a gets nothing
 only-new-brokers-count-as-a-change | other-queues | DL-7 broken | a new queue gets nothing
 remembers-that-a-topic-had-no-queue | new-topic | DL-7 broken | broker a gets nothing
 removed-queues-stay | turns-read-only | DL-7 broken | still use the old route
@@ -67,6 +68,10 @@ waits-for-a-frozen-name-server | name-server-frozen | DL-13 weak | of the throug
 asks-only-the-first-name-server | two-name-servers | DL-24 broken | each of its first 6 sends
 leaves-only-a-name-server-that-refuses | two-name-servers | DL-24 weak | 8 of 8 sends fail
 failed-sends-keep-their-permit | outage | DL-29 broken | still fail 65 s after the fault
+
+# [DL-32] The shutdown
+leaves-a-thread-running | shutdown | DL-32 weak | still runs 30\.0 s after the end of its input
+*crashes-in-the-shutdown | shutdown | DL-32 weak | exited with 1 after the end of its input
 
 # [DL-13, DL-22, DL-23] Slow and unresponsive brokers
 never-avoids-a-slow-broker | one-slow | DL-13 weak | of the throughput is lost
@@ -89,6 +94,10 @@ third-attempt-revisits-the-first-broker | two-killed | DL-2 weak | of 120 sends 
 *one-attempt-too-few | two-killed | DL-2 weak | of 120 sends fail
 *no-retry-with-one-broker | only-broker-blips | DL-3 weak | 1 of 1 sends fail
 no-retry-after-busy | one-busy | DL-3 weak | of 120 sends fail
+no-retry-after-a-system-error | one-errs | DL-3 weak | of 48 sends fail
+no-retry-after-no-permission | one-forbids | DL-3 weak | of 48 sends fail
+no-retry-after-no-topic | one-lacks-topic | DL-3 weak | of 48 sends fail
+*no-retry-after-go-away | one-stopping | DL-3 weak | of 48 sends fail
 retries-only-refused-connections | one-unavailable | DL-3 weak | of 120 sends fail
 retries-only-refused-connections | one-resets | DL-3 weak | of 48 sends fail
 
@@ -142,6 +151,7 @@ error-is-reported-as-stored | outage | DL-11 broken | 74 of 184 sends say ok, bu
 keeps-a-connection-after-a-timeout | late-responses | DL-11 broken | say ok, but no broker
 stored-is-reported-as-error | response-lost | DL-11 broken | 1 of 49 sends fail, but were confirmed
 *ok-without-storing | response-lost | DL-11 broken | 1 of 49 sends say ok, but no broker
+concurrent-sends-share-the-message async | healthy | DL-11 broken | say ok, but no broker
 two-results | keys-one-killed | DL-11 broken | 1 of 96 sends have several results
 *retry-storm | outage | DL-15 broken | 74 of 184 sends make more than 30 attempts
 
@@ -181,6 +191,19 @@ def has_raw_sockets():
         return False
 
 
+def has_ipv6():
+    try:
+        socket.create_server(("::1", 0), family=socket.AF_INET6).close()
+        return True
+    except OSError:
+        return False
+
+
+def is_judged(case, protocol):
+    for_other_protocol = "remoting_only" if protocol == "gRPC" else "grpc_only"
+    return for_other_protocol not in case and ("ipv6" not in case or has_ipv6())
+
+
 def tries():
     """Yields again and again, until a busy machine has had enough time."""
     until = time.monotonic() + TIMEOUT
@@ -199,6 +222,10 @@ def case_of(*steps, **members):
 def violations_of(verdict):
     """For example {"DL-4 broken": "3 of 24 sends fail"}."""
     return {f"{one['requirement']} {one['grade']}": one["figure"] for one in verdict["violations"]}
+
+
+def entries_in(file):
+    return [line for line in content(file).splitlines() if not line.startswith("#")]
 
 
 class Checking(Scratch):
@@ -271,7 +298,7 @@ class Checking(Scratch):
         self.assertEqual(got, code, self.out + self.err)
         return self.verdicts()
 
-    def expect_good_in_every_case(self, *program, protocol="remoting", not_judged=()):
+    def expect_good_in_every_case(self, *program, protocol="remoting"):
         """Runs again only the cases for which the machine was too busy."""
         grades = {}
         again = []
@@ -283,7 +310,7 @@ class Checking(Scratch):
             self.assertEqual(code, 2 if again else 0, self.out)
             if not again:
                 break
-        expected = {one["id"]: "not judged" if one["id"] in not_judged else "good" for one in CASES}
+        expected = {one["id"]: "good" if is_judged(one, protocol) else "not judged" for one in CASES}
         self.assertEqual(grades, expected, self.out)
 
     def expect_good(self, *arguments, protocol="remoting", not_judged=()):
@@ -303,6 +330,15 @@ class Checking(Scratch):
         self.assertEqual(verdict["grade"], violation.split()[1], self.out)
         self.assertNotRegex(self.out, "Instead: .*\n  \n", "the advice has a foreign paragraph")
 
+    def all_reports(self):
+        """The options for the reports besides the text and the JSON."""
+        return [f"--{kind}={self.path(kind)}" for kind in ("junit", "markdown", "html")]
+
+    def expect_in_all_reports(self, words):
+        self.assertIn(words, self.out)
+        for name in "report.json", "junit", "markdown", "html":
+            self.assertIn(words, content(self.path(name)), name)
+
     def expect_refused(self, words, *arguments):
         self.assertEqual(self.once(*arguments), 2, self.out + self.err)
         self.assertIn(words, self.err)
@@ -320,8 +356,32 @@ class Bugs(Checking):
         if has_raw_sockets():
             drop = "setpriv --bounding-set -net_raw --inh-caps -net_raw"
             self.command = (*drop.split(), *self.command)
-        self.once(*only("one-killed"), *client())
-        self.assertIn("not available: counting refused connects (DL-30)", self.err)
+        self.expect_good(*only("one-killed"), *self.all_reports(), *client())
+        self.expect_in_all_reports("not available: counting refused connects")
+
+    @unittest.skipUnless(has_ipv6(), "needs the address ::1")
+    def test_splits_an_address_at_its_first_colon(self):
+        """[DL-31]"""
+        program = client("splits-an-address-at-its-first-colon")
+        self.expect_caught(program, "ipv6", "DL-31 weak", "fails each of its first 6 sends")
+
+    @long
+    @needs_grpc
+    def test_grpc_waits_for_settings_for_ever(self):
+        """[DL-33]"""
+        program = grpc_client("waits-for-settings-for-ever")
+        words = "prints no result"
+        self.expect_caught(program, "telemetry-fails", "DL-33 weak", words, "--timeout=15000")
+
+    @long
+    def test_the_bugs_of_the_rare_cases_affect_no_other_case(self):
+        bugs = (
+            "leaves-a-thread-running",
+            "splits-an-address-at-its-first-colon",
+            "no-retry-after-go-away",
+            "keeps-an-address-until-it-refuses",
+        )
+        self.expect_good(*only("healthy", "one-killed", "new-address", "keys"), *client(*bugs))
 
     def test_a_client_that_sends_only_to_slaves_gets_a_grade_and_the_right_advice(self):
         [verdict] = self.check(1, *only("one-killed"), *client("sends-only-to-slaves")).values()
@@ -390,11 +450,12 @@ class AllGood(Checking):
     @long
     @needs_grpc
     def test_grpc(self):
-        self.expect_good_in_every_case(
-            *grpc_client(),
-            protocol="gRPC",
-            not_judged=[case["id"] for case in CASES if "remoting_only" in case],
-        )
+        self.expect_good_in_every_case(*grpc_client(), protocol="gRPC")
+
+    @needs_grpc
+    def test_grpc_with_telemetry(self):
+        program = grpc_client("waits-for-settings")
+        self.expect_good(*only("telemetry-fails"), *program, protocol="gRPC")
 
     @long
     def test_the_cases_that_are_not_built_in(self):
@@ -424,20 +485,47 @@ class AllGood(Checking):
         self.assertTrue(verdicts["pieces"]["definition"]["host_names"])
         self.expect_good(*only("pieces"), *client("takes-no-host-names"))
 
+    def test_an_old_release_is_not_told_to_go_away(self):
+        self.expect_good(*only("one-stopping"), *client("old-release", "no-retry-after-go-away"))
+
+    def test_a_client_for_4x_needs_an_option(self):
+        program = client("reads-only-routes-of4x")
+        self.expect_good("--routes", "4.x", *only("one-killed"), *program)
+        self.expect_refused("pass --routes 4.x", *only("one-killed"), *program)
+
     def test_garbage_hurts_no_server(self):
         self.expect_good(*self.own_case(START, SEND, SEND), *client("writes-garbage"))
 
 
 class NoFalseAlarms(Checking):
-    def test_a_failure_that_does_not_repeat_is_only_mentioned(self):
+    def test_a_failure_that_does_not_repeat_is_reported_saved_and_listed(self):
+        files = "--out", self.path("saved"), "--write-known-failures", self.path("known")
+        arguments = *self.own_case(START, REST, SEND), *files, *self.all_reports()
         for _ in tries():  # on a busy machine the first run may not count
-            figures = self.expect_good(
-                *self.own_case(START, REST, SEND), *client("fails-in-the-first-run")
-            )["own"]["figures"]
+            self.expect_good(*arguments, *client("fails-in-the-first-run"))
             os.rmdir(self.path("has-failed"))
-            if "once" in figures:
+            if "a run was weak" in self.out:
                 break
-        self.assertIn("once, and not again: 1 of 6 sends fail", figures)
+        self.expect_in_all_reports("a run was weak: 1 of 6 sends fail")
+        self.assertIn("bad luck", content(self.path("saved/own.forgiven-1.log")))
+        self.assertIn('"id":"own"', content(self.path("saved/own.json")))
+        self.assertEqual(entries_in(self.path("known")), ["own weak"])
+
+    def test_a_first_start_that_fails_is_repeated(self):
+        self.expect_good(*only("shutdown"), *client("fails-its-first-start"))
+
+    def test_a_result_with_a_log_line_in_its_midst_is_read(self):
+        self.expect_good(*only("one-killed", "no-queue"), *client("log-tears-results"))
+
+    def test_a_log_is_not_taken_for_a_torn_result(self):
+        self.expect_good(*self.own_case(START, SEND), *client("log-looks-like-a-torn-result"))
+
+    @long
+    def test_a_result_that_cannot_be_read_is_not_a_hang(self):
+        arguments = "--timeout=15000", *self.own_case(START, SEND), *client("log-hides-a-result")
+        self.assertEqual(self.once(*arguments), 2, self.out + self.err)
+        self.assertIn("Print each result with one write", self.out)
+        self.assertIn("INFO heartbeatok msg-14", self.out)
 
     def test_a_failure_in_the_warm_up_is_excused(self):
         fault = {"do": "state", "servers": ["a", "b", "c"], "state": "busy", "once": True}
@@ -516,6 +604,22 @@ class NoFalsePasses(Checking):
             self.assertIn("inconclusive", report)
             self.assertIn(words, report)
 
+    def test_one_false_ok_or_damaged_message_decides(self):
+        for bug, violation in [
+            ("loses-a-message-in-the-first-run", "DL-11 broken"),
+            ("damages-a-message-in-the-first-run", "DL-19 broken"),
+        ]:
+            case = self.own_case(START, SEND, at_most="weak")
+            self.assertEqual(self.once(*case, *client(bug)), 1, self.out + self.err)
+            self.assertIn(violation, violations_of(self.verdicts()["own"]))
+
+    def test_the_reports_say_if_the_sends_never_overlapped(self):
+        case = self.own_case(START, SEND | {"count": 200, "at_once": True})
+        self.expect_good(*case, *self.all_reports(), *client())
+        self.expect_in_all_reports("the sends never overlapped")
+        self.expect_good(*case, *client("async"))
+        self.assertNotIn("overlapped", self.out)
+
     def test_a_check_that_judges_nothing_is_inconclusive(self):
         arguments = "--allow-skips", *only("keys"), *client("no-keys")
         self.expect_inconclusive("no case was judged", *arguments)
@@ -536,6 +640,49 @@ class NoFalsePasses(Checking):
     def test_most_cases_must_be_judged(self):
         arguments = "--allow-skips", *self.own_cases(self.MAY_BE_WEAK), *client("is-starved")
         self.expect_inconclusive("fewer than half were judged", *arguments)
+
+
+class KnownFailures(Checking):
+    fail_on = ("--fail-on", "broken")
+    BLIP = only("only-broker-blips")  # weak without retries
+
+    def known(self, text):
+        return "--known-failures", self.write("known", text)
+
+    def test_a_written_list_accepts_the_client_and_nothing_worse(self):
+        cases = [*self.BLIP, *only("one-killed", "no-queue")]
+        self.check(1, *cases, "--write-known-failures", self.path("new"), *client("never-retries"))
+        entries = entries_in(self.path("new"))
+        self.assertEqual(entries, ["one-killed broken", "only-broker-blips weak"])
+        known = "--known-failures", self.path("new")
+        self.check(0, *cases, *known, *self.all_reports(), *client("never-retries"))
+        self.assertIn("weak (known): only-broker-blips", self.out)
+        self.assertIn("<skipped", content(self.path("junit")))
+        self.check(1, *cases, *known, *client("never-retries", "empty-list-divides-by-zero"))
+        self.assertIn("weak: a topic is unknown", self.out)
+
+    def test_a_grade_accepts_no_worse_one(self):
+        known = self.known("# a comment\n\n  one-killed weak  # why\n")
+        self.check(1, *only("one-killed"), *known, *self.all_reports(), *client("never-retries"))
+        self.expect_in_all_reports("worse than its entry: one-killed broken")
+
+    def test_a_loss_of_data_needs_an_entry_that_names_it(self):
+        for word, other, bugs in [
+            ("false-ok", "damaged", ["never-retries", "error-is-reported-as-stored"]),
+            ("damaged", "false-ok", ["retry-appends-to-the-body"]),
+        ]:
+            write = "--write-known-failures", self.path("new")
+            known = self.known(f"only-broker-blips broken {other}")
+            self.check(1, *self.BLIP, *known, *write, *client(*bugs))
+            self.assertEqual(entries_in(self.path("new")), [f"only-broker-blips broken {word}"])
+            self.check(0, *self.BLIP, "--known-failures", self.path("new"), *client(*bugs))
+
+    def test_a_case_that_is_better_than_its_entry_fails_nothing(self):
+        known = self.known("only-broker-blips weak\nkeys broken")
+        write = "--write-known-failures", self.path("known")
+        self.check(0, *self.BLIP, *known, *write, *self.all_reports(), *client())
+        self.expect_in_all_reports("better than its entry: only-broker-blips good")
+        self.assertEqual(entries_in(self.path("known")), ["keys broken"], "it was not judged")
 
 
 class Command(Checking):
@@ -636,24 +783,6 @@ class Command(Checking):
         self.check(1, *case, "--html", self.path("html"), *client("needs-a-route-to-start"))
         self.assertEqual(list(violations_of(self.verdicts()["own"])), ["DL-16 broken"])
 
-    @long
-    def test_known_failures(self):
-        known = ["--known-failures", self.write("known", "# a comment\n\n  one-busy  # why\n")]
-        known += ["--junit", self.path("junit.xml")]
-        self.check(0, "--only", "one-busy", *known, *client("never-retries"))
-        self.assertIn("weak (known)", self.out)
-        self.assertIn("<skipped", content(self.path("junit.xml")))
-        self.check(1, *only("one-busy", "one-killed"), *known, *client("never-retries"))
-        self.check(1, "--only", "one-busy", *known, *client())
-        for report in self.out, content(self.path("junit.xml")):
-            self.assertIn("one-busy is good now; remove it", report)
-
-    @long
-    def test_a_failure_that_shows_only_sometimes(self):
-        known = ["--known-failures", self.write("known", "one-busy sometimes")]
-        self.check(0, "--only", "one-busy", *known, *client("never-retries"))
-        self.check(0, "--only", "one-busy", *known, *client())
-
     def test_by_default_only_a_broken_case_fails(self):
         self.fail_on = ()
         self.check(0, "--only", "one-busy", *client("never-retries"))
@@ -684,6 +813,11 @@ class Command(Checking):
             self.path("saved"),
             *client("no-retry-after-busy", "logs-on-stdout"),
         )
+        with_forgiven_runs = [name for name, one in self.verdicts().items() if one["forgiven"]]
+        for file in glob.glob(self.path("saved/*.forgiven-*.log")):  # on a busy machine
+            os.remove(file)
+        if "keys" in with_forgiven_runs:
+            os.remove(self.path("saved/keys.json"))
         self.assertEqual(sorted(os.listdir(self.path("saved"))), ["one-busy.json", "one-busy.log"])
         for words in "DEBUG error msg-0 ", 'a returns "system busy"', "DEBUG error msg-131 ":
             self.assertIn(words, content(self.path("saved/one-busy.log")))
@@ -699,33 +833,34 @@ class Command(Checking):
         "no-retry-after-busy", "every-process-starts-at-the-first-queue", "never-avoids-a-broker"
     )
 
-    def random_cases(self, *known, jobs=4):
+    SLOW_CASES = "one-gone", "one-frozen", "one-grey", "one-slow"
+
+    def random_cases(self, *known):
         """Four sequences, without the faults that take long."""
         return [
-            *"--random 4 --jobs".split(),
-            str(jobs),
+            *"--random 4 --jobs 4".split(),
             "--known-failures",
             self.write(
-                "known", "\n".join(["one-gone", "one-frozen", "one-grey", "one-slow", *known])
+                "known", "".join(f"{case} weak\n" for case in (*self.SLOW_CASES, *known))
             ),
         ]
 
     @long
     def test_random_cases_find_a_bug_and_shrink_it(self):
-        [verdict] = self.check(
+        verdict, *_with_forgiven_runs = self.check(
             1, *self.random_cases(), "--out", self.path("saved"), *self.BUSY_IS_FINAL
         ).values()
         self.assertIn("it also fails with", self.err)
         self.assertEqual(list(violations_of(verdict)), ["DL-3 weak"])
-        [[case]] = [json.loads(content(file)) for file in glob.glob(self.path("saved/*.json"))]
+        [case] = json.loads(content(self.path(f"saved/{verdict['id']}.json")))
         self.assertEqual(
             [step["state"] for step in case["steps"] if step["do"] == "state"], ["busy", "healthy"]
         )
 
     @long
     def test_a_tolerated_failure_does_not_end_the_random_cases(self):
-        options = [*self.random_cases(jobs=1), "--fail-on", "broken"]
-        [verdict] = self.check(0, *options, *self.BUSY_IS_FINAL).values()
+        options = "--random 4 --jobs 1 --fail-on broken".split()
+        verdict, *_with_forgiven_runs = self.check(0, *options, *self.BUSY_IS_FINAL).values()
         self.assertEqual(verdict["grade"], "weak")
         self.assertRegex(self.err, r"is weak\n(.*\n)*random-\S+ is ")
 
@@ -744,9 +879,14 @@ class Command(Checking):
             (
                 "--known-failures: unknown case typo",
                 "--known-failures",
-                self.write("known", "typo"),
+                self.write("known", "typo weak"),
             ),
-            ("only the word `sometimes`", "--known-failures", self.write("often", "keys often")),
+            ("weak or broken must follow", "--known-failures", self.write("bare", "keys")),
+            ("only false-ok and damaged", "--known-failures", self.write("word", "keys broken x")),
+            ("must be broken", "--known-failures", self.write("weak", "keys weak damaged")),
+            ("another entry", "--known-failures", self.write("twice", "keys weak\nkeys broken")),
+            ("gone", "--write-known-failures", self.path("gone/known")),
+            ("--routes", "--routes", "3.x"),
             ("--fail-on", "--fail-on", "good"),
             ("--jobs", "--jobs", "0"),
             ("--random", "--random", "0"),
@@ -765,7 +905,9 @@ class Command(Checking):
         for words, *steps in [
             ("needs a start step followed by a send step", SEND, START),
             ("needs a start step", START),
-            ("must be start, state, route, wait or send", {"do": "dance"}),
+            ("a new start after a stop", START, {"do": "stop"}, SEND),
+            ("must be start, state, route, wait, send or stop", {"do": "dance"}),
+            ("failover: needs the state healthy", state | {"failover": True}),
             ("colour", START | {"colour": 1}),
             ("count: must be from 1 to 10000", SEND | {"count": 0}),
             ("grade: must be weak or broken", SEND | {"grade": "good"}),
@@ -826,6 +968,10 @@ class Command(Checking):
             "while read t b; do echo error $b wrong address; done",
         )
         self.assertIn("It looked up no route at NAMESRV_ADDR", self.err)
+
+    def test_the_error_names_a_request_that_the_servers_do_not_know(self):
+        self.expect_refused("does not implement: 206 to", *client("needs-the-list-of-topics"))
+        self.assertNotIn("flush its output", self.err)
 
     def test_children_end_with_their_case(self):
         self.expect_good("--only", "one-killed", *client("leaves-children"))

@@ -58,6 +58,7 @@ class Client:
     ATTEMPTS = 3
     TIMEOUT = 2.5  # seconds for one attempt
     ROUTE_AGE = 2  # seconds; real clients take 30
+    VERSION = 493  # the release 5.4.0
 
     def __init_subclass__(cls):
         SWITCHES[re.sub("(?<=.)(?=[A-Z])", "-", cls.__name__).lower()] = cls
@@ -260,7 +261,7 @@ class Client:
                 {
                     "code": code,
                     "language": "PYTHON",
-                    "version": 0,
+                    "version": self.VERSION,
                     "opaque": 1,
                     "flag": 0,
                     "extFields": fields,
@@ -274,8 +275,11 @@ class Client:
                 connection.close()  # the server has closed it
             return connection
         except IndexError:
-            host, port = address.split(":")
-            return self.connect(host, int(port))
+            return self.connect(*self.split_address(address))
+
+    def split_address(self, address):
+        host, _, port = address.rpartition(":")
+        return host.strip("[]"), int(port)
 
     def connect(self, host, port):
         return socket.create_connection((host.encode(), port), self.TIMEOUT)
@@ -297,6 +301,10 @@ class BinaryHeader(Client):
             for k, v in fields.items()
         )
         return 1, struct.pack(">HBHIIII", code, 3, 0, 1, 0, 0, len(pairs)) + pairs
+
+
+class OldRelease(Client):
+    VERSION = 441  # 5.1.4, the last one that no server tells to go away
 
 
 class VipPort(Client):

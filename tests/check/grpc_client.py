@@ -5,6 +5,8 @@ The numbers of fields are those of the package apache.rocketmq.v2.
 """
 
 import collections
+import os
+import signal
 import struct
 
 import h2.connection
@@ -86,6 +88,28 @@ class Grpc(Client):
         data = b"".join(event.data for event in events if isinstance(event, h2.events.DataReceived))
         http.increment_flow_control_window(len(data))
         return data[5:]  # after the prefix of gRPC
+
+
+class WaitsForSettings(Client):
+    """Opens a telemetry stream at its start, and another one if that fails."""
+
+    def run(self):
+        try:
+            self.ask_for_settings()
+        except (Failed, OSError):
+            self.after_failed_stream()
+        super().run()
+
+    def ask_for_settings(self):
+        self.call(os.environ["NAMESRV_ADDR"], "Telemetry", field(2, b""))
+
+    def after_failed_stream(self):
+        self.ask_for_settings()
+
+
+class WaitsForSettingsForEver(WaitsForSettings):
+    def after_failed_stream(self):
+        signal.pause()
 
 
 def field(number, content):

@@ -2,11 +2,15 @@
 [SWITCH…]"""
 
 import contextlib
+import itertools
+import json
 import os
 import random
+import re
 import signal
 import socket
 import struct
+import sys
 import threading
 import time
 
@@ -115,12 +119,87 @@ class StopsTheCheck(Accident):
         super().accident(send)
 
 
+def is_first(name):
+    """Whether no process of this test has asked before."""
+    with contextlib.suppress(FileExistsError):
+        os.mkdir(os.path.join(os.environ["SCRATCH"], name))
+        return True
+    return False
+
+
 class FailsInTheFirstRun(Accident):
     def accident(self, send):
-        with contextlib.suppress(FileExistsError):
-            os.mkdir(os.path.join(os.environ["SCRATCH"], "has-failed"))
+        if is_first("has-failed"):
             raise Failed("bad luck")
         super().accident(send)
+
+
+class LosesAMessageInTheFirstRun(Accident):
+    def accident(self, send):
+        if not is_first("has-lost"):
+            super().accident(send)
+
+
+class DamagesAMessageInTheFirstRun(Client):
+    def encode(self, send):
+        is_compressed, body = super().encode(send)
+        is_damaged = send.body == Accident.BODY and is_first("has-damaged")
+        return is_compressed, body + b"?" if is_damaged else body
+
+
+class FailsItsFirstStart(Client):
+    def run(self):
+        if is_first("has-started"):
+            sys.exit("the start has timed out")
+        super().run()
+
+
+class LogTearsResults(Client):
+    """Writes a result in pieces, with a line of the log after each piece in turn."""
+
+    turns = itertools.count()
+
+    def say(self, line):
+        word, body, *text = line.split(" ", 2)
+        pieces = [word, " ", body, "".join(" " + each for each in text) + "\n"]
+        pieces.insert(next(self.turns) % len(pieces), "INFO heartbeat\n")
+        super().say("".join(pieces).removesuffix("\n"))
+
+
+class LogHidesAResult(Client):
+    """The result follows an unfinished line of the log."""
+
+    def say(self, line):
+        super().say("INFO heartbeat" + line if line == f"ok {Accident.BODY}" else line)
+
+
+class LogLooksLikeATornResult(Client):
+    def send(self, send):
+        self.say(f"error count: 0\n{send.body} is next\nok, so far\n{send.body} is sent now")
+        super().send(send)
+
+
+class ReadsOnlyRoutesOf4x(Client):
+    """It also asks for the cluster, whose broker ids have no quotes."""
+
+    def request(self, address, code, fields, body=b""):
+        response = super().request(address, code, fields, body)
+        if b"enableActingMaster" in response:
+            raise Failed("unknown member enableActingMaster")
+        return response
+
+    def run(self):
+        response = super().request(os.environ["NAMESRV_ADDR"], 106, {})
+        cluster = json.loads(re.sub(rb"([{,])(\d+):", rb'\1"\2":', response))
+        assert cluster["clusterAddrTable"] == {"DefaultCluster": ["a", "b", "c"]}
+        assert cluster["brokerAddrTable"]["a"]["brokerAddrs"].keys() == {"0", "1"}
+        super().run()
+
+
+class NeedsTheListOfTopics(Client):
+    def run(self):
+        self.request(os.environ["NAMESRV_ADDR"], 206, {})
+        super().run()
 
 
 main()

@@ -582,6 +582,14 @@ class Findings(Ports):
         self.assertEqual(code, 1)
         self.assertIn("Not found any more", out)
 
+    def test_a_written_list_accepts_two_bugs_that_break_one_guarantee(self):
+        port = UNREACHABLE_FOR_EVER + RESTARTS_AT_REFRESH
+        file = os.path.join(self.folder, "written.txt")
+        self.assertEqual(self.conform(port, "--clock", f"--write-known-failures={file}")[0], 1)
+        self.assertEqual(content(file).splitlines()[1:], ["returns refresh", "returns unreachable"])
+        code, out = self.conform(port, "--clock", f"--known-failures={file}")
+        self.assertEqual(code, 0, out)
+
     @long
     def test_a_known_failure_hides_no_other_bug(self):
         known = self.known_failures("returns unreachable")

@@ -2,7 +2,9 @@
 #include "sidestep/support/json/printable.h"
 
 #include <gtest/gtest.h>
+#include <unistd.h>
 
+#include <filesystem>
 #include <pugixml.hpp>
 
 #include "tools/common/harness/junit.h"
@@ -56,9 +58,11 @@ TEST(Printable, JUnitIsWellFormedForAnyText) {
   const JUnitTest skipped{.suite = odd, .name = odd, .skipped = odd};
   const JUnitTest failed{
       .suite = odd, .name = odd, .failure = odd, .details = odd, .properties = {{"id", odd}}};
-  write_junit(odd, {skipped, failed}, testing::TempDir() + "odd.xml");
+  const std::string file = testing::TempDir() + "odd-" + std::to_string(::getpid()) + ".xml";
+  write_junit(odd, {skipped, failed}, file);
   pugi::xml_document document;
-  ASSERT_TRUE(document.load_file((testing::TempDir() + "odd.xml").c_str()));
+  ASSERT_TRUE(document.load_file(file.c_str()));
+  std::filesystem::remove(file);
   std::ostringstream saved;
   document.save(saved);
   EXPECT_EQ(printable(saved.str()), saved.str());

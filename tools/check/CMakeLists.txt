@@ -5,6 +5,7 @@ add_library(sidestep_check STATIC
   case.cpp
   check.cpp
   judge.cpp
+  known_failures.cpp
   runner.cpp
   program.cpp
   random.cpp
@@ -20,8 +21,8 @@ add_library(sidestep_check STATIC
   servers/tls.cpp)
 target_compile_options(sidestep_check PRIVATE $<$<CONFIG:Release>:-O1>)  # the check mostly waits
 target_link_libraries(sidestep_check
-  PUBLIC sidestep_harness sidestep_protocol
-  PRIVATE sidestep_test_cluster pugixml OpenSSL::SSL sidestep_warnings)
+  PUBLIC sidestep_harness sidestep_protocol sidestep_test_cluster
+  PRIVATE pugixml OpenSSL::SSL sidestep_warnings)
 
 if(SIDESTEP_GRPC)
   target_sources(sidestep_check PRIVATE servers/grpc.cpp)

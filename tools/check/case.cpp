@@ -23,11 +23,16 @@ inline constexpr auto kEnumNames<State> = std::to_array<EnumName<State>>({
     {State::frozen, "frozen"},
     {State::dropped, "dropped"},
     {State::pieces, "pieces"},
+    {State::drops_telemetry, "drops_telemetry"},
     {State::grey, "grey"},
     {State::slow, "slow"},
     {State::unflushed, "unflushed"},
     {State::busy, "busy"},
     {State::unavailable, "unavailable"},
+    {State::errs, "errs"},
+    {State::forbids, "forbids"},
+    {State::lacks_topic, "lacks_topic"},
+    {State::stopping, "stopping"},
     {State::rejects, "rejects"},
     {State::resets, "resets"},
     {State::resets_after_storing, "resets_after_storing"},
@@ -75,6 +80,10 @@ struct Members<check::Start> {
   }
 };
 template <>
+struct Members<check::Stop> {
+  static void list(auto& /*v*/) {}
+};
+template <>
 struct Members<check::SetState> {
   static void list(auto& v) {
     v.required("servers", &check::SetState::servers);
@@ -82,6 +91,7 @@ struct Members<check::SetState> {
     v.optional("delay", &check::SetState::delay);
     v.optional("once", &check::SetState::once);
     v.optional("new_address", &check::SetState::new_address);
+    v.optional("failover", &check::SetState::failover);
   }
 };
 template <>
@@ -119,7 +129,9 @@ struct Members<check::Case> {
     v.required("title", &check::Case::title);
     v.required("requirement", &check::Case::requirement);
     v.optional("remoting_only", &check::Case::remoting_only);
+    v.optional("grpc_only", &check::Case::grpc_only);
     v.optional("host_names", &check::Case::host_names);
+    v.optional("ipv6", &check::Case::ipv6);
     v.optional("at_most", &check::Case::at_most);
     v.required("steps", &check::Case::steps);
   }
@@ -130,7 +142,7 @@ struct Members<check::Case> {
 namespace sidestep::check {
 namespace {
 
-constexpr auto kStepNames = std::to_array<const char*>({"start", "state", "route", "wait", "send"});
+constexpr auto kStepNames = std::to_array<const char*>({"start", "state", "route", "wait", "send", "stop"});
 
 void require_range(std::int64_t value, std::int64_t min, std::int64_t max,
                    const std::string& path) {
@@ -162,6 +174,8 @@ void validate(const Start& start, const std::string& path) {
   if (!start.other_topics.empty()) require_names(start.other_topics, path + ".other_topics");
 }
 
+void validate(const Stop& /*stop*/, const std::string& /*path*/) {}
+
 void validate(const Wait& wait, const std::string& path) {
   require_range(wait.ms, /*min=*/0, /*max=*/600000, path + ".ms");
 }
@@ -169,13 +183,15 @@ void validate(const Wait& wait, const std::string& path) {
 void validate(const SetState& set, const std::string& path) {
   const bool is_about_messages = set.state >= State::grey;
   require_names(set.servers, path + ".servers");
-  const bool needs_brokers = is_about_messages || set.new_address;
+  const bool needs_brokers = is_about_messages || set.new_address || set.failover;
   for (const std::string& server : set.servers)
     if (needs_brokers || std::ranges::count(kNameServers, server) == 0)
       require_broker(server, path + ".servers");
   require_range(set.delay, /*min=*/1, /*max=*/60000, path + ".delay");
-  if (set.once && !is_about_messages)
-    reject(path + ".once", "needs a state in which messages arrive");
+  if (set.once && !is_about_messages && set.state != State::drops_telemetry)
+    reject(path + ".once", "needs a state that concerns messages or telemetry");
+  if (set.failover && (set.new_address || set.state != State::healthy))
+    reject(path + ".failover", "needs the state healthy, and no new_address");
 }
 
 void validate(const SetRoute& route, const std::string& path) {
@@ -205,11 +221,27 @@ void validate(const SendMessages& send, const std::string& path) {
   if (send.grade < Grade::weak) reject(path + ".grade", "must be weak or broken");
 }
 
+void validate(const Case& c) {
+  require_names({c.id}, "id");
+  if (c.at_most < Grade::weak) reject(c.id + ".at_most", "must be weak or broken");
+  if (c.remoting_only && c.grpc_only) reject(c.id, "may have only one of remoting_only and grpc_only");
+  if (c.host_names && c.ipv6) reject(c.id, "may have only one of host_names and ipv6");
+  if (std::ranges::none_of(c.steps, is_a<SendMessages>))
+    reject(c.id, "needs a start step followed by a send step");
+  bool is_running = false;
+  for (const Step& step : c.steps) {
+    if (!is_running && (is_a<SendMessages>(step) || is_a<Stop>(step)))
+      reject(c.id, "needs a start step followed by a send step, and a new start after a stop");
+    if (is_a<Start>(step)) is_running = true;
+    if (is_a<Stop>(step)) is_running = false;
+  }
+}
+
 /// Reads the alternative of Step whose name is `kind`, searching from kIndex on.
 template <std::size_t kIndex = 0>
 Step read_step(const std::string& kind, Fields& fields) {
   if constexpr (kIndex == kStepNames.size()) {
-    reject(fields.path_of("do"), "must be start, state, route, wait or send");
+    reject(fields.path_of("do"), "must be start, state, route, wait, send or stop");
   } else {
     if (kind != kStepNames[kIndex]) return read_step<kIndex + 1>(kind, fields);
     std::variant_alternative_t<kIndex, Step> step;
@@ -232,6 +264,8 @@ std::string to_text(const Start& start) {
          ", and warms up with " + messages(start.warm_up) + ".";
 }
 
+std::string to_text(const Stop& /*stop*/) { return "The input of the program ends."; }
+
 std::string to_text(const Wait& wait) { return in_seconds(wait.ms) + " pass."; }
 
 /// The servers as the subject of a sentence in the singular.
@@ -244,10 +278,12 @@ std::string subject_of(const std::vector<std::string>& servers) {
 
 std::string to_text(const SetState& set) {
   const std::string who = subject_of(set.servers);
+  if (set.failover)
+    return who + " gets a new master. The old one keeps its connections, and refuses messages.";
   return who + " " + describe(set.state) +
          (set.state == State::slow ? ", by " + in_seconds(set.delay) : "") +
          (set.new_address ? ", at a new address" : "") +
-         (set.once ? ", until one message has met this." : ".");
+         (set.once ? ", until one request has met this." : ".");
 }
 
 std::string to_text(const SetRoute& route) {
@@ -299,13 +335,9 @@ std::vector<Case> read_cases(const std::vector<common::TextFile>& files) {
       const json::value document = common::parse_document(file.text);
       if (!document.is_array()) reject("", "must be an array of cases");
       for (Case& c : JsonCodec<std::vector<Case>>::read(document, "")) {
-        require_names({c.id}, "id");
+        validate(c);
         if (std::ranges::count(cases, c.id, &Case::id) > 0)
           reject(c.id, "another case has this id");
-        if (c.at_most < Grade::weak) reject(c.id + ".at_most", "must be weak or broken");
-        const auto first_send = std::ranges::find_if(c.steps, is_a<SendMessages>);
-        if (first_send == c.steps.end() || std::none_of(c.steps.begin(), first_send, is_a<Start>))
-          reject(c.id, "needs a start step followed by a send step");
         cases.push_back(std::move(c));
       }
     } catch (const InvalidInput& error) {
@@ -331,12 +363,18 @@ std::string describe(State state) {
     case State::frozen: return "is frozen: it accepts connections, but reads nothing";
     case State::dropped: return "loses all packets of the open connections; new connections work";
     case State::pieces: return "writes its responses in small pieces";
+    case State::drops_telemetry:
+      return "closes the connection instead of responding on a telemetry stream";
     case State::grey: return "is grey: it responds to everything but sends";
     case State::slow: return "confirms messages late";
     case State::unflushed:
       return "stores messages, but reports that they are not flushed or replicated yet";
     case State::busy: return "returns \"system busy\"";
     case State::unavailable: return "returns \"service not available\"";
+    case State::errs: return "returns \"system error\"";
+    case State::forbids: return "returns \"no permission\"";
+    case State::lacks_topic: return "returns \"topic does not exist\"";
+    case State::stopping: return "is shutting down, and returns \"go away\" to clients after 5.1.4";
     case State::rejects: return "returns \"message illegal\"";
     case State::resets: return "closes the connection instead of storing a message";
     case State::resets_after_storing:
@@ -362,8 +400,11 @@ std::string describe(const Step& step) {
 }
 
 std::string steps_of(const Case& c) {
-  std::string text = c.host_names ? "All servers have the host name localhost.\n" : "";
+  std::string text;
+  if (c.host_names) text = "All servers have the host name localhost.\n";
+  if (c.ipv6) text = "All servers have the address [::1].\n";
   for (const Step& step : c.steps) text += describe(step) + "\n";
+  if (is_a<Stop>(c.steps.back())) return text;
   return text + "All faults end, and the program sends to each of its topics.\n";
 }
 

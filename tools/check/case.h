@@ -35,11 +35,16 @@ enum class State : std::uint8_t {
   frozen,
   dropped,
   pieces,
+  drops_telemetry,
   grey,
   slow,
   unflushed,
   busy,
   unavailable,
+  errs,
+  forbids,
+  lacks_topic,
+  stopping,
   rejects,
   resets,
   resets_after_storing
@@ -57,6 +62,8 @@ enum class Expect : std::uint8_t {
   other_start,
   clear_error
 };
+/// The kind of host in the addresses of all servers.
+enum class Hosts : std::uint8_t { ipv4, names, ipv6 };
 /// The worst is the last.
 enum class Grade : std::uint8_t { good, not_judged, weak, broken };
 
@@ -78,12 +85,16 @@ struct Start {
   std::vector<std::string> other_topics{};
 };
 
+/// [DL-32] Ends the program's input, and waits for its exit.
+struct Stop {};
+
 struct SetState {
   std::vector<std::string> servers;
   State state = State::healthy;
   Millis delay = 700;        ///< of each confirmation, if the state is `slow`
-  bool once = false;         ///< all these servers are healthy again after the first message
+  bool once = false;         ///< all these servers are healthy again once a request has met it
   bool new_address = false;  ///< these brokers leave their address, and the route shows the new one
+  bool failover = false;     ///< these brokers swap roles with their slaves, and keep connections
 };
 
 struct SetRoute {
@@ -110,23 +121,31 @@ struct SendMessages {
   std::optional<std::string> requirement{};  ///< absent: that of the case
 };
 
-using Step = std::variant<Start, SetState, SetRoute, Wait, SendMessages>;
+using Step = std::variant<Start, SetState, SetRoute, Wait, SendMessages, Stop>;
 
 template <class Kind>
 bool is_a(const Step& step) {
   return std::holds_alternative<Kind>(step);
 }
 
-/// [DL-29] After the last step all faults end, and the program sends to each of its topics.
+/// [DL-29] After the last step all faults end, and the program sends to each of its topics, unless
+/// it has stopped.
 struct Case {
   std::string id;
   std::string title;
   std::string requirement;  ///< that the expectations stand for
   /// a client for gRPC is not judged: a real proxy chooses the queue, and reads the broker's status
   bool remoting_only = false;
+  bool grpc_only = false;         ///< a client for remoting is not judged
   bool host_names = false;        ///< all addresses have the host `localhost`
+  bool ipv6 = false;              ///< all addresses have the host `[::1]`
   Grade at_most = Grade::broken;  ///< weak, if few users ever meet the situation of the case
   std::vector<Step> steps;
+
+  Hosts hosts() const {
+    if (host_names) return Hosts::names;
+    return ipv6 ? Hosts::ipv6 : Hosts::ipv4;
+  }
 };
 
 /// Of a program that works with addresses, but not with host names.

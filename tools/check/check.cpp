@@ -14,11 +14,11 @@
 namespace sidestep::check {
 namespace {
 
-constexpr std::size_t kFailuresToConfirm = 2;
+constexpr std::ptrdiff_t kFailuresToConfirm = 2;
 constexpr rlim_t kWantedDescriptors = 8192;
 constexpr Millis kLongPause = 10000;  ///< a case with a longer `wait` starts early
 constexpr Millis kUsualStartTime = 8000;
-constexpr int kMaxRuns = 4;
+constexpr std::size_t kMaxRuns = 4;
 constexpr std::chrono::seconds kProgressPause{10};
 
 Verdict without_grade(const Case& c, const std::string& reason) {
@@ -59,6 +59,12 @@ class BackgroundRun {
   BackgroundRun(const BackgroundRun&) = delete;
   BackgroundRun& operator=(const BackgroundRun&) = delete;
 
+  /// Ends the run, and returns what it has recorded so far.
+  Record cancel() {
+    is_cancelled_ = true;
+    return record.get();
+  }
+
  private:
   std::atomic<bool> is_cancelled_ = false;
 
@@ -66,98 +72,177 @@ class BackgroundRun {
   std::future<Record> record;  ///< its destructor waits for the thread
 };
 
-bool kills_server(const Case& c) {
-  return std::ranges::any_of(c.steps, [](const Step& step) {
-    const auto* set = std::get_if<SetState>(&step);
-    return set && set->state == State::killed;
-  });
+/// Empty if the case can run on this machine, with a client of this protocol.
+std::string why_skipped(const Case& c, bool is_grpc) {
+  if (c.remoting_only && is_grpc) return "only for remoting: with gRPC, the proxy does this";
+  if (c.grpc_only && !is_grpc) return "only for gRPC";
+  if (c.ipv6 && !has_ipv6()) return "not available: this machine has no address ::1";
+  for (const Step& step : c.steps)
+    if (const auto* set = std::get_if<SetState>(&step); set && !is_available(set->state))
+      return "not available: this system cannot drop packets";
+  return "";
 }
 
-/// The grade that the run would have if the machine had caused none of its failures.
+/// The grade that the run would have if all its failures counted.
 Grade worst_grade(const Verdict& run) {
   return std::max(run.judgement.grade, run.judgement.suspected);
 }
 
+bool is_good(const Verdict& run) { return !run.has_failed() && !run.judgement.discard; }
+
 /// The mildest of the runs that have failed. Like a grade, a suspicion needs both runs.
-Verdict confirmed(const std::vector<Verdict>& failures) {
+Verdict confirmed(std::vector<Verdict> runs) {
+  std::erase_if(runs, std::not_fn(&Verdict::has_failed));
   Verdict mildest =
-      std::ranges::min(failures, {}, [](const Verdict& run) { return run.judgement.grade; });
-  mildest.judgement.suspected = worst_grade(std::ranges::min(failures, {}, worst_grade));
+      std::ranges::min(runs, {}, [](const Verdict& run) { return run.judgement.grade; });
+  mildest.judgement.suspected = worst_grade(std::ranges::min(runs, {}, worst_grade));
   return mildest;
+}
+
+/// For runs of which too many were discarded.
+Verdict undecided(const std::vector<Verdict>& runs) {
+  const auto is_torn = [](const Verdict& run) {
+    return run.judgement.discard == Discard::torn_result;
+  };
+  const Discard reason =
+      std::ranges::any_of(runs, is_torn) ? Discard::torn_result : Discard::too_busy;
+  Verdict verdict = runs.back();
+  verdict.judgement = {.grade = Grade::not_judged,
+                       .figures = describe(reason),
+                       .discard = reason,
+                       .suspected = worst_grade(std::ranges::max(runs, {}, worst_grade))};
+  return verdict;
+}
+
+/// Absent if the case needs another run. One loss of data decides at once. Otherwise a case is good
+/// after more good runs than failures, and a failure needs two runs and gets the milder grade.
+std::optional<Verdict> verdict_after(const std::vector<Verdict>& runs) {
+  const Verdict& last = runs.back();
+  const std::ptrdiff_t failures = std::ranges::count_if(runs, &Verdict::has_failed);
+  if (!last.judgement.data_loss.empty()) return last;
+  if (failures == kFailuresToConfirm) return confirmed(runs);
+  if (is_good(last) && std::ranges::count_if(runs, is_good) > failures) return last;
+  if (runs.size() == kMaxRuns) return undecided(runs);
+  return std::nullopt;
+}
+
+Verdict with_forgiven(Verdict verdict, const std::vector<Verdict>& runs) {
+  for (const Verdict& run : runs) {
+    const Grade grade = run.judgement.discard ? run.judgement.suspected : run.judgement.grade;
+    if (grade >= Grade::weak && grade > verdict.judgement.grade) verdict.forgiven.push_back(run);
+  }
+  return verdict;
+}
+
+/// Whether the one message of a probe has arrived.
+bool has_worked(const Record& probe) {
+  const SendRecord& last = probe.sends.back();
+  // [DL-1] The program of a misrouted message works; its client is wrong.
+  return (last.is_ok && last.copies() > 0) || (last.results > 0 && is_misrouted(last));
+}
+
+bool was_too_busy(const Record& probe) {
+  return probe.failure && was_cpu_starved(probe, probe.sends.back());
+}
+
+/// Sends one message to healthy servers. A first start may be slow, for example because a cache is
+/// cold, so a failure gets a second run, and more while the machine is busy.
+Record run_probe(const ProgramOptions& options) {
+  const Case c{.id = "", .title = "", .requirement = "", .steps = {Start{.warm_up = 1}}};
+  for (std::size_t runs = 1;; ++runs) {
+    Record probe = run_case(c, options);
+    if (has_worked(probe) || probe.has_success() || runs == kMaxRuns) return probe;
+    if (runs > 1 && !was_too_busy(probe)) return probe;
+  }
+}
+
+std::string describe_failed_probe(const Record& probe) {
+  const SendRecord& last = probe.sends.back();
+  std::string text = was_too_busy(probe) ? "the machine is too busy, so stop other programs or "
+                                           "raise --timeout: the program "
+                                         : "with healthy servers, the program ";
+  text += probe.failure ? probe.failure->words : "says ok, but no broker has the message";
+  text += "\n" + describe(probe, last) + "\n";
+  if (probe.route_queries.empty()) text += "It looked up no route at NAMESRV_ADDR.\n";
+  if (!probe.route_queries.empty() && last.attempts.empty() && !probe.is_grpc)
+    text += "If the client cannot read the routes of servers 5.x, pass --routes 4.x.\n";
+  text += describe_unknown_requests(probe);
+  if (last.results == 0 && probe.unknown_requests.empty())
+    text +=
+        "It must read lines `TOPIC BODY [KEY]`, print `ok BODY` or `error BODY TEXT` with one "
+        "write, and flush its output.\n";
+  if (!probe.log.empty()) text += "It wrote:\n" + log_excerpt(probe, {0, probe.end});
+  text.pop_back();  // the last line feed
+  return printable(text);
 }
 
 }  // namespace
 
-Check::Check(CheckOptions options) : options_(std::move(options)) {
-  raise_descriptor_limit();
-  const Record record = run_case(
-      {.id = "", .title = "", .requirement = "", .steps = {Start{.warm_up = 1}}}, options_.program);
-  is_grpc_ = record.is_grpc;
-  const SendRecord& last = record.sends.back();
-  if (last.is_ok && last.copies() > 0) return;
-  if (last.results > 0 && is_misrouted(last))
-    return;  // [DL-1] the program works; its client is wrong
-  const bool hangs = record.failure && record.failure->kind == ProgramFailure::Kind::hang;
-  if (hangs && was_cpu_starved(record, last))
-    throw ProgramError("the machine is too busy: the program " + record.failure->words +
-                       ". Stop other programs, or raise --timeout");
-  const std::string hint = last.results > 0 ? ""
-                                            : "\nIt must read lines `TOPIC BODY [KEY]`, print `ok "
-                                              "BODY` or `error BODY TEXT`, and flush its "
-                                              "output.";
-  throw ProgramError(printable(
-      "with healthy servers, the program " +
-      (record.failure ? record.failure->words : "says ok, but no broker has the message") + "\n" +
-      describe(record, last) +
-      (record.route_queries.empty() ? "\nIt looked up no route at NAMESRV_ADDR." : "") + hint +
-      (record.log.empty() ? "" : "\nIt wrote:\n" + log_excerpt(record, {0, record.end}))));
+Severity Verdict::worst() const {
+  Severity severity = severity_of(judgement);
+  for (const Verdict& run : forgiven)
+    if (run.has_failed()) severity.grade = std::max(severity.grade, run.judgement.grade);
+  return severity;
 }
 
-/// A case is good at once, or after more good runs than failures. A failure needs two runs, and
-/// gets the milder grade.
+std::vector<Limitation> limitations_of(const std::vector<Verdict>& verdicts) {
+  std::vector<Limitation> limitations;
+  if (!can_count_refusals())
+    limitations.push_back(
+        {"refused-connects",
+         "not available: counting refused connects (DL-30) needs Linux and CAP_NET_RAW"});
+  if (!is_available(State::dropped))
+    limitations.push_back(
+        {"dropped-packets", "not available: dropping packets (DL-17, DL-22) needs Linux"});
+  std::set<bool> overlaps;
+  for (const Verdict& verdict : verdicts)
+    if (const std::optional<bool> overlap = sends_overlap(verdict.record)) overlaps.insert(*overlap);
+  if (overlaps == std::set{false})
+    limitations.push_back({"overlapping-sends",
+                           "not tested: the sends never overlapped (DL-21, DL-26). Let the program "
+                           "begin a send without waiting for the one before it"});
+  return limitations;
+}
+
+Check::Check(CheckOptions options) : options_(std::move(options)) {
+  raise_descriptor_limit();
+  const Record probe = run_probe(options_.program);
+  if (!has_worked(probe)) throw ProgramError(describe_failed_probe(probe));
+  is_grpc_ = probe.is_grpc;
+}
+
 Verdict Check::decide(const Case& c) const {
-  if (c.remoting_only && is_grpc_)
-    return without_grade(c, "only for remoting: with gRPC, the proxy does this");
-  for (const Step& step : c.steps)
-    if (const auto* set = std::get_if<SetState>(&step); set && !is_available(set->state))
-      return without_grade(c, "not available: `" + enum_name(set->state) + "` needs Linux");
-  std::vector<Verdict> failures;
-  std::size_t good = 0;
-  Grade suspected = Grade::good;
+  if (const std::string why = why_skipped(c, is_grpc_); !why.empty()) return without_grade(c, why);
+  std::vector<Verdict> runs;
   std::unique_ptr<BackgroundRun> next;
-  for (int runs = 1;; ++runs) {
-    if (are_runs_interrupted()) return without_grade(c, "interrupted");
+  std::optional<Verdict> verdict;
+  while (!verdict) {
+    if (are_runs_interrupted()) return with_forgiven(without_grade(c, "interrupted"), runs);
     const auto current =
         next ? std::move(next) : std::make_unique<BackgroundRun>(c, options_.program);
     // A run this long is unlikely to pass. Its repetition starts now, to save time.
     const std::chrono::milliseconds usual_time(longest_good_run(c));
-    if (runs == 1 && current->record.wait_for(usual_time) == std::future_status::timeout)
+    if (runs.empty() && current->record.wait_for(usual_time) == std::future_status::timeout)
       next = std::make_unique<BackgroundRun>(c, options_.program);
-    Verdict verdict{c, current->record.get()};
-    if (are_runs_interrupted()) return without_grade(c, "interrupted");
+    Verdict run{c, current->record.get()};
+    if (are_runs_interrupted()) continue;
     // One case reports that host names do not work. The others must still judge their faults.
-    const bool needs_addresses = c.host_names && !verdict.record.has_success();
+    const bool needs_addresses = c.host_names && !run.record.has_success();
     if (needs_addresses && c.requirement != kHostNameRequirement) {
       next.reset();
-      verdict.definition.host_names = false;
-      return decide(verdict.definition);
+      run.definition.host_names = false;
+      return with_forgiven(decide(run.definition), runs);
     }
-    verdict.judgement = judge(c, verdict.record);
-    if (verdict.has_failed()) failures.push_back(verdict);
-    if (failures.size() == kFailuresToConfirm) return confirmed(failures);
-    suspected = std::max(suspected, worst_grade(verdict));
-    const bool is_good = !verdict.has_failed() && !verdict.judgement.was_too_busy;
-    if (is_good) ++good;
-    if (is_good && good > failures.size()) {
-      if (!failures.empty())
-        verdict.judgement.figures +=
-            " (once, and not again: " + failures.front().judgement.figures + ")";
-      return verdict;
-    }
-    if (runs < kMaxRuns) continue;
-    verdict.judgement = too_busy(suspected);
-    return verdict;
+    run.judgement = judge(c, run.record);
+    runs.push_back(std::move(run));
+    verdict = verdict_after(runs);
   }
+  if (next && verdict->judgement.data_loss.empty()) {
+    Verdict needless{c, next->cancel()};
+    needless.judgement = judge_data_loss(needless.record);
+    if (needless.has_failed()) return needless;
+  }
+  return with_forgiven(*std::move(verdict), runs);
 }
 
 void Check::in_parallel(const std::function<bool(std::size_t)>& work) const {
@@ -172,9 +257,6 @@ void Check::in_parallel(const std::function<bool(std::size_t)>& work) const {
 }
 
 std::vector<Verdict> Check::run(const std::vector<Case>& cases) const {
-  if (std::ranges::any_of(cases, kills_server) && !can_count_refusals())
-    options_.progress(
-        "not available: counting refused connects (DL-30) needs Linux and CAP_NET_RAW");
   std::vector<std::size_t> order(cases.size());
   std::iota(order.begin(), order.end(), 0);
   std::ranges::stable_partition(order, [&](std::size_t i) { return takes_long(cases[i]); });

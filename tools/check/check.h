@@ -1,4 +1,4 @@
-// Runs many cases at once, and repeats each failure before it counts. Spec: spec/check.md, "No
+// Runs many cases at once, and repeats a failure before it counts. Spec: spec/check.md, "No
 // false alarms".
 #pragma once
 
@@ -6,7 +6,7 @@
 #include <functional>
 #include <stdexcept>
 
-#include "tools/check/judge.h"
+#include "tools/check/known_failures.h"
 #include "tools/check/runner.h"
 
 namespace sidestep::check {
@@ -16,9 +16,21 @@ struct Verdict {
   Case definition;
   Record record{};
   Judgement judgement{};
+  /// The other runs that were worse than this one, or were discarded and may have been.
+  std::vector<Verdict> forgiven{};
 
   bool has_failed() const { return judgement.grade >= Grade::weak; }
+  /// That of the worst run, even a forgiven one. A discarded run does not count.
+  Severity worst() const;
 };
+
+/// Something that a check has not tested, although its cases are judged.
+struct Limitation {
+  std::string id, text;
+};
+
+/// Those of this machine, and those of the program that has got these verdicts.
+std::vector<Limitation> limitations_of(const std::vector<Verdict>& verdicts);
 
 struct CheckOptions {
   ProgramOptions program;
@@ -33,7 +45,7 @@ struct ProgramError : std::runtime_error {
 
 class Check {
  public:
-  /// Tries the program with one message. Throws ProgramError, UnsupportedProtocol and
+  /// Tries the program with one message, and again if it fails. Throws ProgramError, UnsupportedProtocol and
   /// common::StartError.
   explicit Check(CheckOptions options);
 
@@ -52,11 +64,6 @@ class Check {
   bool is_grpc_ = false;
 };
 
-/// How often a known failure occurs.
-enum class Frequency : std::uint8_t { always, sometimes };
-/// By the id of the case.
-using KnownFailures = std::map<std::string, Frequency>;
-
 struct RandomOptions {
   std::uint64_t seed = 1;
   std::uint64_t sequences = 0;
@@ -65,8 +72,9 @@ struct RandomOptions {
 };
 
 /// Runs random sequences of faults. Returns the shortest form of the first failure, or one
-/// verdict for all. A fault is left out if its case `one-STATE` is in `known_failures`.
-Verdict check_at_random(const Check& check, const RandomOptions& options,
+/// verdict for all, followed by other sequences with a forgiven run or a loss of data. A fault is left out if
+/// its case `one-STATE` is in `known_failures`.
+std::vector<Verdict> check_at_random(const Check& check, const RandomOptions& options,
                         const KnownFailures& known_failures);
 
 }  // namespace sidestep::check

@@ -17,6 +17,12 @@ enum class LoadTolerance : std::uint8_t {
   all_sends    ///< the client may avoid a broker that only seemed slow
 };
 
+/// A violation that neither chance nor a busy machine excuses, so one run is enough to show it.
+enum class DataLoss : std::uint8_t {
+  false_ok,  ///< [DL-11] the program says ok, but no broker has confirmed the message
+  damaged    ///< [DL-19] a message arrives with another body, or in another topic
+};
+
 /// A measurement, and its witnesses: the sends that violate a requirement, if any.
 struct Finding {
   std::string figure;
@@ -27,6 +33,7 @@ struct Finding {
   /// False if only the witnesses together violate the requirement. Each of them alone is healthy,
   /// so no report shows it.
   bool shows_witnesses = true;
+  std::optional<DataLoss> data_loss{};
 };
 
 inline Finding without_example(Finding finding) {
@@ -53,7 +60,9 @@ inline SendList all_sends(const Record& record) {
   return sends;
 }
 
-/// Violations of the requirements that apply to every send, including the warm-up.
+/// Violations of the requirements that apply to every send, including the warm-up: those that are a
+/// DataLoss, and the others.
+std::vector<Finding> findings_of_data_loss(const Record& record);
 std::vector<Finding> findings_of_every_send(const Record& record);
 
 /// The violations in the burst at the start, and in the final recovery phase.

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <deque>
+#include <span>
 #include <sstream>
 
 #include "sidestep/support/json/printable.h"
 #include "sidestep/support/text.h"
-#include "tools/check/findings.h"
 
 namespace sidestep::check {
 namespace {
@@ -16,7 +16,10 @@ constexpr Millis kMinTimeout = 200;
 
 /// The requirement whose advice helps against the program's failure.
 std::string requirement_of_fault(const Case& c, const Record& record) {
+  if (record.failure->kind == ProgramFailure::Kind::shutdown) return "DL-32";
   if (c.host_names && !record.has_success()) return kHostNameRequirement;  // [DL-27] unresolved
+  // [DL-31, DL-33] The rare situation of the case keeps the program from starting.
+  if (c.at_most == Grade::weak && !record.has_success()) return c.requirement;
   if (record.failure->kind != ProgramFailure::Kind::no_success) return "DL-16";
   const auto is_earlier_success = [&](const SendRecord& send) {
     return send.is_ok && send.process == record.sends.back().process;
@@ -25,17 +28,17 @@ std::string requirement_of_fault(const Case& c, const Record& record) {
   return std::ranges::any_of(record.sends, is_earlier_success) ? "DL-21" : c.requirement;
 }
 
-/// [DL-16] The witness is the first send without a result, or else the last send.
+/// [DL-16, DL-32] The witness is the first send without a result, or else the last send.
 Finding finding_of_failure(const Case& c, const Record& record) {
   const auto open = std::ranges::find(record.sends, 0, &SendRecord::results);
   const SendRecord& witness = open == record.sends.end() ? record.sends.back() : *open;
+  const ProgramFailure::Kind kind = record.failure->kind;
   return {.figure = "the program " + record.failure->words,
           .witnesses = {&witness},
           .requirement = requirement_of_fault(c, record),
-          .grade = Grade::broken,
-          .load_tolerance = record.failure->kind == ProgramFailure::Kind::crash
-                                ? LoadTolerance::none
-                                : LoadTolerance::slow_sends,
+          .grade = kind == ProgramFailure::Kind::shutdown ? Grade::weak : Grade::broken,
+          .load_tolerance =
+              kind == ProgramFailure::Kind::crash ? LoadTolerance::none : LoadTolerance::slow_sends,
           .shows_witnesses = !witness.is_ok};
 }
 
@@ -48,18 +51,24 @@ bool follows_from_wrong_queue(const Finding& finding) {
          std::ranges::all_of(finding.witnesses, has_failed_misrouted);
 }
 
+bool has_torn_result(const Record& record) {
+  return record.failure && record.failure->kind == ProgramFailure::Kind::torn_result;
+}
+
 /// The worst first.
 std::vector<Finding> findings_of(const Case& c, const Record& record) {
   std::vector<Finding> findings = findings_of_every_send(record);
   const auto add = [&](std::vector<Finding> more) {
     std::ranges::move(more, std::back_inserter(findings));
   };
-  if (record.failure) add({finding_of_failure(c, record)});
+  if (record.failure && !has_torn_result(record)) add({finding_of_failure(c, record)});
   add(findings_of_burst(record));
   for (const auto& [index, counts] : record.steps) add(findings_of_step(c, index, record));
   add(findings_of_recovery(record));
   std::erase_if(findings, follows_from_wrong_queue);
   for (Finding& finding : findings) finding.grade = std::min(finding.grade, c.at_most);
+  const std::vector<Finding> losses = findings_of_data_loss(record);  // no case limits their grade
+  findings.insert(findings.begin(), losses.begin(), losses.end());
   std::ranges::stable_sort(findings, std::greater(), &Finding::grade);
   return findings;
 }
@@ -80,26 +89,30 @@ std::string annotation_of(const Attempt& attempt) {
   return attempt.confirmed_at ? " (returned OK)" : "";
 }
 
-}  // namespace
+/// Whether `send` has reached a broker while `other` was waiting for a confirmation.
+bool arrives_during(const SendRecord& send, const SendRecord& other) {
+  if (send.attempts.empty()) return false;
+  const Millis arrival = send.attempts.front().at;
+  return std::ranges::any_of(other.attempts, [&](const Attempt& attempt) {
+    return attempt.at <= arrival && arrival < std::min(attempt.confirmed_at.value_or(0), other.ended);
+  });
+}
 
-Judgement judge(const Case& c, const Record& record) {
-  if (record.unsupported) return {Grade::not_judged, "unsupported: " + *record.unsupported};
-  if (record.sends.empty()) {
-    const std::string figure = "the program " + record.failure.value().words;
-    return {.grade = c.at_most,
-            .figures = figure,
-            .violations = {{.requirement = "DL-16", .grade = c.at_most, .figure = figure}}};
-  }
-  std::vector<Violation> violations;
-  std::vector<std::string> figures_of_violations, other_figures;
-  Grade suspected = Grade::good;
-  for (const Finding& finding : findings_of(c, record)) {
+/// `findings` has the worst first.
+Judgement judgement_of(const std::vector<Finding>& findings, const Record& record) {
+  Judgement judgement;
+  std::vector<Violation>& violations = judgement.violations;
+  std::vector<std::string> figures_of_violations, suspected_figures, other_figures;
+  for (const Finding& finding : findings) {
     const SendList sure = reliable_witnesses(finding, record);
+    if (finding.data_loss) judgement.data_loss.insert(*finding.data_loss);
     if (finding.witnesses.empty()) {
       if (std::ranges::count(other_figures, finding.figure) == 0)
         other_figures.push_back(finding.figure);
     } else if (2 * sure.size() < finding.witnesses.size()) {
-      suspected = std::max(suspected, finding.grade);  // the load explains most of the witnesses
+      // The load explains most of the witnesses.
+      judgement.suspected = std::max(judgement.suspected, finding.grade);
+      suspected_figures.push_back(finding.figure);
     } else if (std::ranges::count(violations, finding.requirement, &Violation::requirement) == 0) {
       violations.push_back({finding.requirement, finding.grade, finding.figure});
       if (finding.shows_witnesses)
@@ -108,14 +121,64 @@ Judgement judge(const Case& c, const Record& record) {
       figures_of_violations.push_back(finding.figure);
     }
   }
-  if (!violations.empty())
-    return {.grade = violations.front().grade,
-            .figures = support::join(figures_of_violations, "; "),
-            .violations = violations,
-            .suspected = suspected};
-  if (suspected != Grade::good) return too_busy(suspected);
-  if (other_figures.empty()) other_figures.push_back(support::counted(record.sends.size(), "send"));
-  return {Grade::good, support::join(other_figures, "; ")};
+  if (!violations.empty()) {
+    judgement.grade = violations.front().grade;
+    judgement.figures = support::join(figures_of_violations, "; ");
+  } else if (!suspected_figures.empty()) {
+    judgement.grade = Grade::not_judged;
+    judgement.figures = support::join(suspected_figures, "; ");
+    judgement.discard = Discard::too_busy;
+  } else {
+    judgement.figures = other_figures.empty() ? support::counted(record.sends.size(), "send")
+                                              : support::join(other_figures, "; ");
+  }
+  return judgement;
+}
+
+}  // namespace
+
+std::string describe(Discard discard) {
+  return discard == Discard::too_busy ? "the machine was too busy to judge"
+                                      : "other output has torn a result";
+}
+
+Judgement judge(const Case& c, const Record& record) {
+  if (record.unsupported) {
+    const Judgement lost = judge_data_loss(record);
+    if (lost.grade != Grade::good) return lost;
+    return {Grade::not_judged, "unsupported: " + *record.unsupported};
+  }
+  if (record.sends.empty()) {
+    const std::string figure = "the program " + record.failure.value().words;
+    return {.grade = c.at_most,
+            .figures = figure,
+            .violations = {{.requirement = "DL-16", .grade = c.at_most, .figure = figure}}};
+  }
+  Judgement judgement = judgement_of(findings_of(c, record), record);
+  if (!has_torn_result(record)) return judgement;
+  judgement.suspected = std::max(judgement.suspected, c.at_most);  // the send may also hang
+  if (judgement.violations.empty()) {
+    judgement.grade = Grade::not_judged;
+    judgement.figures = "the program " + record.failure->words;
+    judgement.discard = Discard::torn_result;
+  }
+  return judgement;
+}
+
+Judgement judge_data_loss(const Record& record) {
+  return judgement_of(findings_of_data_loss(record), record);
+}
+
+std::optional<bool> sends_overlap(const Record& record) {
+  std::optional<bool> overlap;
+  for (const SendRecord& earlier : record.sends) {
+    for (const SendRecord& later : std::span(record.sends).subspan(record.number_of(earlier) + 1)) {
+      if (later.began >= earlier.ended) break;
+      if (arrives_during(later, earlier) || arrives_during(earlier, later)) return true;
+      overlap = false;
+    }
+  }
+  return overlap;
 }
 
 bool was_cpu_starved(const Record& record, const SendRecord& send) {
@@ -147,6 +210,13 @@ std::string describe(const Record& record, const SendRecord& send) {
                            : " reached " + support::join(attempts, ", ")) +
          "; " + result + " after " + in_seconds(send.took()) +
          (send.error.empty() ? "" : ": " + send.error);
+}
+
+std::string describe_unknown_requests(const Record& record) {
+  if (record.unknown_requests.empty()) return "";
+  const std::vector requests(record.unknown_requests.begin(), record.unknown_requests.end());
+  return "The cause may be a request that sidestep does not implement: " +
+         printable_line(support::join(requests, ", "), /*max_bytes=*/300) + ".\n";
 }
 
 /// A stack trace has its cause at the beginning in some languages, and at the end in others.

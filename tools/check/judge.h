@@ -1,7 +1,7 @@
 // Grades the record of one run. Spec: spec/check.md.
 #pragma once
 
-#include "tools/check/record.h"
+#include "tools/check/findings.h"
 
 namespace sidestep::check {
 
@@ -15,32 +15,44 @@ struct Violation {
   std::vector<std::size_t> sends{};
 };
 
+/// Why a run with a failure does not count.
+enum class Discard : std::uint8_t {
+  too_busy,    ///< the machine may have caused the failure
+  torn_result  ///< the program may have printed a result that other output has made unreadable
+};
+
 struct Judgement {
   Grade grade = Grade::good;
   std::string figures{};  ///< of the violations, or else all; or why the case is not judged
   std::vector<Violation> violations{};  ///< at most one for each requirement, the worst first
-  bool was_too_busy = false;  ///< not judged, because the machine may have caused the failure
-  /// The worst grade of the failures that do not count, because the machine may have caused them.
+  std::set<DataLoss> data_loss{};
+  std::optional<Discard> discard{};  ///< with the grade `not_judged`
+  /// The worst grade of the failures that do not count, for a reason in Discard.
   Grade suspected = Grade::good;
 
   /// That of the worst violation; empty if there is none.
   std::string requirement() const { return violations.empty() ? "" : violations[0].requirement; }
 };
 
-inline Judgement too_busy(Grade suspected) {
-  return {.grade = Grade::not_judged,
-          .figures = "the machine was too busy to judge",
-          .was_too_busy = true,
-          .suspected = suspected};
-}
+/// "the machine was too busy to judge"
+std::string describe(Discard discard);
 
 Judgement judge(const Case& c, const Record& record);
+/// For a run that was cut short: broken if it has lost data, and otherwise good.
+Judgement judge_data_loss(const Record& record);
+
+/// Whether a message arrived while a broker had yet to confirm another one. Absent if the program
+/// never had two lines at once.
+std::optional<bool> sends_overlap(const Record& record);
 
 /// Whether the program or the servers waited for a processor during a quarter of the send.
 bool was_cpu_starved(const Record& record, const SendRecord& send);
 
 /// "msg-17: a/2 (busy), b/0; ok after 0.1 s"
 std::string describe(const Record& record, const SendRecord& send);
+
+/// A line that names the requests which the servers do not implement; empty if there was none.
+std::string describe_unknown_requests(const Record& record);
 
 /// The lines that the program has logged within this time. Of many lines, the first and the last
 /// ones.

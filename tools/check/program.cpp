@@ -1,5 +1,6 @@
 #include "tools/check/program.h"
 
+#include <boost/algorithm/string/trim.hpp>
 #include <random>
 
 #include "sidestep/support/json/printable.h"
@@ -17,11 +18,33 @@ constexpr Millis kInspection = 1000, kMaxSearchPause = 10000;
 /// After stdout has closed: how long stderr may still bring the reason, and the process may live.
 constexpr Millis kStderrGrace = 100, kExitGrace = 5000;
 
+constexpr std::array<std::string_view, 3> kResultWords{"ok", "error", "unsupported"};
+
 /// Removes the first word from the line, and the space after it.
 std::string_view take_word(std::string_view& line) {
   const std::string_view word = line.substr(0, line.find(' '));
   line.remove_prefix(std::min(word.size() + 1, line.size()));
   return word;
+}
+
+struct ResultLine {
+  std::string word;  ///< one of kResultWords
+  std::size_t send = 0;
+  std::string text;
+  bool is_torn = false;  ///< other output is in the midst of it, so the reading is a guess
+};
+
+std::optional<ResultLine> parse_result(std::string_view line, const Record& record) {
+  line = line.substr(0, line.find_last_not_of(" \r\n") + 1);
+  const std::string_view word = take_word(line), body = take_word(line);
+  if (std::ranges::count(kResultWords, word) == 0 || !body.starts_with(kBodyPrefix))
+    return std::nullopt;
+  const std::optional<std::size_t> send = send_named_in(body, record);
+  if (!send) return std::nullopt;
+  return ResultLine{.word = std::string(word),
+                    .send = *send,
+                    .text = printable_line(line, /*max_bytes=*/300),
+                    .is_torn = body != name_of(*send) && body != record.body_of(*send)};
 }
 
 }  // namespace
@@ -47,6 +70,11 @@ void Program::write_line() {
                            (send.key.empty() ? "" : " " + send.key) + "\n";
   boost::system::error_code ignored;  // a program that does not get the line prints no result
   child_.in.write_some(boost::asio::buffer(line), ignored);
+}
+
+void Program::end_input() {
+  boost::system::error_code ignored;
+  child_.in.close(ignored);
 }
 
 void Program::read(Output& output) {
@@ -80,30 +108,64 @@ void Program::take_lines(Output& output, std::size_t size) {
   output.rest += unread;
 }
 
+/// A program that writes a result in several calls may get lines of another thread in between.
 bool Program::take_result(std::string_view line) {
-  line = line.substr(0, line.find_last_not_of(" \r\n") + 1);
-  const std::string_view result = take_word(line), body = take_word(line);
-  const bool is_result = result == "ok" || result == "error" || result == "unsupported";
-  if (!is_result || !body.starts_with(kBodyPrefix)) return false;
-  const std::optional<std::size_t> number = send_named_in(body, record_);
-  if (!number) return false;
+  std::optional<ResultLine> result = parse_result(line, record_);
+  if (!result && !torn_word_.empty()) {
+    result = parse_result(torn_word_ + " " + boost::trim_left_copy(std::string(line)), record_);
+    if (result) result->is_torn = true;
+  }
+  // A guess must not convict the program of a second result, or of a false one.
+  const auto is_plausible = [&](const SendRecord& send) {
+    return send.results == 0 && (result->word != "ok" || is_confirmed(send, record_.now()));
+  };
+  if (!result || (result->is_torn && !is_plausible(record_.sends[result->send]))) {
+    note_fragments(line);
+    return false;
+  }
   has_result_ = true;
-  SendRecord& send = record_.sends[*number];
+  SendRecord& send = record_.sends[result->send];
+  if (result->is_torn) {
+    torn_word_.clear();
+    guessed_.insert(result->send);
+  } else if (guessed_.erase(result->send) > 0) {
+    send.results = 0;  // the guess was a log line
+  }
   ++send.results;
   if (send.results > 1) return true;
   send.ended = record_.now();
-  send.is_ok = result == "ok";
-  if (!send.is_ok) send.error = printable_line(line, /*max_bytes=*/300);
+  send.is_ok = result->word == "ok";
+  send.error = send.is_ok ? "" : result->text;
   // Every client must support the other sends, so for them this result is an error.
   const bool is_optional =
-      !send.key.empty() || record_.has_two_name_servers || record_.has_host_names;
-  if (result == "unsupported" && is_optional) record_.unsupported = send.error;
+      !send.key.empty() || record_.has_two_name_servers || record_.hosts != Hosts::ipv4;
+  if (result->word == "unsupported" && is_optional) record_.unsupported = send.error;
   return true;
+}
+
+void Program::note_fragments(std::string_view line) {
+  for (const std::string_view word : kResultWords)
+    if (line.starts_with(word)) torn_word_ = word;
+  const std::size_t at = line.find(kBodyPrefix);
+  if (at == std::string_view::npos) return;
+  const std::string before = boost::trim_right_copy(std::string(line.substr(0, at)));
+  const auto precedes_name = [&](std::string_view word) { return before.ends_with(word); };
+  if (!before.empty() && std::ranges::none_of(kResultWords, precedes_name)) return;
+  // By the prefix, because the other output may begin with the digits of a date.
+  for (std::size_t send = 0; send < record_.sends.size(); ++send)
+    if (record_.sends[send].results == 0 && line.substr(at).starts_with(name_of(send)))
+      fragments_[send] = printable_line(line, /*max_bytes=*/200);
+}
+
+std::optional<std::string> Program::torn_result() const {
+  for (const auto& [send, line] : fragments_)
+    if (record_.sends[send].results == 0) return line;
+  return std::nullopt;
 }
 
 void Program::inspect() {
   const Millis now = record_.now();
-  if (closed_at_ && now - *closed_at_ > kStderrGrace) {
+  if (closed_at_ && child_.in.is_open() && now - *closed_at_ > kStderrGrace) {
     if (const std::optional<int> status = child_.status())
       return fail(common::describe_status(*status));
     if (now - *closed_at_ > kExitGrace) return fail("closed its stdout");

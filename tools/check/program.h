@@ -20,6 +20,8 @@ class Program : public std::enable_shared_from_this<Program> {
   void start();
   /// Writes the line of the record's last send.
   void write_line();
+  /// Closes the program's stdin. From now on, its exit is not a failure.
+  void end_input();
   /// Looks at the memory of the processes, and at how long they wait for a processor. Call it
   /// often.
   void inspect();
@@ -27,6 +29,10 @@ class Program : public std::enable_shared_from_this<Program> {
   void stop();
 
   bool has_result() const { return has_result_; }
+  /// As waitpid() gives it; absent while the program runs.
+  std::optional<int> status() { return child_.status(); }
+  /// A line of stdout that may be a part of the result of an open send.
+  std::optional<std::string> torn_result() const;
 
  private:
   struct Output {
@@ -40,6 +46,8 @@ class Program : public std::enable_shared_from_this<Program> {
   void take_lines(Output& output, std::size_t size);
   /// Returns whether the line is the result of a send.
   bool take_result(std::string_view line);
+  /// Remembers what a line of stdout without a result may have of one.
+  void note_fragments(std::string_view line);
   void fail(const std::string& failure);
 
   const ProgramOptions& options_;
@@ -49,6 +57,9 @@ class Program : public std::enable_shared_from_this<Program> {
   Output out_{child_.out}, err_{child_.err};
   std::size_t output_size_ = 0;
   bool has_result_ = false, is_stopped_ = false;
+  std::string torn_word_;  ///< "ok", if a line has begun with it, but has named no send
+  std::map<std::size_t, std::string> fragments_;  ///< by the number of the send that the line names
+  std::set<std::size_t> guessed_;                 ///< the sends whose result was torn
   std::optional<Millis> closed_at_;  ///< stdout
   Millis inspected_at_;
   const Millis started_at_ = inspected_at_;

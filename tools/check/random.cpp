@@ -65,7 +65,7 @@ Case case_of(const Episodes& episodes, const std::string& id) {
   return with_varied_workload(c);
 }
 
-/// Deletes episodes while the same requirement fails, with at least the same grade.
+/// Deletes episodes while the same requirement fails, at least as severely.
 Verdict shrink(const Check& check, Episodes episodes, Verdict failure) {
   const auto deadline = std::chrono::steady_clock::now() + kShrinkTime;
   const auto first_failing =
@@ -79,7 +79,7 @@ Verdict shrink(const Check& check, Episodes episodes, Verdict failure) {
     });
     const auto same = std::ranges::find_if(verdicts, [&](const Verdict& v) {
       return v.judgement.requirement() == failure.judgement.requirement() &&
-             v.judgement.grade >= failure.judgement.grade;
+             severity_of(failure.judgement).is_within(severity_of(v.judgement));
     });
     if (same == verdicts.end()) return std::nullopt;
     failure = std::move(*same);
@@ -91,17 +91,26 @@ Verdict shrink(const Check& check, Episodes episodes, Verdict failure) {
   return failure;
 }
 
+/// For sequences of which none has failed.
+Verdict summary_of(std::uint64_t seed, std::size_t good, std::size_t not_judged) {
+  Verdict summary{.definition = case_of({}, "random-" + std::to_string(seed))};
+  summary.judgement.figures = support::counted(good, "sequence") + " without a failure; for " +
+                              std::to_string(not_judged) + " the machine was too busy";
+  if (not_judged > good) {
+    summary.judgement.grade = Grade::not_judged;
+    summary.judgement.discard = Discard::too_busy;
+  }
+  return summary;
+}
+
 }  // namespace
 
-Verdict check_at_random(const Check& check, const RandomOptions& options,
+std::vector<Verdict> check_at_random(const Check& check, const RandomOptions& options,
                         const KnownFailures& known_failures) {
   std::vector<State> faults{State::killed, State::gone, State::frozen,      State::grey,
                             State::slow,   State::busy, State::unavailable, State::resets};
   std::erase_if(faults,
                 [&](State state) { return known_failures.contains("one-" + enum_name(state)); });
-  for (const State state : faults)
-    if (!is_available(state))
-      check.options().progress("not available on this system: " + enum_name(state));
   std::erase_if(faults, std::not_fn(is_available));
   faults.push_back(State::healthy);
   const std::uint64_t seed = options.seed;
@@ -109,6 +118,7 @@ Verdict check_at_random(const Check& check, const RandomOptions& options,
   std::mutex mutex;
   // by number, so that a seed gives the same report each time
   std::map<std::size_t, std::pair<Episodes, Verdict>> failures, tolerated;
+  std::map<std::size_t, Verdict> other_sequences;  // that the report must not omit
   std::size_t good = 0, not_judged = 0;
   check.in_parallel([&](std::size_t n) {
     if (n >= options.sequences) return false;
@@ -123,6 +133,8 @@ Verdict check_at_random(const Check& check, const RandomOptions& options,
       failures[n] = {episodes, verdict};
     else if (verdict.has_failed())
       tolerated[n] = {episodes, verdict};
+    const bool is_forgiven = !verdict.forgiven.empty() && !verdict.judgement.discard;
+    if (is_forgiven || !verdict.judgement.data_loss.empty()) other_sequences[n] = verdict;
     if (verdict.judgement.grade == Grade::not_judged)
       ++not_judged;
     else
@@ -131,17 +143,16 @@ Verdict check_at_random(const Check& check, const RandomOptions& options,
     return failures.empty() && has_time;
   });
   if (failures.empty()) failures = std::move(tolerated);
-  if (!failures.empty()) {
+  std::vector<Verdict> verdicts;
+  if (failures.empty()) {
+    verdicts.push_back(summary_of(seed, good, not_judged));
+  } else {
     const auto& [episodes, verdict] = failures.begin()->second;
-    return shrink(check, episodes, verdict);
+    verdicts.push_back(shrink(check, episodes, verdict));
   }
-  const bool was_too_busy = not_judged > good;
-  const std::string figures = support::counted(good, "sequence") + " without a failure; for " +
-                              std::to_string(not_judged) + " the machine was too busy";
-  return {.definition = case_of({}, "random-" + std::to_string(seed)),
-          .judgement = {.grade = was_too_busy ? Grade::not_judged : Grade::good,
-                        .figures = figures,
-                        .was_too_busy = was_too_busy}};
+  for (const auto& [n, verdict] : other_sequences)
+    if (verdict.definition.id != verdicts.front().definition.id) verdicts.push_back(verdict);
+  return verdicts;
 }
 
 }  // namespace sidestep::check

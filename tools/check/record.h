@@ -30,6 +30,10 @@ struct Attempt {
   std::optional<std::size_t> route{};
 };
 
+/// A healthy broker confirms a message after so many ms while other sends are open, and otherwise at
+/// once. So the requests of concurrent sends are in flight together, as on a real network.
+inline constexpr Millis kLatencyInBurst = 10;
+
 /// The part of a run to which a send belongs.
 enum class Phase : std::uint8_t { burst, warm_up, step, recovery };
 
@@ -50,6 +54,13 @@ struct SendRecord {
   bool has_failed() const { return results > 0 && !is_ok; }
   std::ptrdiff_t copies() const { return std::ranges::count_if(attempts, &Attempt::is_stored); }
 };
+
+/// Whether a broker has begun to confirm the message by this time.
+inline bool is_confirmed(const SendRecord& send, Millis time) {
+  return std::ranges::any_of(send.attempts, [time](const Attempt& attempt) {
+    return attempt.confirmed_at && *attempt.confirmed_at <= time;
+  });
+}
 
 /// Whether the broker has stored the message, in this queue or a higher one.
 inline bool has_reached(const SendRecord& send, const MessageQueue& queue) {
@@ -108,7 +119,13 @@ struct LogPart {
 
 /// Why a run has ended early.
 struct ProgramFailure {
-  enum class Kind : std::uint8_t { crash, hang, no_success };
+  enum class Kind : std::uint8_t {
+    crash,
+    hang,
+    no_success,
+    shutdown,    ///< no exit, or no successful one, at the end of the input
+    torn_result  ///< no result, but the output has what may be a part of one
+  };
   Kind kind = Kind::crash;
   std::string words;  ///< completes "the program …"
 };
@@ -143,7 +160,8 @@ struct Record {
   bool has_success() const { return std::ranges::any_of(sends, &SendRecord::is_ok); }
 
   bool is_grpc = false;
-  bool has_two_name_servers = false, has_host_names = false;
+  bool has_two_name_servers = false;
+  Hosts hosts = Hosts::ipv4;
   std::vector<SendRecord> sends;
   std::vector<StateChange> changes;
   std::vector<Millis> route_queries;
@@ -153,6 +171,8 @@ struct Record {
   std::vector<Span> held_up;                ///< the program or the servers waited for a processor
   std::optional<ProgramFailure> failure;
   std::optional<std::string> unsupported;  ///< the program lacks a feature, and gives this reason
+  /// Those that the servers do not implement, such as "206 to the name server".
+  std::set<std::string> unknown_requests;
   std::vector<LogPart> log;
   Millis end = 0;
 };

@@ -54,23 +54,22 @@ std::string whole_log(const Record& record) {
   return text;
 }
 
-std::string describe_stale(const Verdict& verdict) {
-  const std::string& id = verdict.definition.id;
-  return id + " is good now; remove it from the known failures, or write: " + id + " sometimes";
-}
-
 /// The results that Report::problems() omits. Cases with the same result share a line.
 std::vector<std::string> other_results(const Report& report) {
   std::vector<std::string> lines;
   std::map<std::string, std::vector<std::string>> ids;  // by result
   for (const Verdict& verdict : report.verdicts) {
-    if (report.is_stale(verdict)) lines.push_back(describe_stale(verdict));
+    for (const Verdict& run : verdict.forgiven)
+      lines.push_back("forgiven: " + verdict.definition.id + ": " + describe_forgiven(run));
+    if (const std::string difference = report.difference_from_entry(verdict); !difference.empty())
+      lines.push_back(difference);
     if (verdict.has_failed() && !report.is_known(verdict)) continue;
     const bool has_reason = verdict.judgement.grade == Grade::not_judged;
     const std::string reason = has_reason ? " (" + verdict.judgement.figures + ")" : "";
     ids[report.grade_of(verdict) + reason].push_back(verdict.definition.id);
   }
   for (const auto& [result, own] : ids) lines.push_back(result + ": " + support::join(own, ", "));
+  for (const Limitation& limitation : report.limitations) lines.push_back(limitation.text);
   if (const std::string why = report.why_inconclusive(); !why.empty())
     lines.push_back("No verdict: " + why);
   return lines;
@@ -109,12 +108,6 @@ std::vector<const Verdict*> Report::sorted() const {
   return all;
 }
 
-std::vector<const Verdict*> Report::failures() const {
-  std::vector<const Verdict*> found = sorted();
-  std::erase_if(found, [](const Verdict* verdict) { return !verdict->has_failed(); });
-  return found;
-}
-
 std::vector<Problem> Report::problems() const {
   std::vector<Occurrence> all;
   for (const Verdict& verdict : verdicts)
@@ -135,30 +128,59 @@ std::vector<Problem> Report::problems() const {
   return found;
 }
 
-bool Report::is_stale(const Verdict& verdict) const {
-  const auto known = known_failures.find(verdict.definition.id);
-  const bool must_fail = known != known_failures.end() && known->second == Frequency::always;
-  return must_fail && verdict.judgement.grade == Grade::good;
+Severity Report::accepted(const Verdict& verdict) const {
+  const auto entry = known_failures.find(verdict.definition.id);
+  return entry == known_failures.end() ? Severity{} : entry->second;
+}
+
+bool Report::is_known(const Verdict& verdict) const {
+  return verdict.has_failed() && severity_of(verdict.judgement).is_within(accepted(verdict));
+}
+
+bool Report::is_unexpected(const Verdict& verdict) const {
+  return verdict.judgement.grade >= fail_on && !is_known(verdict);
 }
 
 bool Report::has_unexpected_result() const {
-  return std::ranges::any_of(verdicts, [&](const Verdict& verdict) {
-    const bool is_new_failure = verdict.judgement.grade >= fail_on && !is_known(verdict);
-    return is_new_failure || is_stale(verdict);
-  });
+  return std::ranges::any_of(verdicts, [this](const Verdict& one) { return is_unexpected(one); });
+}
+
+std::string Report::difference_from_entry(const Verdict& verdict) const {
+  const std::string& id = verdict.definition.id;
+  if (!known_failures.contains(id) || verdict.judgement.grade == Grade::not_judged) return "";
+  const std::string difference =
+      entry_of(id, verdict.worst()) + " (listed as: " + entry_of(id, accepted(verdict)) + ")";
+  if (is_unexpected(verdict)) return "worse than its entry: " + difference;
+  return accepted(verdict).is_within(verdict.worst()) ? "" : "better than its entry: " + difference;
+}
+
+std::set<std::string> Report::new_known_failures() const {
+  KnownFailures known = known_failures;
+  for (const Verdict& verdict : verdicts) {
+    const std::string& id = verdict.definition.id;
+    if (verdict.judgement.grade != Grade::not_judged) known.erase(id);
+    if (verdict.worst().grade >= Grade::weak) known.emplace(id, verdict.worst());
+  }
+  std::set<std::string> entries;
+  for (const auto& [id, severity] : known) entries.insert(entry_of(id, severity));
+  return entries;
 }
 
 std::string Report::why_inconclusive() const {
   if (has_unexpected_result()) return "";
-  std::vector<std::string> in_doubt, skipped;
+  std::vector<std::string> in_doubt, skipped, torn;
   std::size_t judged = 0;
   for (const Verdict& verdict : verdicts) {
     const std::string& id = verdict.definition.id;
     if (verdict.judgement.grade != Grade::not_judged) ++judged;
-    if (verdict.judgement.was_too_busy) skipped.push_back(id);
-    if (verdict.judgement.suspected >= fail_on && !known_failures.contains(id))
-      in_doubt.push_back(id);
+    if (verdict.judgement.discard == Discard::too_busy) skipped.push_back(id);
+    if (verdict.judgement.discard == Discard::torn_result) torn.push_back(id);
+    const Grade suspected = verdict.judgement.suspected;
+    if (suspected >= fail_on && suspected > accepted(verdict).grade) in_doubt.push_back(id);
   }
+  if (!torn.empty())
+    return describe(Discard::torn_result) + " in: " + support::join(torn, ", ") +
+           ". Print each result with one write, and logs to stderr.";
   const std::string busy = "the machine was too busy for some cases";
   const std::string remedy = ". Stop other programs, or lower --jobs.";
   if (!in_doubt.empty())
@@ -204,13 +226,21 @@ std::string Report::advice(const std::string& id) const {
 
 std::string evidence_of(const Violation& violation, const Record& record) {
   constexpr Millis kLogGracePeriod = 100;  // stderr may be read after the result
-  const std::string figure = "=> " + violation.figure + "\n";
+  const std::string figure =
+      "=> " + violation.figure + "\n" + (record.failure ? describe_unknown_requests(record) : "");
   if (violation.sends.empty())
     return figure + (record.failure ? log_excerpt(record, {0, record.end}) : "");
   const SendRecord& example = record.sends[violation.sends.front()];
   return figure + "=> For example, at " + in_seconds(example.began) + ": " +
          describe(record, example) + "\n" +
          log_excerpt(record, {example.began, example.ended + kLogGracePeriod});
+}
+
+std::string describe_forgiven(const Verdict& run) {
+  const Judgement& judgement = run.judgement;
+  const std::string result = judgement.discard ? "discarded, because " + describe(*judgement.discard)
+                                               : enum_name(judgement.grade);
+  return "a run was " + result + ": " + judgement.figures;
 }
 
 std::string report_text(const Report& report) {
@@ -233,9 +263,11 @@ void write_junit(const Report& report, const std::string& file) {
     const Grade grade = verdict.judgement.grade;
     common::JUnitTest test{"check", verdict.definition.id};
     const std::string result = report.grade_of(verdict) + ": " + verdict.judgement.figures;
-    if (report.is_stale(verdict)) {
-      test.failure = describe_stale(verdict);
-    } else if (grade >= report.fail_on && !report.is_known(verdict)) {
+    for (const Verdict& run : verdict.forgiven)
+      test.properties.emplace_back("forgiven", describe_forgiven(run));
+    if (const std::string difference = report.difference_from_entry(verdict); !difference.empty())
+      test.properties.emplace_back("known failure", difference);
+    if (report.is_unexpected(verdict)) {
       test.failure = result;
       test.details = explanation_of(report, verdict);
     } else if (grade != Grade::good) {
@@ -243,6 +275,8 @@ void write_junit(const Report& report, const std::string& file) {
     }
     tests.push_back(std::move(test));
   }
+  for (const Limitation& limitation : report.limitations)
+    tests.emplace_back(common::JUnitTest{"limitations", limitation.id}).skipped = limitation.text;
   if (const std::string why = report.why_inconclusive(); !why.empty())
     tests.emplace_back(common::JUnitTest{"check", "verdict"}).failure = "inconclusive: " + why;
   common::write_junit("sidestep check", tests, file);
@@ -258,17 +292,23 @@ void write_json(const Report& report, const std::string& file) {
                               {"grade", enum_name(violation.grade)},
                               {"figure", violation.figure},
                               {"evidence", printable(evidence_of(violation, verdict.record))}});
+    boost::json::array forgiven;
+    for (const Verdict& run : verdict.forgiven) forgiven.emplace_back(printable(describe_forgiven(run)));
     cases.push_back(boost::json::object{
         {"id", verdict.definition.id},
         {"title", printable(verdict.definition.title)},
         {"grade", enum_name(verdict.judgement.grade)},
         {"known", report.is_known(verdict)},
+        {"difference_from_entry", report.difference_from_entry(verdict)},
         {"figures", printable(verdict.judgement.figures)},
         {"violations", violations},
+        {"forgiven", forgiven},
         {"definition", boost::json::parse(write_case(verdict.definition)).at(0)}});
   }
+  boost::json::object limitations;
+  for (const Limitation& limitation : report.limitations) limitations[limitation.id] = limitation.text;
   const boost::json::object all{{"protocol", report.is_grpc ? "gRPC" : "remoting"},
-                                {"cases", cases}};
+                                {"limitations", limitations}, {"cases", cases}};
   common::write_file(file, boost::json::serialize(all) + "\n");
 }
 
@@ -286,13 +326,20 @@ void write_markdown(const Report& report, const std::string& file) {
 
 std::vector<std::string> save_failures(const Report& report, const std::string& folder) {
   std::vector<std::string> files;
-  for (const Verdict* failure : report.failures()) {
-    if (report.is_known(*failure)) continue;
+  const auto save = [&](const std::string& name, const std::string& text) {
     std::filesystem::create_directories(folder);
-    const std::string stem = (std::filesystem::path(folder) / failure->definition.id).string();
-    common::save_file(stem + ".json", write_case(failure->definition));
-    common::save_file(stem + ".log", whole_log(failure->record));
-    files.insert(files.end(), {stem + ".json", stem + ".log"});
+    files.push_back((std::filesystem::path(folder) / name).string());
+    common::save_file(files.back(), text);
+  };
+  for (const Verdict* verdict : report.sorted()) {
+    const std::string& id = verdict->definition.id;
+    const bool is_new_failure = verdict->has_failed() && !report.is_known(*verdict);
+    if (is_new_failure || !verdict->forgiven.empty())
+      save(id + ".json", write_case(verdict->definition));
+    if (is_new_failure) save(id + ".log", whole_log(verdict->record));
+    for (std::size_t n = 0; n < verdict->forgiven.size(); ++n)
+      save(id + ".forgiven-" + std::to_string(n + 1) + ".log",
+           whole_log(verdict->forgiven[n].record));
   }
   return files;
 }

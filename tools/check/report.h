@@ -17,6 +17,7 @@ struct Report {
   std::string command;
   bool is_grpc = false;
   std::vector<Verdict> verdicts;
+  std::vector<Limitation> limitations;
   KnownFailures known_failures;
   std::string specification;  ///< the pages of spec/, from which the reports quote
   Grade fail_on = Grade::broken;
@@ -24,17 +25,19 @@ struct Report {
 
   /// All cases, the worst first. Of equal ones, known failures come last.
   std::vector<const Verdict*> sorted() const;
-  /// The weak and the broken cases, in the same order.
-  std::vector<const Verdict*> failures() const;
   /// The violations of the cases that are not known failures, by requirement, the worst first.
   std::vector<Problem> problems() const;
-  bool is_known(const Verdict& verdict) const {
-    return verdict.has_failed() && known_failures.contains(verdict.definition.id);
-  }
-  /// Whether the case is good, although it is listed as always failing.
-  bool is_stale(const Verdict& verdict) const;
-  /// Whether a case is stale, or has at least the grade `fail_on` and is not known.
+  /// What the known failures accept for the case: its entry, or else only `good`.
+  Severity accepted(const Verdict& verdict) const;
+  /// Whether the case has failed, but is no worse than its entry.
+  bool is_known(const Verdict& verdict) const;
+  /// Whether the case has at least the grade `fail_on`, and is not known.
+  bool is_unexpected(const Verdict& verdict) const;
   bool has_unexpected_result() const;
+  /// How a listed case differs from its entry; empty if it does not, or was not judged.
+  std::string difference_from_entry(const Verdict& verdict) const;
+  /// The entries that accept each run of this check. A case that was not judged keeps its entry.
+  std::set<std::string> new_known_failures() const;
   /// Why the check has judged too little to pass, and the remedy. Empty if it passes or fails.
   std::string why_inconclusive() const;
   /// "weak (known)"
@@ -53,6 +56,9 @@ struct Report {
 /// logged during that send.
 std::string evidence_of(const Violation& violation, const Record& record);
 
+/// "a run was weak: 1 of 24 sends fail", for an element of Verdict::forgiven.
+std::string describe_forgiven(const Verdict& run);
+
 std::string report_text(const Report& report);
 
 /// All throw std::runtime_error if a file cannot be written.
@@ -60,8 +66,8 @@ void write_junit(const Report& report, const std::string& file);
 void write_json(const Report& report, const std::string& file);
 void write_markdown(const Report& report, const std::string& file);
 void write_html(const Report& report, const std::string& file);
-/// Writes the case and the whole log of each failure that is not known. Returns the names of the
-/// files.
+/// Writes the case and the whole log of each failure that is not known, and of each forgiven run.
+/// Returns the names of the files.
 std::vector<std::string> save_failures(const Report& report, const std::string& folder);
 
 }  // namespace sidestep::check

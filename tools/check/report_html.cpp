@@ -211,6 +211,10 @@ void add_case(pugi::xml_node body, const Report& report, const Verdict& verdict,
                                     style_of(judgement.grade));
   summary.append_attribute("id") = verdict.definition.id.c_str();
   add_text(summary, "span", judgement.figures);
+  if (const std::string difference = report.difference_from_entry(verdict); !difference.empty())
+    add_text(summary, "span", difference);
+  for (const Verdict& run : verdict.forgiven)
+    add_text(summary, "span", "forgiven: " + describe_forgiven(run));
   if (!verdict.record.sends.empty()) TimeLine(details, verdict);
   add_text(details, "pre", steps_of(verdict.definition));
   for (const Violation& violation : judgement.violations) {
@@ -230,6 +234,8 @@ void write_html(const Report& report, const std::string& file) {
   add_text(body, "p",
            "Tall red marks are the sends that decide a grade. Green marks are other successes, and "
            "grey ones other failures. An attempt that no broker reads leaves no mark at a broker.");
+  for (const Limitation& limitation : report.limitations)
+    add_text(body, "p", limitation.text, "skipped");
   std::set<std::string> cited;
   std::set<const Verdict*> examples;
   for (const Problem& problem : report.problems()) examples.insert(problem[0].verdict);

@@ -23,6 +23,7 @@ constexpr std::size_t kConsecutiveSuccesses = 24;
 constexpr Millis kPauseAfterHarm = 200;
 /// the first send to an idle topic may start a route query, and use the old route meanwhile
 constexpr Millis kMinRecoveryTime = 5000;
+constexpr Millis kMaxShutdownTime = 30000;  ///< [DL-32]
 
 std::atomic<bool> is_interrupted = false;
 
@@ -54,7 +55,7 @@ class CaseRunner {
  public:
   CaseRunner(const Case& c, const ProgramOptions& options, const std::atomic<bool>& is_cancelled)
       : case_(c), options_(options), is_cancelled_(is_cancelled) {
-    record_.has_host_names = c.host_names;
+    record_.hosts = c.hosts();
   }
   ~CaseRunner() { stop_program(); }
   CaseRunner(const CaseRunner&) = delete;
@@ -63,7 +64,7 @@ class CaseRunner {
   Record run() {
     for (; step_ < case_.steps.size() && !has_ended(); ++step_)
       std::visit([this](const auto& step) { perform(step); }, case_.steps[step_]);
-    if (!has_ended() && !record_.steps.empty()) run_recovery();
+    if (!has_ended() && program_ && !record_.steps.empty()) run_recovery();
     wait(kSettleTime);
     stop_program();
     record_.end = record_.now();
@@ -107,10 +108,27 @@ class CaseRunner {
     }
   }
 
+  void perform(const Stop& /*stop*/) {
+    program_->end_input();
+    run_until(record_.now() + kMaxShutdownTime, [this] { return program_->status().has_value(); });
+    wait(kSettleTime);  // for the rest of its output
+    const std::optional<int> status = program_->status();
+    if (status != 0) {
+      const std::string words = status ? common::describe_status(*status)
+                                       : "still runs " + in_seconds(kMaxShutdownTime);
+      abort_run(ProgramFailure::Kind::shutdown, words + " after the end of its input");
+    }
+    stop_program();
+  }
+
   void perform(const SetState& set) {
     cluster_.apply(set);
     for (const std::string& server : set.servers) {
       if (set.new_address) sockets_.move(server);
+      if (set.failover) {
+        cluster_.fail_over(server);
+        sockets_.swap_with_slave(server);
+      }
       sockets_.follow_state(server);
     }
     if (program_) wait(kSettleTime);
@@ -223,7 +241,10 @@ class CaseRunner {
     while (!has_ended() && open() > 0) {
       const std::ptrdiff_t before = open();
       run_until(record_.now() + options_.timeout, [&] { return open() < before; });
-      if (open() == before)
+      if (open() < before) continue;
+      if (const std::optional<std::string> line = program_->torn_result())
+        abort_run(ProgramFailure::Kind::torn_result, "prints no whole result, only: " + *line);
+      else
         abort_run(ProgramFailure::Kind::hang,
                   "prints no result within " + in_seconds(options_.timeout));
     }
@@ -263,11 +284,11 @@ class CaseRunner {
   const ProgramOptions& options_;
   const std::atomic<bool>& is_cancelled_;
   Record record_;
-  Cluster cluster_{record_};
+  Cluster cluster_{record_, options_.routes};
   boost::asio::io_context io_{1};
   boost::asio::executor_work_guard<boost::asio::io_context::executor_type> keeps_running_{
       io_.get_executor()};
-  Sockets sockets_{io_, cluster_, case_.host_names};
+  Sockets sockets_{io_, cluster_, case_.hosts()};
   std::shared_ptr<Program> program_;
   std::optional<StartupLock> startup_lock_;
   Millis started_at_ = 0;

@@ -25,34 +25,32 @@ bool may_be_stale(const Record& record, const SendRecord& send, const Attempt& a
 
 /// Whether the broker has returned OK at once.
 bool is_prompt_ok(const Attempt& attempt) {
-  return attempt.confirmed_at == attempt.at && attempt.met != State::unflushed;
+  return attempt.confirmed_at && *attempt.confirmed_at <= attempt.at + kLatencyInBurst &&
+         attempt.met != State::unflushed;
 }
 
 /// [DL-11] A false success hides a lost message from the application.
 bool is_ok_unconfirmed(const SendRecord& send) {
-  const auto is_confirmed = [&](const Attempt& attempt) {
-    return attempt.confirmed_at && *attempt.confirmed_at <= send.ended;
-  };
-  return send.is_ok && std::ranges::none_of(send.attempts, is_confirmed);
+  return send.is_ok && !is_confirmed(send, send.ended);
 }
 
 /// [DL-11] The warm-up may fail: the client's first response can take long to read.
 bool fails_though_confirmed(const SendRecord& send) {
   const Millis in_time = std::min(send.ended, send.began + kSafelyInTime);
-  const auto is_confirmed = [&](const Attempt& attempt) {
-    return is_prompt_ok(attempt) && attempt.at <= in_time;
+  const auto is_ok_in_time = [&](const Attempt& attempt) {
+    return is_prompt_ok(attempt) && *attempt.confirmed_at <= in_time;
   };
   return send.phase >= Phase::step && send.has_failed() &&
-         std::ranges::any_of(send.attempts, is_confirmed);
+         std::ranges::any_of(send.attempts, is_ok_in_time);
 }
 
 /// [DL-14] Another attempt after a prompt OK stores a needless duplicate.
 bool retries_after_ok(const Record& record, const SendRecord& send) {
-  bool is_confirmed = false;
+  bool follows_ok = false;
   for (const Attempt& attempt : send.attempts) {
     if (may_be_stale(record, send, attempt)) continue;
-    if (is_confirmed) return true;
-    is_confirmed = is_prompt_ok(attempt);
+    if (follows_ok) return true;
+    follows_ok = is_prompt_ok(attempt);
   }
   return false;
 }
@@ -104,6 +102,22 @@ SendPredicate leaves_queue_of_key(const Record& record, bool in_any_order) {
 
 }  // namespace
 
+std::vector<Finding> findings_of_data_loss(const Record& record) {
+  std::vector<Finding> findings;
+  const auto forbid = [&](DataLoss loss, const char* words, const SendPredicate& test) {
+    Finding finding = count_of(all_sends(record), test, words);
+    finding.requirement = loss == DataLoss::false_ok ? "DL-11" : "DL-19";
+    finding.load_tolerance = LoadTolerance::none;
+    finding.data_loss = loss;
+    if (!finding.witnesses.empty()) findings.push_back(finding);
+  };
+  forbid(DataLoss::damaged, "messages go to another topic", is_in_other_topic);
+  forbid(DataLoss::damaged, "messages arrive with another body",
+         has_attempt(std::not_fn(&Attempt::is_intact)));
+  forbid(DataLoss::false_ok, "sends say ok, but no broker has confirmed them", is_ok_unconfirmed);
+  return findings;
+}
+
 std::vector<Finding> findings_of_every_send(const Record& record) {
   std::vector<Finding> findings;
   SendList sends = all_sends(record);
@@ -118,11 +132,7 @@ std::vector<Finding> findings_of_every_send(const Record& record) {
                           .grade = grade,
                           .load_tolerance = load_tolerance});
   };
-  forbid("DL-19", "messages go to another topic", is_in_other_topic);
-  forbid("DL-19", "messages arrive with another body",
-         has_attempt(std::not_fn(&Attempt::is_intact)));
   forbid("DL-19", "messages have the id of another one", has_id_of_earlier_message(record));
-  forbid("DL-11", "sends say ok, but no broker has confirmed them", is_ok_unconfirmed);
   forbid("DL-11", "sends fail, but were confirmed", fails_though_confirmed, Grade::broken,
          LoadTolerance::slow_sends);
   forbid("DL-11", "sends have several results",

@@ -60,7 +60,7 @@ Case with_varied_workload(Case c) {
   const bool has_idle_topic = random.percent(50);
   const bool has_second_topic = random.percent(50);
   const bool has_host_names = random.percent(15);
-  c.host_names |= has_host_names;
+  c.host_names |= has_host_names && !c.ipv6;
   if (std::ranges::count_if(c.steps, is_a<Start>) != 1) return c;
   const auto at_start = std::ranges::find_if(c.steps, is_a<Start>);
   auto& start = std::get<Start>(*at_start);

@@ -1,6 +1,5 @@
 // sidestep check: judges any client from outside.
 #include <algorithm>
-#include <boost/algorithm/string/trim.hpp>
 #include <csignal>
 #include <iostream>
 #include <memory>
@@ -24,13 +23,13 @@ The check emulates a cluster for about two minutes. Ctrl-C prints a partial repo
 
 Example: sidestep check --html report.html -- python3 my_program.py
 
-Exit code: 0 no failure; 1 a case is broken, or weak with --fail-on weak; 2 the check could not
-run, or judged too little and is inconclusive.)";
+Exit code: 0 no failure; 1 a case is broken, or weak with --fail-on weak, or worse than
+--known-failures accepts; 2 the check could not run, or judged too little and is inconclusive.)";
 
 struct CheckArguments : JudgeArguments {
   std::vector<std::string> only, saved;
   std::string html, markdown, json;
-  std::string fail_on = "broken";
+  std::string fail_on = "broken", routes = "5.x";
   bool list = false, allow_skips = false;
   std::uint64_t random = 0;
   std::size_t jobs = check::CheckOptions{}.jobs;
@@ -60,18 +59,27 @@ std::vector<ReportFile> report_files(const CheckArguments& arguments) {
   return all;
 }
 
-/// A line has the id of a case, optionally followed by the word `sometimes`.
 check::KnownFailures known_failures(const CheckArguments& arguments) {
-  check::KnownFailures known;
-  for (const std::string& line : arguments.known_failures()) {
-    const std::string id = line.substr(0, line.find_first_of(" \t"));
-    const std::string rest = boost::algorithm::trim_copy(line.substr(id.size()));
-    if (!rest.empty() && rest != "sometimes")
-      throw InvalidInput("--known-failures: " + line +
-                         ": only the word `sometimes` may follow an id");
-    known[id] = rest.empty() ? check::Frequency::always : check::Frequency::sometimes;
+  const std::set<std::string> entries = arguments.known_failures();
+  try {
+    return check::read_known_failures(entries);
+  } catch (const InvalidInput& error) {
+    throw InvalidInput(arguments.known_failures_file + ": " + error.what());
   }
-  return known;
+}
+
+/// With a list of known failures, each case that is not listed must be good.
+check::Grade mildest_failing_grade(const CheckArguments& arguments) {
+  const bool has_list = !arguments.known_failures_file.empty();
+  return has_list || arguments.fail_on == "weak" ? check::Grade::weak : check::Grade::broken;
+}
+
+/// A case for which the machine was too busy may fail, so the list could lack it.
+void write_known_failures(const CheckArguments& arguments, const check::Report& report) {
+  arguments.write_known_failures(report.new_known_failures());
+  for (const check::Verdict& verdict : report.verdicts)
+    if (verdict.judgement.discard)
+      std::cerr << "The list may be incomplete: " << verdict.definition.id << " was not judged.\n";
 }
 
 /// The cases from --cases, or else the built-in ones, filtered by --only.
@@ -90,7 +98,7 @@ std::vector<check::Case> cases_to_run(const CheckArguments& arguments,
   };
   for (const std::string& id : arguments.only)
     if (std::ranges::count(ids, id) == 0) throw unknown("--only", id);
-  for (const auto& [id, shows] : known_failures)
+  for (const auto& [id, severity] : known_failures)
     if (built_in && std::ranges::count(ids, id) == 0 && !id.starts_with("random-"))
       throw unknown("--known-failures", id);
   std::erase_if(cases, [&](const check::Case& c) {
@@ -138,15 +146,17 @@ int run_check(const CheckArguments& arguments) {
   check::Report report{
       .command = support::join(arguments.command, " "),
       .verdicts = {},
+      .limitations = {},
       .known_failures = known_failures(arguments),
       .specification = specification(),
-      .fail_on = arguments.fail_on == "weak" ? check::Grade::weak : check::Grade::broken,
+      .fail_on = mildest_failing_grade(arguments),
       .allows_skips = arguments.allow_skips};
   const std::vector<check::Case> cases = cases_to_run(arguments, report.known_failures);
   for (const check::Case& c : cases) require_advice(report, c);
   check::ProgramOptions program{.command = arguments.command,
                                 .memory = arguments.memory_limit_mib * common::kMebibyte};
   program.timeout = arguments.timeout;
+  if (arguments.routes == "4.x") program.routes = test_cluster::ServerSeries::v4;
   const check::Check check(
       {.program = program, .jobs = arguments.jobs, .progress = [](const std::string& line) {
          std::cerr << line << "\n";
@@ -162,7 +172,8 @@ int run_check(const CheckArguments& arguments) {
   if (random.sequences == 0)
     report.verdicts = check.run(cases);
   else
-    report.verdicts = {check::check_at_random(check, random, report.known_failures)};
+    report.verdicts = check::check_at_random(check, random, report.known_failures);
+  report.limitations = check::limitations_of(report.verdicts);
   std::ostream& out = arguments.json == "-" ? std::cerr : std::cout;
   out << check::report_text(report) << std::flush;
   for (const ReportFile& target : files) target.write(report, target.file);
@@ -172,6 +183,7 @@ int run_check(const CheckArguments& arguments) {
   if (arguments.out.empty() && report.has_unexpected_result())
     std::cerr << "--out DIR saves each failure with its whole log.\n";
   if (check::are_runs_interrupted()) return common::exit_code_after(SIGINT);
+  if (!arguments.new_known_failures_file.empty()) write_known_failures(arguments, report);
   if (report.has_unexpected_result()) return kExitFailure;
   return report.why_inconclusive().empty() ? kExitSuccess : kExitCouldNotRun;
 }
@@ -199,6 +211,10 @@ void add_check(CLI::App& app, int& exit_code) {
       ->check(CLI::IsMember({"weak", "broken"}).description(""))
       ->capture_default_str()
       ->type_name("GRADE");
+  command->add_option("--routes", arguments->routes, "write routes as servers 4.x or 5.x do")
+      ->check(CLI::IsMember({"4.x", "5.x"}).description(""))
+      ->capture_default_str()
+      ->type_name("SERIES");
   command
       ->add_option("--json", arguments->json, "write the grades and figures as JSON; - for stdout")
       ->check(not_empty())

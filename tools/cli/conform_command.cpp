@@ -148,6 +148,25 @@ Conclusion conclusion_of(const ConformArguments& arguments, const conform::Verdi
   return {conforms + ".\n" + not_judged(verdict.rule), kExitSuccess};
 }
 
+/// The entries that accept all findings. A run has at most one finding for each guarantee, so it is
+/// repeated with their entries until it finds nothing new.
+std::set<std::string> new_known_failures(const ConformArguments& arguments,
+                                         conform::VerdictOptions options,
+                                         conform::Verdict verdict) {
+  std::set<std::string> entries;
+  // Only a run of all parts can show that a known failure no longer occurs.
+  if (arguments.parts.size() != kParts.size()) entries = arguments.known_failures();
+  for (const auto& [entry, guarantee] : verdict.known) entries.insert(entry);
+  while (true) {
+    const std::set<std::string> found = conform::VerdictReport(options, verdict).entries();
+    if (std::ranges::includes(entries, found)) return entries;
+    entries.insert(found.begin(), found.end());
+    std::cerr << "Looking for findings that the known failures do not accept yet." << std::endl;
+    options.known_failures = testing::KnownFailures(entries);
+    verdict = conform::judge_port(options);
+  }
+}
+
 /// The first sentence of the conclusion is the heading.
 void write_markdown(const std::string& file, const std::string& details,
                     const Conclusion& conclusion) {
@@ -178,6 +197,9 @@ int run_conform(const ConformArguments& arguments) {
   const Conclusion conclusion = conclusion_of(arguments, verdict, report);
   std::cout << "\n" << conclusion.text << std::endl;
   if (!arguments.markdown.empty()) write_markdown(arguments.markdown, details, conclusion);
+  const bool has_judged_selection = verdict.judged.total() > 0;
+  if (!arguments.new_known_failures_file.empty() && has_judged_selection)
+    arguments.write_known_failures(new_known_failures(arguments, options, verdict));
   return conclusion.exit_code;
 }
 

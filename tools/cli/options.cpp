@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "sidestep/support/json/parse.h"
+#include "sidestep/support/text.h"
 #include "tools/common/files.h"
 #include "tools/common/harness/process_groups.h"
 
@@ -60,6 +61,8 @@ void JudgeArguments::add_to(CLI::App& app) {
   add_file(app, "--junit", junit, "write a JUnit report");
   add_file(app, "--known-failures", known_failures_file,
            "the accepted failures, one per line; # starts a comment");
+  add_file(app, "--write-known-failures", new_known_failures_file,
+           "write the list that accepts the failures of this run");
   app.add_option("--seed", seed, "the seed of all random choices")
       ->check(within<std::uint64_t>(0, UINT64_MAX, "a seed"))
       ->capture_default_str()
@@ -81,6 +84,7 @@ void JudgeArguments::add_to(CLI::App& app) {
 
 void JudgeArguments::prepare() const {
   if (!junit.empty()) common::check_writable_file(junit);
+  if (!new_known_failures_file.empty()) common::check_writable_file(new_known_failures_file);
   try {
     if (!out.empty()) common::check_writable_folder(out);
   } catch (const InvalidInput& error) {
@@ -104,6 +108,14 @@ std::set<std::string> JudgeArguments::known_failures() const {
     if (!line.empty()) ids.insert(line);
   }
   return ids;
+}
+
+void JudgeArguments::write_known_failures(const std::set<std::string>& entries) const {
+  std::string text = "# The failures that sidestep accepts with --known-failures.\n";
+  for (const std::string& entry : entries) text += entry + "\n";
+  common::save_file(new_known_failures_file, text);
+  std::cerr << support::counted(entries.size(), "known failure") << " written to "
+            << new_known_failures_file << "\n";
 }
 
 }  // namespace sidestep::cli

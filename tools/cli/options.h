@@ -57,7 +57,7 @@ CLI::Option* add_random(CLI::App& command, std::uint64_t& cases, std::uint64_t l
 /// What `check` and `conform` have in common: both start a user's program and judge it.
 struct JudgeArguments {
   std::vector<std::string> command;
-  std::string junit, known_failures_file, out;
+  std::string junit, known_failures_file, new_known_failures_file, out;
   std::int64_t timeout = 0;  ///< ms
   std::size_t memory_limit_mib = 2048;
   std::uint64_t seed = 1;
@@ -70,6 +70,8 @@ struct JudgeArguments {
   void prepare() const;
   /// The lines of --known-failures, without comments. A missing file counts as empty.
   std::set<std::string> known_failures() const;
+  /// Writes the file of --write-known-failures, and says so on stderr. Throws InvalidInput.
+  void write_known_failures(const std::set<std::string>& entries) const;
 };
 
 /// Accepts a time limit in ms.

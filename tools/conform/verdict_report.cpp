@@ -52,6 +52,17 @@ std::vector<std::string> VerdictReport::failures() const {
   return names;
 }
 
+std::string VerdictReport::entry_of(const PortFinding& finding) const {
+  return known_failure_of(verdict_.rule, finding.evidence.script, finding.evidence.violation);
+}
+
+std::set<std::string> VerdictReport::entries() const {
+  std::set<std::string> entries;
+  for (const PortFinding& finding : verdict_.findings)
+    if (counts(finding)) entries.insert(entry_of(finding));
+  return entries;
+}
+
 std::vector<std::string> VerdictReport::stale() const {
   std::set<std::string> occurred;
   for (const auto& [entry, guarantee] : verdict_.known) occurred.insert(entry);
@@ -104,11 +115,7 @@ std::string VerdictReport::finding_text(const PortFinding& finding) const {
   }
   lines.push_back(finding.is_inherited ? later_releases(finding)
                                        : "Found in " + finding.source + ".");
-  if (counts(finding)) {
-    lines.push_back("As a known failure: " + known_failure_of(verdict_.rule,
-                                                              finding.evidence.script,
-                                                              finding.evidence.violation));
-  }
+  if (counts(finding)) lines.push_back("As a known failure: " + entry_of(finding));
   return (finding.is_inherited ? "inherited finding, " : "own finding, ") + finding_name(finding) +
          ": " + std::string(text_of(finding.guarantee()).sentence) + "\n" +
          indented(support::join(lines, "\n"));

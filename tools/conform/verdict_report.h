@@ -17,6 +17,8 @@ class VerdictReport {
   std::string text() const;
   /// The names of the findings that fail the run.
   std::vector<std::string> failures() const;
+  /// The known failures that would accept those findings, apart from the one about tables.
+  std::set<std::string> entries() const;
   /// The known failures that did not occur.
   std::vector<std::string> stale() const;
 
@@ -30,6 +32,7 @@ class VerdictReport {
   bool counts(const PortFinding& finding) const {
     return !finding.is_inherited || options_.fails_on_inherited;
   }
+  std::string entry_of(const PortFinding& finding) const;
   bool applies(testing::Guarantee guarantee) const;
   /// The known failures of the guarantee that have occurred.
   std::vector<std::string> known(testing::Guarantee guarantee) const;

@@ -4,7 +4,6 @@
 #include "sidestep/protocol/requests.h"
 #include "sidestep/protocol/responses.h"
 #include "tools/test_cluster/request_reader.h"
-#include "tools/test_cluster/response_writer.h"
 
 namespace sidestep::test_cluster {
 
@@ -18,10 +17,10 @@ std::optional<protocol::Command> NameServer::serve(const protocol::Command& requ
 }
 
 protocol::Command respond_as_name_server(const protocol::Command& request,
-                                         const FindRoute& find_route) {
+                                         const FindRoute& find_route, ServerSeries series) {
   if (request.code != protocol::to_int(protocol::RequestCode::get_routeinfo_by_topic))
     return response_to(request, protocol::ResponseCode::request_code_not_supported,
-                       "this test name server only responds to route requests");
+                       "this test name server does not implement the request");
   const auto route_request = read_route_request(request);
   if (!route_request)
     return response_to(request, protocol::ResponseCode::system_error,
@@ -32,7 +31,7 @@ protocol::Command respond_as_name_server(const protocol::Command& request,
                        "No topic route info of " + route_request->topic);
   // Like real name servers: write broker ids in quotes for clients that can read them.
   const bool quoted = request.version >= kFirstVersionWithQuotedIds || route_request->standard_json;
-  return response_to(request, *route, quoted ? IntegerKeys::quoted : IntegerKeys::bare);
+  return response_to(request, *route, quoted ? IntegerKeys::quoted : IntegerKeys::bare, series);
 }
 
 RouteData make_route(const std::vector<std::pair<std::string, Address>>& brokers,

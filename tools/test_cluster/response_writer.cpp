@@ -11,6 +11,8 @@ namespace {
 
 namespace json = boost::json;
 
+constexpr const char* kClusterName = "DefaultCluster";
+
 /// An object's members: each has a name, and its value as JSON text.
 using MemberTexts = std::vector<std::pair<std::string, std::string>>;
 
@@ -41,7 +43,7 @@ std::string write(const QueueData& data) {
   return object(members);
 }
 
-std::string write(const BrokerData& data, IntegerKeys keys) {
+std::string write(const BrokerData& data, IntegerKeys keys, ServerSeries series) {
   MemberTexts members;
   if (data.broker_addrs) {
     MemberTexts addresses;
@@ -51,8 +53,8 @@ std::string write(const BrokerData& data, IntegerKeys keys) {
   }
   add(members, "brokerName", data.broker_name);
   // the Rust client rejects a route without this member and the next one
-  members.emplace_back("cluster", in_quotes("DefaultCluster"));
-  members.emplace_back("enableActingMaster", "false");
+  members.emplace_back("cluster", in_quotes(kClusterName));
+  if (series == ServerSeries::v5) members.emplace_back("enableActingMaster", "false");
   return object(members);
 }
 
@@ -83,11 +85,11 @@ std::string array(const std::vector<Element>& elements, Write write_one) {
 
 }  // namespace
 
-std::string write_route(const RouteData& route, IntegerKeys keys) {
+std::string write_route(const RouteData& route, IntegerKeys keys, ServerSeries series) {
   MemberTexts members;
   if (route.broker_datas)
-    members.emplace_back("brokerDatas", array(*route.broker_datas, [keys](const BrokerData& data) {
-                           return write(data, keys);
+    members.emplace_back("brokerDatas", array(*route.broker_datas, [=](const BrokerData& data) {
+                           return write(data, keys, series);
                          }));
   members.emplace_back("filterServerTable", "{}");
   add(members, "orderTopicConf", route.order_topic_conf);
@@ -101,6 +103,15 @@ std::string write_route(const RouteData& route, IntegerKeys keys) {
     members.emplace_back("topicQueueMappingByBroker", object(mappings));
   }
   return object(members);
+}
+
+std::string write_cluster(const std::vector<BrokerData>& brokers, ServerSeries series) {
+  MemberTexts by_name;
+  for (const BrokerData& data : brokers)
+    by_name.emplace_back(data.broker_name.value_or(""), write(data, IntegerKeys::bare, series));
+  const std::string names = array(by_name, [](const auto& one) { return in_quotes(one.first); });
+  return object({{"brokerAddrTable", object(by_name)},
+                 {"clusterAddrTable", object({{kClusterName, names}})}});
 }
 
 Command response_to(const Command& request, ResponseCode code, std::string remark) {
@@ -125,9 +136,9 @@ Command response_to(const Command& request, const SendResponse& response) {
   return command;
 }
 
-Command response_to(const Command& request, const RouteData& route, IntegerKeys keys) {
+Command response_to(const Command& request, const RouteData& route, IntegerKeys keys, ServerSeries series) {
   Command command = response_to(request, ResponseCode::success);
-  command.body = write_route(route, keys);
+  command.body = write_route(route, keys, series);
   return command;
 }
 

@@ -8,9 +8,6 @@
 #include <boost/asio/use_awaitable.hpp>
 #include <boost/asio/use_future.hpp>
 #include <boost/asio/write.hpp>
-#ifdef __linux__
-#include <linux/filter.h>
-#endif
 
 #include "client/tests/unit/helpers.h"
 
@@ -102,10 +99,8 @@ TEST_F(Relayed, APeerThatStopsReadingGetsNoDuplicates) {
 // [PR-7]
 TEST_F(Relayed, AConnectionWhosePacketsAreDroppedIsLeftSoon) {
   ASSERT_TRUE(send(1, 1).at(0).ok());
-  sock_filter drop_all = BPF_STMT(BPF_RET, 0);
-  const sock_fprog filter{1, &drop_all};
-  ASSERT_EQ(setsockopt(first->client.native_handle(), SOL_SOCKET, SO_ATTACH_FILTER, &filter,
-                       sizeof filter),
+  const int min_ttl = 255;  // higher than that of any packet
+  ASSERT_EQ(setsockopt(first->client.native_handle(), IPPROTO_IP, IP_MINTTL, &min_ttl, sizeof min_ttl),
             0);
   for (const SendResult& result : send(50, 100)) {
     EXPECT_TRUE(result.ok());

@@ -29,6 +29,17 @@ CACHE = OUT / "real-results.json"
 CLUSTERS = max(os.cpu_count() // 2, 1)  # an idle cluster needs a third of a core
 # These need each response, retry or connection, which the commit logs do not show.
 UNOBSERVED_REQUIREMENTS = {"DL-11", "DL-14", "DL-15", "DL-20", "DL-30"}
+# The cases whose faults real_cluster.py and real_run.py do not inject.
+UNSUPPORTED_CASES = {
+    "ipv6",
+    "telemetry-fails",
+    "shutdown",
+    "one-errs",
+    "one-forbids",
+    "one-lacks-topic",
+    "one-stopping",
+    "new-master",
+}
 
 
 def is_in_recovery(failure):
@@ -70,6 +81,8 @@ def without_failures(suspects, names):
 
 def why_unsupported(suspect, failure):
     """None if real servers can show this failure."""
+    if suspect.case["id"] in UNSUPPORTED_CASES:
+        return "this case is not run on real servers"
     states = {step.get("state") for step in suspect.changes()}
     if "busy" in states and suspect.is_grpc:
         return 'we found no way to make a real proxy return "too many requests"'

@@ -4,10 +4,14 @@ namespace sidestep::check {
 namespace {
 
 const std::vector<RouteEntry> kUsualRoute{{"a"}, {"b"}, {"c"}};
+/// Stopping servers 5.2.0 to 5.3.1 say "go away" to later clients than this one, which is 5.1.4, and
+/// serve the others. Newer servers say it to fewer clients.
+constexpr std::int32_t kLastVersionWithoutGoAway = 441;
 
 }  // namespace
 
-Cluster::Cluster(Record& record) : record_(record) {
+Cluster::Cluster(Record& record, test_cluster::ServerSeries routes)
+    : series(routes), record_(record) {
   apply(SetState{.servers = kNameServers});
   apply(SetState{.servers = kBrokers});
   for (const std::string& broker : kBrokers) states_[slave_of(broker)] = {};
@@ -27,6 +31,26 @@ void Cluster::apply(const SetRoute& route) {
     for (const RouteEntry& entry : route.brokers) known_[topic][entry.broker] = entry;
   }
   for (const std::string& server : kBrokers) record_change(server);
+}
+
+/// [DL-7] A message for the old master follows an old route, and is not misrouted.
+void Cluster::fail_over(const std::string& broker) {
+  for (auto& [topic, offered] : offered_) {
+    for (const MessageQueue& queue : std::set(offered))
+      if (queue.broker_name == broker) offered.insert({slave_of(broker), queue.queue_id});
+  }
+}
+
+State Cluster::state_for(const std::string& server, std::int32_t version) const {
+  const bool is_served = state(server) == State::stopping && version <= kLastVersionWithoutGoAway;
+  return is_served ? State::healthy : state(server);
+}
+
+bool Cluster::drops_telemetry(const std::string& server) {
+  const SetState set = states_.at(server);
+  if (set.state != State::drops_telemetry) return false;
+  if (set.once) apply(SetState{.servers = set.servers});
+  return true;
 }
 
 std::vector<std::string> Cluster::unhealthy_servers() const {
@@ -87,10 +111,14 @@ const std::vector<RouteEntry>* Cluster::query_route(const std::string& topic) {
 }
 
 /// Like a real broker, a read-only one stores what it gets.
-Reply Cluster::decide(const std::string& topic, const MessageQueue& queue) const {
-  const SetState& set = states_.at(queue.broker_name);
+Reply Cluster::decide(const std::string& topic, const MessageQueue& queue, const SetState& set) const {
   const bool is_slave = std::ranges::count(kBrokers, queue.broker_name) == 0;
-  if (is_slave || set.state == State::unavailable) return {Reply::Kind::unavailable};
+  if (is_slave) return {Reply::Kind::busy};
+  if (set.state == State::unavailable) return {Reply::Kind::unavailable};
+  if (set.state == State::errs) return {Reply::Kind::error};
+  if (set.state == State::forbids) return {Reply::Kind::forbidden};
+  if (set.state == State::lacks_topic) return {Reply::Kind::no_topic};
+  if (set.state == State::stopping) return {Reply::Kind::go_away};
   if (set.state == State::grey) return {Reply::Kind::silence};
   if (set.state == State::resets) return {Reply::Kind::close};
   if (set.state == State::busy) return {Reply::Kind::busy};
@@ -100,8 +128,9 @@ Reply Cluster::decide(const std::string& topic, const MessageQueue& queue) const
   const RouteEntry& entry = known_.at(topic).at(queue.broker_name);
   if (queue.queue_id >= std::max(entry.queues, entry.read_queues.value_or(0)))
     return {Reply::Kind::no_queue};
-  return {.delay = set.state == State::slow ? set.delay : 0,
-          .is_flushed = set.state != State::unflushed};
+  if (set.state == State::slow) return {.delay = set.delay};
+  const bool is_burst = std::ranges::count(record_.sends, 0, &SendRecord::results) > 1;
+  return {.delay = is_burst ? kLatencyInBurst : 0, .is_flushed = set.state != State::unflushed};
 }
 
 /// A body that names no send belongs to the oldest open one. But in an unknown topic it is a
@@ -115,10 +144,11 @@ std::optional<std::size_t> Cluster::send_of(const std::string& topic,
 }
 
 Reply Cluster::receive(const std::string& topic, const MessageQueue& queue,
-                       const std::vector<Arrival>& messages) {
+                       const std::vector<Arrival>& messages, std::int32_t version) {
   constexpr std::size_t kMaxRecorded = 1000;  // attempts of one send
-  const SetState set = states_.at(queue.broker_name);
-  const Reply reply = decide(topic, queue);
+  SetState set = states_.at(queue.broker_name);
+  set.state = state_for(queue.broker_name, version);
+  const Reply reply = decide(topic, queue, set);
   Attempt attempt{.at = record_.now(),
                   .queue = queue,
                   .met = set.state,
@@ -138,7 +168,7 @@ Reply Cluster::receive(const std::string& topic, const MessageQueue& queue,
     attempt.is_intact = !message.body || message.body == body || message.body == '"' + body + '"';
     record_.sends[*send].attempts.push_back(attempt);
   }
-  if (set.once) apply(SetState{.servers = set.servers});
+  if (set.once && set.state != State::drops_telemetry) apply(SetState{.servers = set.servers});
   return loses_response ? Reply{Reply::Kind::close} : reply;
 }
 

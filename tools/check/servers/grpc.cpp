@@ -58,6 +58,7 @@ std::int64_t number_at(const std::string& message, pb::Tag number) {
 enum StatusCode : std::int64_t {
   kOk = 20000,
   kBadRequest = 40000,
+  kForbidden = 40300,
   kTopicNotFound = 40402,
   kTooManyRequests = 42900,
   kInternalServerError = 50001
@@ -68,9 +69,14 @@ std::string status(StatusCode code, const std::string& words = "OK") {
   return field(pb::kStatus, field(pb::Status::code, code) + field(pb::Status::message, words));
 }
 
+std::int64_t scheme_of(const protocol::Address& address) {
+  constexpr std::int64_t kIpv4 = 1, kIpv6 = 2, kDomainName = 3;
+  if (address.host == kHostName) return kDomainName;
+  return address.host == kIpv6Host ? kIpv6 : kIpv4;
+}
+
 std::string route_response(Cluster& cluster, const std::string& request) {
-  constexpr std::int64_t kIpv4 = 1, kDomainName = 3, kRead = 2, kReadWrite = 4, kNormal = 1,
-                         kFifo = 2;
+  constexpr std::int64_t kRead = 2, kReadWrite = 4, kNormal = 1, kFifo = 2;
   const std::string resource = field_at(request, {pb::QueryRouteRequest::topic});
   const std::string topic = field_at(resource, {pb::Resource::name});
   const std::vector<RouteEntry>* entries = cluster.query_route(topic);
@@ -82,7 +88,7 @@ std::string route_response(Cluster& cluster, const std::string& request) {
     const std::string host_and_port =
         field(pb::Address::host, address.host) + field(pb::Address::port, address.port);
     const std::string endpoints =
-        field(pb::Endpoints::scheme, address.host == kHostName ? kDomainName : kIpv4) +
+        field(pb::Endpoints::scheme, scheme_of(address)) +
         field(pb::Endpoints::addresses, host_and_port);
     const std::string broker = field(pb::Broker::name, entry.broker) +
                                field(pb::Broker::id, entry.role == Role::slave ? 1 : 0) +
@@ -136,7 +142,7 @@ nghttp2_nv header(std::string_view name, std::string_view value) {
 /// No exception may pass through nghttp2. So its callbacks only move bytes.
 class Grpc final : public Protocol {
  public:
-  Grpc(Link& link, ServerContext context) : link_(link), context_(std::move(context)) {
+  Grpc(Link& link, const ServerContext& context) : link_(link), context_(context) {
     nghttp2_session_callbacks* callbacks = nullptr;
     if (nghttp2_session_callbacks_new(&callbacks) != 0) throw std::bad_alloc();
     nghttp2_session_callbacks_set_on_header_callback(callbacks, on_header);
@@ -194,7 +200,15 @@ class Grpc final : public Protocol {
     context_.cluster.record_grpc();
     if (method == "QueryRoute") return serve_route_query(id, request);
     if (method == "SendMessage") return store(id, request);
-    if (method != "Telemetry") return respond(id, status(kOk));  // heartbeats
+    if (method == "Telemetry") return serve_telemetry(id, request);
+    if (method != "Heartbeat" && method != "NotifyClientTermination")
+      context_.cluster.record_unknown(context_.server, method);
+    respond(id, status(kOk));
+  }
+
+  /// [DL-33] A proxy that is killed before it has sent the settings closes the connection.
+  void serve_telemetry(std::int32_t id, const std::string& request) {
+    if (context_.cluster.drops_telemetry(context_.server)) return close();
     for (const std::string& settings : all_fields(request, pb::TelemetryCommand::settings))
       respond(id, settings_response(settings), /*is_last=*/false);
   }
@@ -224,9 +238,12 @@ class Grpc final : public Protocol {
     }
     const std::string topic = field_at(
         request, {pb::SendMessageRequest::messages, pb::Message::topic, pb::Resource::name});
-    const Reply reply = context_.cluster.receive(topic, {context_.server, 0}, messages);
+    const Reply reply = context_.cluster.receive(topic, {context_.server, 0}, messages, /*version=*/0);
     switch (reply.kind) {
       case Reply::Kind::busy: return respond(id, status(kTooManyRequests, "broker busy"));
+      case Reply::Kind::forbidden: return respond(id, status(kForbidden, "sending is forbidden"));
+      case Reply::Kind::error:
+      case Reply::Kind::go_away:
       case Reply::Kind::unavailable:
         return respond(id, status(kInternalServerError, "service not available now"));
       case Reply::Kind::illegal: return respond(id, status(kBadRequest, "the message is illegal"));
@@ -234,10 +251,15 @@ class Grpc final : public Protocol {
       case Reply::Kind::no_queue:
         return respond(id, status(kTopicNotFound, "this broker does not have the topic"));
       case Reply::Kind::silence: return;
-      case Reply::Kind::close: is_closed_ = true; return link_.close();
+      case Reply::Kind::close: return close();
       case Reply::Kind::confirm:
         return link_.after(reply.delay, [this, id, stored] { respond(id, stored); });
     }
+  }
+
+  void close() {
+    is_closed_ = true;
+    link_.close();
   }
 
   void respond(std::int32_t id, const std::string& message, bool is_last = true) {
@@ -320,7 +342,7 @@ class Grpc final : public Protocol {
   }
 
   Link& link_;
-  ServerContext context_;
+  const ServerContext& context_;
   std::map<std::int32_t, Stream> streams_;
   std::unique_ptr<nghttp2_session, decltype(&nghttp2_session_del)> session_{nullptr,
                                                                             nghttp2_session_del};

@@ -31,7 +31,7 @@ class Protocol {
   virtual void receive(std::string_view bytes) = 0;
 };
 
-/// One server of a cluster.
+/// One server of a cluster. It outlives the protocols of a connection, and a failover renames it.
 struct ServerContext {
   Cluster& cluster;
   std::string server;

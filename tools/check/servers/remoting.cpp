@@ -17,7 +17,11 @@
 namespace sidestep::check {
 namespace {
 
+using protocol::RequestCode;
 using protocol::ResponseCode;
+
+constexpr std::int32_t kGetClusterInfo = 106;  ///< a request code
+constexpr const char* kGoAwayRemark = "this broker is shutting down";
 
 template <class T>
 T value_of(protocol::Result<T> result) {
@@ -63,9 +67,15 @@ ResponseCode unflushed_status(std::size_t turn) {
   return kStatuses[turn % kStatuses.size()];
 }
 
+/// A broker's id for a message. Clients read a host, a port and an offset from its hex digits.
+std::string offset_id(const protocol::Address& broker) {
+  const std::string host = broker.host == kIpv6Host ? std::string(31, '0') + "1" : "7F000001";
+  return host + "00002A9F0000000000000000";
+}
+
 class Remoting final : public Protocol {
  public:
-  Remoting(Link& link, ServerContext context) : link_(link), context_(std::move(context)) {}
+  Remoting(Link& link, const ServerContext& context) : link_(link), context_(context) {}
 
   void receive(std::string_view bytes) override {
     decoder_.feed(bytes);
@@ -76,28 +86,47 @@ class Remoting final : public Protocol {
       else if (test_cluster::is_send(*request))
         store(*request);
       else
-        respond(*request,
-                test_cluster::response_to(*request, ResponseCode::success));  // such as a heartbeat
+        acknowledge(*request);
     }
   }
 
  private:
+  /// A broker's response to a request other than a send.
+  void acknowledge(const protocol::Command& request) {
+    if (request.code != protocol::to_int(RequestCode::heart_beat) &&
+        request.code != protocol::to_int(RequestCode::unregister_client))
+      context_.cluster.record_unknown(context_.server, std::to_string(request.code));
+    if (context_.cluster.state_for(context_.server, request.version) == State::stopping)
+      respond(request, test_cluster::response_to(request, ResponseCode::go_away, kGoAwayRemark));
+    else
+      respond(request, test_cluster::response_to(request, ResponseCode::success));
+  }
+
   void respond_as_name_server(const protocol::Command& request) {
+    Cluster& cluster = context_.cluster;
+    if (request.code == kGetClusterInfo) {
+      protocol::Command response = test_cluster::response_to(request, ResponseCode::success);
+      response.body =
+          test_cluster::write_cluster(*route_of(cluster.registered()).broker_datas, cluster.series);
+      return respond(request, response);
+    }
+    if (request.code != protocol::to_int(RequestCode::get_routeinfo_by_topic))
+      cluster.record_unknown(context_.server, std::to_string(request.code));
     Millis delay = 0;
+    const auto find_route = [&](const std::string& topic) {
+      delay = cluster.route_delay(topic);
+      const std::vector<RouteEntry>* entries = cluster.query_route(topic);
+      return entries == nullptr ? std::nullopt : std::optional(route_of(*entries));
+    };
     const protocol::Command response =
-        test_cluster::respond_as_name_server(request, [&](const std::string& topic) {
-          delay = context_.cluster.route_delay(topic);
-          return route_of(topic);
-        });
+        test_cluster::respond_as_name_server(request, find_route, cluster.series);
     link_.after(delay, [this, request, response] { respond(request, response); });
   }
 
-  std::optional<RouteData> route_of(const std::string& topic) {
-    const std::vector<RouteEntry>* entries = context_.cluster.query_route(topic);
-    if (entries == nullptr) return std::nullopt;
+  RouteData route_of(const std::vector<RouteEntry>& entries) const {
     constexpr int kMasterId = 0, kSlaveId = 1;
     RouteData route = test_cluster::make_route(/*brokers=*/{}, /*queues=*/0);
-    for (const RouteEntry& entry : *entries) {
+    for (const RouteEntry& entry : entries) {
       route.queue_datas->push_back({.broker_name = entry.broker,
                                     .read_queue_nums = entry.read_queues.value_or(entry.queues),
                                     .write_queue_nums = entry.queues,
@@ -116,7 +145,7 @@ class Remoting final : public Protocol {
     const protocol::SendRequest send = value_of(test_cluster::read_send_request(request));
     const std::vector<Arrival> messages = messages_of(send);
     const Reply reply =
-        context_.cluster.receive(send.topic, {context_.server, send.queue_id}, messages);
+        context_.cluster.receive(send.topic, {context_.server, send.queue_id}, messages, request.version);
     const auto refuse = [&](ResponseCode code, std::string remark) {
       respond(request, test_cluster::response_to(request, code, std::move(remark)));
     };
@@ -124,6 +153,10 @@ class Remoting final : public Protocol {
       case Reply::Kind::busy: return refuse(ResponseCode::system_busy, test_cluster::busy().remark);
       case Reply::Kind::unavailable:
         return refuse(ResponseCode::service_not_available, "service not available now");
+      case Reply::Kind::error: return refuse(ResponseCode::system_error, "the store has failed");
+      case Reply::Kind::forbidden:
+        return refuse(ResponseCode::no_permission, "sending to this broker is forbidden");
+      case Reply::Kind::go_away: return refuse(ResponseCode::go_away, kGoAwayRemark);
       case Reply::Kind::illegal:
         return refuse(ResponseCode::message_illegal, "the message is illegal");
       case Reply::Kind::no_topic:
@@ -134,8 +167,7 @@ class Remoting final : public Protocol {
       case Reply::Kind::close: is_closed_ = true; return link_.close();
       case Reply::Kind::confirm: break;
     }
-    // clients read a host, a port and an offset
-    const std::vector<std::string> ids(messages.size(), "7F00000100002A9F0000000000000000");
+    const std::vector ids(messages.size(), offset_id(context_.cluster.addresses.at(context_.server)));
     const protocol::SendResponse stored{
         .status = reply.is_flushed ? ResponseCode::success : unflushed_status(sends_++),
         .message_id = support::join(ids, ","),
@@ -153,7 +185,7 @@ class Remoting final : public Protocol {
   }
 
   Link& link_;
-  ServerContext context_;
+  const ServerContext& context_;
   protocol::Decoder decoder_;
   std::size_t sends_ = 0;
   bool is_closed_ = false;

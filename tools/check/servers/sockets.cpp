@@ -1,8 +1,6 @@
 #include "tools/check/servers/sockets.h"
 
-#ifdef __linux__
-#include <linux/filter.h>
-#endif
+#include <netinet/in.h>
 
 #include <array>
 #include <boost/asio/steady_timer.hpp>
@@ -34,24 +32,45 @@ constexpr int kFirstPort = 12000, kPorts = 8000, kHostsOfNetwork = 254;
 constexpr int kMaxAddressTries = 1000;
 
 /// The kernel discards each packet for this socket, and so acknowledges none. A socket that listens
-/// ignores connects. Unlike a firewall, such a filter needs no root.
-void discard_packets([[maybe_unused]] int socket) {
+/// ignores connects. The socket demands the highest time to live, which no packet has. Unlike a
+/// firewall or a socket filter, that needs no rights. Returns whether the system can do it.
+bool try_to_discard_packets([[maybe_unused]] auto& socket) {
 #ifdef __linux__
-  sock_filter discard{.code = BPF_RET | BPF_K, .jt = 0, .jf = 0, .k = 0};
-  const sock_fprog program{.len = 1, .filter = &discard};
-  if (::setsockopt(socket, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program) != 0)
+  constexpr int kHighest = 255;
+  const bool is_ipv6 = socket.local_endpoint().address().is_v6();
+  return ::setsockopt(socket.native_handle(), is_ipv6 ? IPPROTO_IPV6 : IPPROTO_IP,
+                      is_ipv6 ? IPV6_MINHOPCOUNT : IP_MINTTL, &kHighest, sizeof kHighest) == 0;
+#else
+  return false;
+#endif
+}
+
+/// Only for states that are available.
+void discard_packets(auto& socket) {
+  if (!try_to_discard_packets(socket))
     throw boost::system::system_error(errno, boost::system::system_category(),
                                       "a test server cannot discard packets");
-#else
-  throw std::logic_error("only Linux can discard packets");  // see is_available()
-#endif
 }
 
 bool loses_packets(State state) { return state == State::gone || state == State::dropped; }
 
 }  // namespace
 
-bool is_available(State state) { return kIsLinux || !loses_packets(state); }
+bool is_available(State state) {
+  if (!loses_packets(state)) return true;
+  asio::io_context io;
+  tcp::acceptor listener(io, {asio::ip::address_v4::loopback(), 0});
+  return try_to_discard_packets(listener);
+}
+
+bool has_ipv6() {
+  asio::io_context io;
+  try {
+    return tcp::acceptor(io, {asio::ip::address_v6::loopback(), 0}).is_open();
+  } catch (const boost::system::system_error&) {
+    return false;
+  }
+}
 
 bool can_count_refusals() {
   asio::io_context io;
@@ -83,9 +102,11 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
     });
   }
 
+  void hand_to(const std::string& server) { context_.server = server; }
+
   /// As if a firewall had forgotten the connection.
   void drop() {
-    if (is_open()) discard_packets(socket_.native_handle());
+    if (is_open()) discard_packets(socket_);
     is_dropped_ = true;
   }
 
@@ -104,7 +125,7 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
   }
 
   /// A dropped connection gets a reset. An orderly close could wait forever for an acknowledgement
-  /// that the filter discards, and the client would never learn of it.
+  /// that the kernel discards, and the client would never learn of it.
   void abort() {
     error_code ignored;
     if (is_dropped_) socket_.set_option(asio::socket_base::linger(true, 0), ignored);
@@ -165,11 +186,11 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
   bool is_waiting_ = false, is_dropped_ = false, is_closing_ = false;
 };
 
-Sockets::Sockets(asio::io_context& io, Cluster& cluster, bool has_host_names)
+Sockets::Sockets(asio::io_context& io, Cluster& cluster, Hosts hosts)
     : io_(io),
       cluster_(cluster),
-      has_host_names_(has_host_names),
-      shares_host_(has_host_names || !kIsLinux) {
+      hosts_(hosts),
+      shares_host_(hosts != Hosts::ipv4 || !kIsLinux) {
   std::vector<std::string> servers = kNameServers;
   for (const std::string& broker : kBrokers)
     servers.insert(servers.end(), {broker, slave_of(broker)});
@@ -202,14 +223,16 @@ void Sockets::choose_addresses() {
 }
 
 protocol::Address Sockets::next_address() {
-  const int index = hosts_++;
+  const int index = given_addresses_++;
   if (!shares_host_) return {network_ + "." + std::to_string(1 + index % kHostsOfNetwork), port_};
   const int offset = index * kPortsOfServer % kPortsOfBlock + kVipOffset;
-  return {has_host_names_ ? kHostName : "127.0.0.1", static_cast<std::uint16_t>(port_ + offset)};
+  const auto port = static_cast<std::uint16_t>(port_ + offset);
+  if (hosts_ == Hosts::names) return {kHostName, port};
+  return {hosts_ == Hosts::ipv6 ? kIpv6Host : "127.0.0.1", port};
 }
 
 void Sockets::listen(const std::string& server) {
-  if (!has_host_names_)
+  if (hosts_ != Hosts::names)
     return listen_at(server, asio::ip::make_address(cluster_.addresses.at(server).host));
   listen_at(server, asio::ip::address_v4::loopback());
   try {
@@ -248,18 +271,33 @@ void Sockets::accept(const std::string& server, const Acceptor& acceptor) {
 }
 
 void Sockets::close(const std::string& server) {
+  stop_listening(server);
+  for (const auto& connection : std::exchange(connections_[server], {})) connection->abort();
+}
+
+void Sockets::stop_listening(const std::string& server) {
   refusal_counters_.erase(server);
   for (const Acceptor& acceptor : std::exchange(acceptors_[server], {})) {
     // A program that is just starting may still have a copy of the socket, and would keep the port.
     ::shutdown(acceptor->native_handle(), SHUT_RDWR);
     acceptor->close();
   }
-  for (const auto& connection : std::exchange(connections_[server], {})) connection->abort();
 }
 
 void Sockets::move(const std::string& server) {
   close(server);
   cluster_.addresses[server] = next_address();
+}
+
+void Sockets::swap_with_slave(const std::string& broker) {
+  const std::string slave = slave_of(broker);
+  stop_listening(broker);
+  stop_listening(slave);
+  std::swap(cluster_.addresses.at(broker), cluster_.addresses.at(slave));
+  std::swap(connections_[broker], connections_[slave]);
+  for (const std::string& server : {broker, slave})
+    for (const auto& connection : connections_[server]) connection->hand_to(server);
+  follow_state(slave);
 }
 
 void Sockets::follow_state(const std::string& server) {
@@ -277,7 +315,7 @@ void Sockets::follow_state(const std::string& server) {
   if (acceptors_[server].empty()) listen(server);
   if (state == State::gone) {
     gone_.insert(server);
-    for (const Acceptor& acceptor : acceptors_[server]) discard_packets(acceptor->native_handle());
+    for (const Acceptor& acceptor : acceptors_[server]) discard_packets(*acceptor);
   }
   for (const auto& connection : connections_[server]) {
     if (loses_packets(state))

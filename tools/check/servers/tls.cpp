@@ -59,8 +59,8 @@ auto make_context() {
 
 class Tls final : public Protocol, Link {
  public:
-  Tls(Link& link, ServerContext server, SSL_CTX* context)
-      : link_(link), server_(std::move(server)), ssl_(owned(SSL_new(context), SSL_free)) {
+  Tls(Link& link, const ServerContext& server, SSL_CTX* context)
+      : link_(link), server_(server), ssl_(owned(SSL_new(context), SSL_free)) {
     SSL_set_bio(ssl_.get(), BIO_new(BIO_s_mem()), BIO_new(BIO_s_mem()));
     SSL_set_accept_state(ssl_.get());
   }
@@ -99,7 +99,7 @@ class Tls final : public Protocol, Link {
   }
 
   Link& link_;
-  ServerContext server_;
+  const ServerContext& server_;
   std::unique_ptr<SSL, void (*)(SSL*)> ssl_;
   std::unique_ptr<Protocol> inner_;
 };

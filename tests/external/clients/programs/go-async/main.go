@@ -33,4 +33,5 @@ func main() {
 			report(nil, nil, err)
 		}
 	}
+	sender.Shutdown()
 }

@@ -22,4 +22,5 @@ async fn main() {
             Err(error) => println!("error {} {error}", words[1]),
         }
     }
+    producer.shutdown().await;
 }

@@ -1,0 +1,58 @@
+// A program for `sidestep check`. With the argument --second-producer, another producer starts
+// first, and stops while the main one goes on.
+import java.util.HashMap;
+import java.util.List;
+import java.util.Scanner;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.apache.rocketmq.client.producer.DefaultMQProducer;
+import org.apache.rocketmq.client.producer.selector.SelectMessageQueueByHash;
+import org.apache.rocketmq.common.message.Message;
+
+public class Main {
+    static final int LINES_WITH_SECOND_PRODUCER = 5;
+
+    static DefaultMQProducer start(String group) throws Exception {
+        var producer = new DefaultMQProducer(group);
+        producer.setNamesrvAddr(System.getenv("NAMESRV_ADDR"));
+        producer.start();
+        return producer;
+    }
+
+    static void send(DefaultMQProducer producer, String[] words) {
+        var message = new Message(words[0], words[1].getBytes());
+        try {
+            if (words.length > 2)
+                producer.send(message, new SelectMessageQueueByHash(), words[2]);
+            else
+                producer.send(message);
+            System.out.println("ok " + words[1]);
+        } catch (Exception error) {
+            System.out.println("error " + words[1] + " " + error);
+        }
+    }
+
+    public static void main(String[] arguments) throws Exception {
+        var second = List.of(arguments).contains("--second-producer") ? start("second") : null;
+        var producer = start("example");
+        var threads = Executors.newFixedThreadPool(16);
+        var latest = new HashMap<String, CompletableFuture<Void>>(); // the latest send of each key
+        var lines = new Scanner(System.in);
+        for (int count = 0; lines.hasNextLine(); count++) {
+            if (second != null && count == LINES_WITH_SECOND_PRODUCER) second.shutdown();
+            String[] words = lines.nextLine().split(" "); // TOPIC BODY [KEY]
+            String key = words.length > 2 ? words[2] : null;
+            var previous = latest.get(key);
+            var sending = CompletableFuture.runAsync(() -> {
+                if (previous != null) previous.join(); // messages with one key keep their order
+                send(producer, words);
+            }, threads);
+            if (key != null) latest.put(key, sending);
+        }
+        threads.shutdown();
+        threads.awaitTermination(1, TimeUnit.HOURS);
+        if (second != null) second.shutdown(); // in case the input was short
+        producer.shutdown(); // no System.exit(), which would hide threads that keep running
+    }
+}
