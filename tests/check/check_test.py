@@ -310,7 +310,9 @@ class Checking(Scratch):
             self.assertEqual(code, 2 if again else 0, self.out)
             if not again:
                 break
-        expected = {one["id"]: "good" if is_judged(one, protocol) else "not judged" for one in CASES}
+        expected = {
+            one["id"]: "good" if is_judged(one, protocol) else "not judged" for one in CASES
+        }
         self.assertEqual(grades, expected, self.out)
 
     def expect_good(self, *arguments, protocol="remoting", not_judged=()):
@@ -840,9 +842,7 @@ class Command(Checking):
         return [
             *"--random 4 --jobs 4".split(),
             "--known-failures",
-            self.write(
-                "known", "".join(f"{case} weak\n" for case in (*self.SLOW_CASES, *known))
-            ),
+            self.write("known", "".join(f"{case} weak\n" for case in (*self.SLOW_CASES, *known))),
         ]
 
     @long

@@ -142,7 +142,8 @@ struct Members<check::Case> {
 namespace sidestep::check {
 namespace {
 
-constexpr auto kStepNames = std::to_array<const char*>({"start", "state", "route", "wait", "send", "stop"});
+constexpr auto kStepNames =
+    std::to_array<const char*>({"start", "state", "route", "wait", "send", "stop"});
 
 void require_range(std::int64_t value, std::int64_t min, std::int64_t max,
                    const std::string& path) {
@@ -224,7 +225,8 @@ void validate(const SendMessages& send, const std::string& path) {
 void validate(const Case& c) {
   require_names({c.id}, "id");
   if (c.at_most < Grade::weak) reject(c.id + ".at_most", "must be weak or broken");
-  if (c.remoting_only && c.grpc_only) reject(c.id, "may have only one of remoting_only and grpc_only");
+  if (c.remoting_only && c.grpc_only)
+    reject(c.id, "may have only one of remoting_only and grpc_only");
   if (c.host_names && c.ipv6) reject(c.id, "may have only one of host_names and ipv6");
   if (std::ranges::none_of(c.steps, is_a<SendMessages>))
     reject(c.id, "needs a start step followed by a send step");

@@ -196,7 +196,8 @@ std::vector<Limitation> limitations_of(const std::vector<Verdict>& verdicts) {
         {"dropped-packets", "not available: dropping packets (DL-17, DL-22) needs Linux"});
   std::set<bool> overlaps;
   for (const Verdict& verdict : verdicts)
-    if (const std::optional<bool> overlap = sends_overlap(verdict.record)) overlaps.insert(*overlap);
+    if (const std::optional<bool> overlap = sends_overlap(verdict.record))
+      overlaps.insert(*overlap);
   if (overlaps == std::set{false})
     limitations.push_back({"overlapping-sends",
                            "not tested: the sends never overlapped (DL-21, DL-26). Let the program "

@@ -45,8 +45,8 @@ struct ProgramError : std::runtime_error {
 
 class Check {
  public:
-  /// Tries the program with one message, and again if it fails. Throws ProgramError, UnsupportedProtocol and
-  /// common::StartError.
+  /// Tries the program with one message, and again if it fails. Throws ProgramError,
+  /// UnsupportedProtocol and common::StartError.
   explicit Check(CheckOptions options);
 
   bool is_grpc() const { return is_grpc_; }
@@ -72,9 +72,9 @@ struct RandomOptions {
 };
 
 /// Runs random sequences of faults. Returns the shortest form of the first failure, or one
-/// verdict for all, followed by other sequences with a forgiven run or a loss of data. A fault is left out if
-/// its case `one-STATE` is in `known_failures`.
+/// verdict for all, followed by other sequences with a forgiven run or a loss of data. A fault is
+/// left out if its case `one-STATE` is in `known_failures`.
 std::vector<Verdict> check_at_random(const Check& check, const RandomOptions& options,
-                        const KnownFailures& known_failures);
+                                     const KnownFailures& known_failures);
 
 }  // namespace sidestep::check

@@ -94,7 +94,8 @@ bool arrives_during(const SendRecord& send, const SendRecord& other) {
   if (send.attempts.empty()) return false;
   const Millis arrival = send.attempts.front().at;
   return std::ranges::any_of(other.attempts, [&](const Attempt& attempt) {
-    return attempt.at <= arrival && arrival < std::min(attempt.confirmed_at.value_or(0), other.ended);
+    return attempt.at <= arrival &&
+           arrival < std::min(attempt.confirmed_at.value_or(0), other.ended);
   });
 }
 

@@ -60,7 +60,7 @@ class Program : public std::enable_shared_from_this<Program> {
   std::string torn_word_;  ///< "ok", if a line has begun with it, but has named no send
   std::map<std::size_t, std::string> fragments_;  ///< by the number of the send that the line names
   std::set<std::size_t> guessed_;                 ///< the sends whose result was torn
-  std::optional<Millis> closed_at_;  ///< stdout
+  std::optional<Millis> closed_at_;               ///< stdout
   Millis inspected_at_;
   const Millis started_at_ = inspected_at_;
   std::vector<pid_t> processes_;

@@ -106,7 +106,7 @@ Verdict summary_of(std::uint64_t seed, std::size_t good, std::size_t not_judged)
 }  // namespace
 
 std::vector<Verdict> check_at_random(const Check& check, const RandomOptions& options,
-                        const KnownFailures& known_failures) {
+                                     const KnownFailures& known_failures) {
   std::vector<State> faults{State::killed, State::gone, State::frozen,      State::grey,
                             State::slow,   State::busy, State::unavailable, State::resets};
   std::erase_if(faults,

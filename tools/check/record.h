@@ -30,8 +30,8 @@ struct Attempt {
   std::optional<std::size_t> route{};
 };
 
-/// A healthy broker confirms a message after so many ms while other sends are open, and otherwise at
-/// once. So the requests of concurrent sends are in flight together, as on a real network.
+/// A healthy broker confirms a message after so many ms while other sends are open, and otherwise
+/// at once. So the requests of concurrent sends are in flight together, as on a real network.
 inline constexpr Millis kLatencyInBurst = 10;
 
 /// The part of a run to which a send belongs.

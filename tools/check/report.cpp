@@ -238,8 +238,9 @@ std::string evidence_of(const Violation& violation, const Record& record) {
 
 std::string describe_forgiven(const Verdict& run) {
   const Judgement& judgement = run.judgement;
-  const std::string result = judgement.discard ? "discarded, because " + describe(*judgement.discard)
-                                               : enum_name(judgement.grade);
+  const std::string result = judgement.discard
+                                 ? "discarded, because " + describe(*judgement.discard)
+                                 : enum_name(judgement.grade);
   return "a run was " + result + ": " + judgement.figures;
 }
 
@@ -293,7 +294,8 @@ void write_json(const Report& report, const std::string& file) {
                               {"figure", violation.figure},
                               {"evidence", printable(evidence_of(violation, verdict.record))}});
     boost::json::array forgiven;
-    for (const Verdict& run : verdict.forgiven) forgiven.emplace_back(printable(describe_forgiven(run)));
+    for (const Verdict& run : verdict.forgiven)
+      forgiven.emplace_back(printable(describe_forgiven(run)));
     cases.push_back(boost::json::object{
         {"id", verdict.definition.id},
         {"title", printable(verdict.definition.title)},
@@ -306,9 +308,11 @@ void write_json(const Report& report, const std::string& file) {
         {"definition", boost::json::parse(write_case(verdict.definition)).at(0)}});
   }
   boost::json::object limitations;
-  for (const Limitation& limitation : report.limitations) limitations[limitation.id] = limitation.text;
+  for (const Limitation& limitation : report.limitations)
+    limitations[limitation.id] = limitation.text;
   const boost::json::object all{{"protocol", report.is_grpc ? "gRPC" : "remoting"},
-                                {"limitations", limitations}, {"cases", cases}};
+                                {"limitations", limitations},
+                                {"cases", cases}};
   common::write_file(file, boost::json::serialize(all) + "\n");
 }
 

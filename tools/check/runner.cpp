@@ -114,8 +114,8 @@ class CaseRunner {
     wait(kSettleTime);  // for the rest of its output
     const std::optional<int> status = program_->status();
     if (status != 0) {
-      const std::string words = status ? common::describe_status(*status)
-                                       : "still runs " + in_seconds(kMaxShutdownTime);
+      const std::string words =
+          status ? common::describe_status(*status) : "still runs " + in_seconds(kMaxShutdownTime);
       abort_run(ProgramFailure::Kind::shutdown, words + " after the end of its input");
     }
     stop_program();

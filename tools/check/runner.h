@@ -12,7 +12,8 @@ struct ProgramOptions {
   std::vector<std::string> command;
   Millis timeout = 60000;  ///< [DL-16] the longest wait for a result, also for the first one
   std::size_t memory = std::size_t{2} << 30U;  ///< bytes
-  test_cluster::ServerSeries routes = test_cluster::ServerSeries::v5;  ///< that the program can read
+  test_cluster::ServerSeries routes =
+      test_cluster::ServerSeries::v5;  ///< that the program can read
 };
 
 /// Blocks until the case has ended, or until `is_cancelled` is true. Many threads may call it at

@@ -30,8 +30,8 @@ Finding with_slowest(Finding finding, const SendList& sends) {
   return finding;
 }
 
-/// [DL-2, DL-3, DL-4, DL-18, DL-21, DL-22, DL-23, DL-24, DL-26, DL-27, DL-28, DL-31, DL-33] These differ only in
-/// their fault, and all demand that no send fails.
+/// [DL-2, DL-3, DL-4, DL-18, DL-21, DL-22, DL-23, DL-24, DL-26, DL-27, DL-28, DL-31, DL-33] These
+/// differ only in their fault, and all demand that no send fails.
 Finding are_stored(const SendList& sends) {
   return with_slowest(count_of(sends, &SendRecord::has_failed, "sends fail"), sends);
 }

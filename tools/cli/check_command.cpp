@@ -143,14 +143,13 @@ int run_check(const CheckArguments& arguments) {
   if (arguments.command.empty()) throw CLI::RequiredError("COMMAND");
   arguments.prepare();
   const std::vector<ReportFile> files = report_files(arguments);
-  check::Report report{
-      .command = support::join(arguments.command, " "),
-      .verdicts = {},
-      .limitations = {},
-      .known_failures = known_failures(arguments),
-      .specification = specification(),
-      .fail_on = mildest_failing_grade(arguments),
-      .allows_skips = arguments.allow_skips};
+  check::Report report{.command = support::join(arguments.command, " "),
+                       .verdicts = {},
+                       .limitations = {},
+                       .known_failures = known_failures(arguments),
+                       .specification = specification(),
+                       .fail_on = mildest_failing_grade(arguments),
+                       .allows_skips = arguments.allow_skips};
   const std::vector<check::Case> cases = cases_to_run(arguments, report.known_failures);
   for (const check::Case& c : cases) require_advice(report, c);
   check::ProgramOptions program{.command = arguments.command,

@@ -25,7 +25,8 @@ class NameServer final : public Server {
 /// Returns the route of a topic, or nullopt if there is no such topic.
 using FindRoute = std::function<std::optional<RouteData>(const std::string& topic)>;
 protocol::Command respond_as_name_server(const protocol::Command& request,
-                                         const FindRoute& find_route, ServerSeries series = ServerSeries::v5);
+                                         const FindRoute& find_route,
+                                         ServerSeries series = ServerSeries::v5);
 
 /// Builds the route of a topic with `queues` readable and writable message queues on each broker.
 /// `brokers` has names and addresses.

@@ -136,7 +136,8 @@ Command response_to(const Command& request, const SendResponse& response) {
   return command;
 }
 
-Command response_to(const Command& request, const RouteData& route, IntegerKeys keys, ServerSeries series) {
+Command response_to(const Command& request, const RouteData& route, IntegerKeys keys,
+                    ServerSeries series) {
   Command command = response_to(request, ResponseCode::success);
   command.body = write_route(route, keys, series);
   return command;

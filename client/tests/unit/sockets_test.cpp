@@ -100,8 +100,9 @@ TEST_F(Relayed, APeerThatStopsReadingGetsNoDuplicates) {
 TEST_F(Relayed, AConnectionWhosePacketsAreDroppedIsLeftSoon) {
   ASSERT_TRUE(send(1, 1).at(0).ok());
   const int min_ttl = 255;  // higher than that of any packet
-  ASSERT_EQ(setsockopt(first->client.native_handle(), IPPROTO_IP, IP_MINTTL, &min_ttl, sizeof min_ttl),
-            0);
+  ASSERT_EQ(
+      setsockopt(first->client.native_handle(), IPPROTO_IP, IP_MINTTL, &min_ttl, sizeof min_ttl),
+      0);
   for (const SendResult& result : send(50, 100)) {
     EXPECT_TRUE(result.ok());
     // It takes about 1 s. Without the kernel's help, it would take 10 s.

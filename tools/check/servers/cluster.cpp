@@ -4,8 +4,8 @@ namespace sidestep::check {
 namespace {
 
 const std::vector<RouteEntry> kUsualRoute{{"a"}, {"b"}, {"c"}};
-/// Stopping servers 5.2.0 to 5.3.1 say "go away" to later clients than this one, which is 5.1.4, and
-/// serve the others. Newer servers say it to fewer clients.
+/// Stopping servers 5.2.0 to 5.3.1 say "go away" to later clients than this one, which is 5.1.4,
+/// and serve the others. Newer servers say it to fewer clients.
 constexpr std::int32_t kLastVersionWithoutGoAway = 441;
 
 }  // namespace
@@ -111,7 +111,8 @@ const std::vector<RouteEntry>* Cluster::query_route(const std::string& topic) {
 }
 
 /// Like a real broker, a read-only one stores what it gets.
-Reply Cluster::decide(const std::string& topic, const MessageQueue& queue, const SetState& set) const {
+Reply Cluster::decide(const std::string& topic, const MessageQueue& queue,
+                      const SetState& set) const {
   const bool is_slave = std::ranges::count(kBrokers, queue.broker_name) == 0;
   if (is_slave) return {Reply::Kind::busy};
   if (set.state == State::unavailable) return {Reply::Kind::unavailable};

@@ -64,7 +64,8 @@ class Cluster {
   }
   /// `request` is its code, or the name of its method.
   void record_unknown(const std::string& server, const std::string& request) {
-    record_.unknown_requests.insert(request + (is_name_server(server) ? " to NAMESRV_ADDR" : " to a broker"));
+    record_.unknown_requests.insert(request +
+                                    (is_name_server(server) ? " to NAMESRV_ADDR" : " to a broker"));
   }
   /// Whether a new telemetry stream fails. Call it once for each stream.
   bool drops_telemetry(const std::string& server);

@@ -87,9 +87,8 @@ std::string route_response(Cluster& cluster, const std::string& request) {
         cluster.addresses.at(entry.role == Role::slave ? slave_of(entry.broker) : entry.broker);
     const std::string host_and_port =
         field(pb::Address::host, address.host) + field(pb::Address::port, address.port);
-    const std::string endpoints =
-        field(pb::Endpoints::scheme, scheme_of(address)) +
-        field(pb::Endpoints::addresses, host_and_port);
+    const std::string endpoints = field(pb::Endpoints::scheme, scheme_of(address)) +
+                                  field(pb::Endpoints::addresses, host_and_port);
     const std::string broker = field(pb::Broker::name, entry.broker) +
                                field(pb::Broker::id, entry.role == Role::slave ? 1 : 0) +
                                field(pb::Broker::endpoints, endpoints);
@@ -238,7 +237,8 @@ class Grpc final : public Protocol {
     }
     const std::string topic = field_at(
         request, {pb::SendMessageRequest::messages, pb::Message::topic, pb::Resource::name});
-    const Reply reply = context_.cluster.receive(topic, {context_.server, 0}, messages, /*version=*/0);
+    const Reply reply =
+        context_.cluster.receive(topic, {context_.server, 0}, messages, /*version=*/0);
     switch (reply.kind) {
       case Reply::Kind::busy: return respond(id, status(kTooManyRequests, "broker busy"));
       case Reply::Kind::forbidden: return respond(id, status(kForbidden, "sending is forbidden"));

@@ -144,8 +144,8 @@ class Remoting final : public Protocol {
   void store(const protocol::Command& request) {
     const protocol::SendRequest send = value_of(test_cluster::read_send_request(request));
     const std::vector<Arrival> messages = messages_of(send);
-    const Reply reply =
-        context_.cluster.receive(send.topic, {context_.server, send.queue_id}, messages, request.version);
+    const Reply reply = context_.cluster.receive(send.topic, {context_.server, send.queue_id},
+                                                 messages, request.version);
     const auto refuse = [&](ResponseCode code, std::string remark) {
       respond(request, test_cluster::response_to(request, code, std::move(remark)));
     };
@@ -167,7 +167,8 @@ class Remoting final : public Protocol {
       case Reply::Kind::close: is_closed_ = true; return link_.close();
       case Reply::Kind::confirm: break;
     }
-    const std::vector ids(messages.size(), offset_id(context_.cluster.addresses.at(context_.server)));
+    const std::vector ids(messages.size(),
+                          offset_id(context_.cluster.addresses.at(context_.server)));
     const protocol::SendResponse stored{
         .status = reply.is_flushed ? ResponseCode::success : unflushed_status(sends_++),
         .message_id = support::join(ids, ","),

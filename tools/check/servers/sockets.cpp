@@ -187,10 +187,7 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
 };
 
 Sockets::Sockets(asio::io_context& io, Cluster& cluster, Hosts hosts)
-    : io_(io),
-      cluster_(cluster),
-      hosts_(hosts),
-      shares_host_(hosts != Hosts::ipv4 || !kIsLinux) {
+    : io_(io), cluster_(cluster), hosts_(hosts), shares_host_(hosts != Hosts::ipv4 || !kIsLinux) {
   std::vector<std::string> servers = kNameServers;
   for (const std::string& broker : kBrokers)
     servers.insert(servers.end(), {broker, slave_of(broker)});
