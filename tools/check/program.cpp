@@ -18,6 +18,9 @@ constexpr Millis kInspection = 1000, kMaxSearchPause = 10000;
 /// After stdout has closed: how long stderr may still bring the reason, and the process may live.
 constexpr Millis kStderrGrace = 100, kExitGrace = 5000;
 
+/// What looks like a torn error may be a log of a send that goes on. Most sends end sooner than this.
+constexpr Millis kTornErrorGrace = 5000;
+
 constexpr std::array<std::string_view, 3> kResultWords{"ok", "error", "unsupported"};
 
 /// Removes the first word from the line, and the space after it.
@@ -26,13 +29,6 @@ std::string_view take_word(std::string_view& line) {
   line.remove_prefix(std::min(word.size() + 1, line.size()));
   return word;
 }
-
-struct ResultLine {
-  std::string word;  ///< one of kResultWords
-  std::size_t send = 0;
-  std::string text;
-  bool is_torn = false;  ///< other output is in the midst of it, so the reading is a guess
-};
 
 std::optional<ResultLine> parse_result(std::string_view line, const Record& record) {
   line = line.substr(0, line.find_last_not_of(" \r\n") + 1);
@@ -44,6 +40,7 @@ std::optional<ResultLine> parse_result(std::string_view line, const Record& reco
   return ResultLine{.word = std::string(word),
                     .send = *send,
                     .text = printable_line(line, /*max_bytes=*/300),
+                    .at = record.now(),
                     .is_torn = body != name_of(*send) && body != record.body_of(*send)};
 }
 
@@ -123,24 +120,30 @@ bool Program::take_result(std::string_view line) {
     note_fragments(line);
     return false;
   }
+  if (result->is_torn) torn_word_.clear();
+  if (result->is_torn && result->word != "ok")
+    torn_errors_.push_back(*result);
+  else
+    record_result(*result);
+  return true;
+}
+
+void Program::record_result(const ResultLine& result) {
   has_result_ = true;
-  SendRecord& send = record_.sends[result->send];
-  if (result->is_torn) {
-    torn_word_.clear();
-    guessed_.insert(result->send);
-  } else if (guessed_.erase(result->send) > 0) {
+  SendRecord& send = record_.sends[result.send];
+  if (result.is_torn)
+    guessed_.insert(result.send);
+  else if (guessed_.erase(result.send) > 0)
     send.results = 0;  // the guess was a log line
-  }
   ++send.results;
-  if (send.results > 1) return true;
-  send.ended = record_.now();
-  send.is_ok = result->word == "ok";
-  send.error = send.is_ok ? "" : result->text;
+  if (send.results > 1) return;
+  send.ended = result.at;
+  send.is_ok = result.word == "ok";
+  send.error = send.is_ok ? "" : result.text;
   // Every client must support the other sends, so for them this result is an error.
   const bool is_optional =
       !send.key.empty() || record_.has_two_name_servers || record_.hosts != Hosts::ipv4;
-  if (result->word == "unsupported" && is_optional) record_.unsupported = send.error;
-  return true;
+  if (result.word == "unsupported" && is_optional) record_.unsupported = send.error;
 }
 
 void Program::note_fragments(std::string_view line) {
@@ -165,6 +168,10 @@ std::optional<std::string> Program::torn_result() const {
 
 void Program::inspect() {
   const Millis now = record_.now();
+  while (!torn_errors_.empty() && now - torn_errors_.front().at > kTornErrorGrace) {
+    if (record_.sends[torn_errors_.front().send].results == 0) record_result(torn_errors_.front());
+    torn_errors_.pop_front();
+  }
   if (closed_at_ && child_.in.is_open() && now - *closed_at_ > kStderrGrace) {
     if (const std::optional<int> status = child_.status())
       return fail(common::describe_status(*status));

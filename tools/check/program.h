@@ -3,11 +3,21 @@
 #pragma once
 
 #include <array>
+#include <deque>
 
 #include "tools/check/runner.h"
 #include "tools/common/harness/child.h"
 
 namespace sidestep::check {
+
+/// A result as the program has printed it.
+struct ResultLine {
+  std::string word;  ///< "ok", "error" or "unsupported"
+  std::size_t send = 0;
+  std::string text;
+  Millis at = 0;
+  bool is_torn = false;  ///< other output is in the midst of it, so the reading is a guess
+};
 
 /// Writes results, logs and faults to the record.
 class Program : public std::enable_shared_from_this<Program> {
@@ -46,6 +56,7 @@ class Program : public std::enable_shared_from_this<Program> {
   void take_lines(Output& output, std::size_t size);
   /// Returns whether the line is the result of a send.
   bool take_result(std::string_view line);
+  void record_result(const ResultLine& result);
   /// Remembers what a line of stdout without a result may have of one.
   void note_fragments(std::string_view line);
   void fail(const std::string& failure);
@@ -59,6 +70,7 @@ class Program : public std::enable_shared_from_this<Program> {
   bool has_result_ = false, is_stopped_ = false;
   std::string torn_word_;  ///< "ok", if a line has begun with it, but has named no send
   std::map<std::size_t, std::string> fragments_;  ///< by the number of the send that the line names
+  std::deque<ResultLine> torn_errors_;  ///< that wait whether a whole result follows
   std::set<std::size_t> guessed_;                 ///< the sends whose result was torn
   std::optional<Millis> closed_at_;               ///< stdout
   Millis inspected_at_;

@@ -326,10 +326,12 @@ void Sockets::follow_state(const std::string& server) {
 
 std::ptrdiff_t Sockets::open() const {
   std::ptrdiff_t count = 0;
-  for (const auto& [server, connections] : connections_)
+  for (const auto& [server, connections] : connections_) {
+    if (cluster_.state(server) == State::stopping) continue;  // its exit will close them all
     count += std::ranges::count_if(connections, [](const auto& connection) {
       return connection->is_open() && connection->is_read();
     });
+  }
   return count;
 }
 

@@ -39,6 +39,7 @@ class Sockets {
   /// How many connects the killed servers have refused, as far as RefusalCounter can tell.
   std::ptrdiff_t refused() const { return refused_; }
   /// How many connections the client keeps open, among those whose end a server would notice.
+  /// A stopping server does not count.
   std::ptrdiff_t open() const;
 
  private:

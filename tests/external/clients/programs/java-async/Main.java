@@ -16,13 +16,13 @@ public class Main {
 
     public static void main(String[] arguments) throws Exception {
         boolean tuned = List.of(arguments).contains("--tuned");
-        if (tuned) System.setProperty("com.rocketmq.remoting.client.connect.timeout", "500");
+        if (tuned) {
+            System.setProperty("com.rocketmq.remoting.client.connect.timeout", "500");
+            System.setProperty("com.rocketmq.startDetectorEnable", "true"); // 4.x has no setter
+        }
         var producer = new DefaultMQProducer("example");
         producer.setNamesrvAddr(System.getenv("NAMESRV_ADDR"));
-        if (tuned) {
-            producer.setSendLatencyFaultEnable(true);
-            producer.setStartDetectorEnable(true);
-        }
+        if (tuned) producer.setSendLatencyFaultEnable(true);
         producer.start();
         for (var lines = new Scanner(System.in); lines.hasNextLine();) {
             String[] words = lines.nextLine().split(" "); // TOPIC BODY [KEY]
