@@ -137,7 +137,7 @@ retry-compresses-again | one-unavailable | DL-19 broken | arrive with another bo
 all-messages-share-an-id | response-lost | DL-19 broken | 48 of 49 messages have the id of another
 keeps-the-first-topic | healthy | DL-19 broken | 192 of 572 messages go to another topic
 leaks-a-connection-for-each-send | healthy | DL-20 broken | 288 sends leave connections open
-*leaks-failed-connections | one-resets | DL-20 broken | 16 sends leave connections open
+*leaks-failed-connections | one-resets | DL-20 broken | 48 sends leave connections open
 connects-for-each-send | healthy | DL-20 weak | 288 sends open new connections
 asks-for-the-route-for-each-send | healthy | DL-20 weak | 288 sends cause route queries
 reads-a-response-only-once | pieces | DL-14 broken | are sent again after an OK
@@ -556,6 +556,9 @@ class NoFalseAlarms(Checking):
     @long
     def test_outlier_ejection_is_not_broken(self):
         self.expect_nothing_broken("outlier-ejection")
+
+    def test_a_pool_that_fills_slowly_is_not_a_leak(self):
+        self.expect_good(*only("one-unavailable", "pieces"), *client("fills-a-pool"))
 
     def test_a_machine_that_recovers_resets_its_old_connections(self):
         """Also if the client's acknowledgement of the last response was lost."""

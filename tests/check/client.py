@@ -307,6 +307,15 @@ class OldRelease(Client):
     VERSION = 441  # 5.1.4, the last one that no server tells to go away
 
 
+class FillsAPool(Client):
+    """Opens a connection for each request, until it has 16 to the server."""
+
+    def connection(self, address):
+        if len(self.idle[address]) < 16:
+            return self.connect(*self.split_address(address))
+        return super().connection(address)
+
+
 class VipPort(Client):
     def connect(self, host, port):
         return super().connect(host, port - 2)

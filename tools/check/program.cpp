@@ -18,7 +18,8 @@ constexpr Millis kInspection = 1000, kMaxSearchPause = 10000;
 /// After stdout has closed: how long stderr may still bring the reason, and the process may live.
 constexpr Millis kStderrGrace = 100, kExitGrace = 5000;
 
-/// What looks like a torn error may be a log of a send that goes on. Most sends end sooner than this.
+/// What looks like a torn error may be a log of a send that goes on. Most sends end sooner than
+/// this.
 constexpr Millis kTornErrorGrace = 5000;
 
 constexpr std::array<std::string_view, 3> kResultWords{"ok", "error", "unsupported"};

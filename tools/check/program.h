@@ -70,7 +70,7 @@ class Program : public std::enable_shared_from_this<Program> {
   bool has_result_ = false, is_stopped_ = false;
   std::string torn_word_;  ///< "ok", if a line has begun with it, but has named no send
   std::map<std::size_t, std::string> fragments_;  ///< by the number of the send that the line names
-  std::deque<ResultLine> torn_errors_;  ///< that wait whether a whole result follows
+  std::deque<ResultLine> torn_errors_;            ///< that wait whether a whole result follows
   std::set<std::size_t> guessed_;                 ///< the sends whose result was torn
   std::optional<Millis> closed_at_;               ///< stdout
   Millis inspected_at_;

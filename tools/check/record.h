@@ -108,7 +108,8 @@ struct StateChange {
 struct StepCounts {
   std::set<MessageQueue> usable;  ///< the writable queues of the healthy brokers
   std::ptrdiff_t route_queries = 0, new_connections = 0, refused_connects = 0;
-  std::ptrdiff_t left_open = 0;  ///< how many more connections are open than before the step
+  /// By server: how many more connections are open than before the step.
+  std::map<std::string, std::ptrdiff_t> left_open;
 };
 
 /// The lines that the program has written within one ms, apart from its results.

@@ -161,12 +161,13 @@ class CaseRunner {
     }
     wait_for_results();
     if (has_ended()) return;
-    const StepCounts after = counts();
+    StepCounts after = counts();
+    for (const auto& [server, count] : before.left_open) after.left_open[server] -= count;
     record_.steps[step_] = {.usable = cluster_.usable(step.topics.front()),
                             .route_queries = after.route_queries - before.route_queries,
                             .new_connections = after.new_connections - before.new_connections,
                             .refused_connects = after.refused_connects - before.refused_connects,
-                            .left_open = after.left_open - before.left_open};
+                            .left_open = after.left_open};
   }
 
   /// [DL-29] Ends when each topic works, or with a failed or stale send after the deadline.

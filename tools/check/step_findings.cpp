@@ -8,7 +8,7 @@ namespace sidestep::check {
 namespace {
 
 constexpr Millis kLongWait = 500;  ///< [DL-13] a healthy broker responds much sooner
-/// [DL-20] connections that a client may keep, eight for a broker
+/// [DL-20] connections that a client may keep to one server, and open one by one
 constexpr std::ptrdiff_t kPool = 24;
 constexpr Millis kMaxLostPercent = 25;     ///< [DL-13] of the throughput
 constexpr std::size_t kMaxFairShares = 3;  ///< [DL-12] that the fullest queue may get
@@ -264,7 +264,8 @@ class StepJudge {
 
   /// [DL-20] Connections and route queries must not grow with the number of sends.
   void judge_growth() {
-    limit(counts_.left_open, kPool, "leave connections open", "DL-20", Grade::broken);
+    for (const auto& [server, count] : counts_.left_open)
+      limit(count, kPool, "leave connections open to one server", "DL-20", Grade::broken);
     // After a fault or a failure, a client has reasons to connect and to ask again.
     const bool met_fault = std::ranges::any_of(
         record_.changes, [](const StateChange& change) { return change.state != State::healthy; });
@@ -274,10 +275,11 @@ class StepJudge {
     if (met_fault || !std::ranges::all_of(sends_, is_plain)) return;
     constexpr std::ptrdiff_t kSendsPerRequest = 10;
     constexpr Millis kTimerPeriod = 500;
-    const std::ptrdiff_t most =
-        kPool + std::ssize(sends_) / kSendsPerRequest + duration_of(sends_) / kTimerPeriod;
-    limit(counts_.new_connections, most, "open new connections", "DL-20");
-    limit(counts_.route_queries, most, "cause route queries", "DL-20");
+    const std::ptrdiff_t growth =
+        std::ssize(sends_) / kSendsPerRequest + duration_of(sends_) / kTimerPeriod;
+    const std::ptrdiff_t pools = kPool * std::ssize(kBrokers);
+    limit(counts_.new_connections, pools + growth, "open new connections", "DL-20");
+    limit(counts_.route_queries, kPool + growth, "cause route queries", "DL-20");
   }
 
   const Record& record_;

@@ -324,15 +324,15 @@ void Sockets::follow_state(const std::string& server) {
   }
 }
 
-std::ptrdiff_t Sockets::open() const {
-  std::ptrdiff_t count = 0;
+std::map<std::string, std::ptrdiff_t> Sockets::open() const {
+  std::map<std::string, std::ptrdiff_t> counts;
   for (const auto& [server, connections] : connections_) {
     if (cluster_.state(server) == State::stopping) continue;  // its exit will close them all
-    count += std::ranges::count_if(connections, [](const auto& connection) {
+    counts[server] = std::ranges::count_if(connections, [](const auto& connection) {
       return connection->is_open() && connection->is_read();
     });
   }
-  return count;
+  return counts;
 }
 
 }  // namespace sidestep::check

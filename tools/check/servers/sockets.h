@@ -38,9 +38,9 @@ class Sockets {
   std::ptrdiff_t accepted() const { return accepted_; }
   /// How many connects the killed servers have refused, as far as RefusalCounter can tell.
   std::ptrdiff_t refused() const { return refused_; }
-  /// How many connections the client keeps open, among those whose end a server would notice.
-  /// A stopping server does not count.
-  std::ptrdiff_t open() const;
+  /// By server, how many connections the client keeps open, among those whose end the server would
+  /// notice. A stopping server does not count.
+  std::map<std::string, std::ptrdiff_t> open() const;
 
  private:
   class Connection;
