@@ -6,6 +6,6 @@
 FROM debian:12
 WORKDIR /sidestep
 COPY . .
-RUN ./dev run && ./dev build
+RUN ./dev install && ./dev run && ./dev build
 ENV PATH=/sidestep/build/release/bin:$PATH
 CMD ["./dev", "test"]

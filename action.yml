@@ -15,31 +15,45 @@ inputs:
 runs:
   using: composite
   steps:
+    - id: download
+      shell: bash
+      env:
+        REPOSITORY: ${{ github.server_url }}/${{ github.action_repository }}
+        TAG: ${{ github.action_ref }}
+      run: |
+        if command -v sidestep >/dev/null; then exit; fi
+        "$GITHUB_ACTION_PATH/scripts/packaging/download.sh" "$REPOSITORY" "$TAG" "$RUNNER_TEMP/sidestep"
+        if [ -x "$RUNNER_TEMP/sidestep/bin/sidestep" ]; then
+          echo "bin=$RUNNER_TEMP/sidestep/bin" >>"$GITHUB_OUTPUT"
+        else
+          echo "must-build=true" >>"$GITHUB_OUTPUT"
+        fi
     # hashFiles() sees only the user's workspace, and the cache depends on our source alone.
     - id: source
+      if: steps.download.outputs.must-build
       shell: bash
       run: |
         cd "$GITHUB_ACTION_PATH"
         hash=$(find CMakeLists.txt model src tools -type f | sort | xargs cat | git hash-object --stdin)
         echo "hash=$hash" >>"$GITHUB_OUTPUT"
     - id: cache
+      if: steps.download.outputs.must-build
       uses: actions/cache/restore@v4
       with:
         path: ${{ runner.temp }}/sidestep-ccache
         key: sidestep-${{ runner.os }}-${{ runner.arch }}-${{ inputs.rule && 'conform' || 'check' }}-${{ steps.source.outputs.hash }}
         restore-keys: sidestep-${{ runner.os }}-${{ runner.arch }}-
     - id: build
+      if: steps.download.outputs.must-build
       shell: bash
       env:
         RULE: ${{ inputs.rule }}
       run: |
-        if ! command -v sidestep >/dev/null; then
-          # `conform` needs neither the producer nor its libraries.
-          if [ -n "$RULE" ]; then build=(build --conform) folder=conform; else build=(build) folder=release; fi
-          # Without warnings, which the presets treat as errors: the runner's compiler may be newer than ours.
-          CXXFLAGS=-w CCACHE_DIR=$RUNNER_TEMP/sidestep-ccache "$GITHUB_ACTION_PATH/dev" "${build[@]}"
-          echo "bin=$GITHUB_ACTION_PATH/build/$folder/bin" >>"$GITHUB_OUTPUT"
-        fi
+        # `conform` needs neither the producer nor its libraries.
+        if [ -n "$RULE" ]; then build=(build --conform) folder=conform; else build=(build) folder=release; fi
+        # Without warnings, which the presets treat as errors: the runner's compiler may be newer than ours.
+        CXXFLAGS=-w CCACHE_DIR=$RUNNER_TEMP/sidestep-ccache "$GITHUB_ACTION_PATH/dev" "${build[@]}"
+        echo "bin=$GITHUB_ACTION_PATH/build/$folder/bin" >>"$GITHUB_OUTPUT"
     # Before the check, so that a client that fails it does not rebuild the command in each run.
     - if: steps.build.outputs.bin && steps.cache.outputs.cache-hit != 'true'
       uses: actions/cache/save@v4
@@ -48,7 +62,7 @@ runs:
         key: ${{ steps.cache.outputs.cache-primary-key }}
     - shell: bash
       env:
-        SIDESTEP_BIN: ${{ steps.build.outputs.bin }}
+        SIDESTEP_BIN: ${{ steps.download.outputs.bin || steps.build.outputs.bin }}
         COMMAND: ${{ inputs.command }}
         RULE: ${{ inputs.rule }}
         OPTIONS: ${{ inputs.options }}

@@ -22,7 +22,7 @@ jobs:
           - {name: reference, run: ./dev run && ./dev test --core && ./dev test --coverage}
           - {name: proofs, run: ./dev prove}
           - {name: java-releases, run: ./dev verdicts && ./dev releases}
-          - {name: all-tests, run: ./dev test --long}
+          - {name: all-tests, run: ./dev test && ./dev test --remaining}
           - {name: sanitizers, run: ./dev test --asan}
           - {name: lint-and-site, run: ./dev lint && ./dev site}
     steps:

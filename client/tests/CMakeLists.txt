@@ -17,7 +17,7 @@ add_executable(client_check_program check_program.cpp)
 target_link_libraries(client_check_program PRIVATE sidestep::client sidestep_warnings)
 add_test(NAME client.check COMMAND ${RUN_MODULE} client.tests.check_test $<TARGET_FILE:sidestep>
   $<TARGET_FILE:client_check_program>)
-set_tests_properties(client.check PROPERTIES COST 250 TIMEOUT 1800)
+set_tests_properties(client.check PROPERTIES LABELS partly_long COST 250 TIMEOUT 1800)
 
 add_test(NAME client.guide
   COMMAND ${RUN_MODULE} scripts.lint.readme ${PROJECT_SOURCE_DIR} --page client/README.md)

@@ -8,7 +8,7 @@ if(SIDESTEP_SOURCE)
   FetchContent_Declare(sidestep SOURCE_DIR ${SIDESTEP_SOURCE})  # or GIT_REPOSITORY and GIT_TAG
   FetchContent_MakeAvailable(sidestep)
 else()
-  find_package(sidestep 0.9 CONFIG REQUIRED COMPONENTS testing)
+  find_package(sidestep 1.0 CONFIG REQUIRED COMPONENTS testing)
 endif()
 
 enable_testing()

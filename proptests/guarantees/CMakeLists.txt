@@ -11,3 +11,4 @@ add_executable(sidestep_guarantees_test checker_test.cpp guarantees_test.cpp)
 target_link_libraries(sidestep_guarantees_test
   PRIVATE sidestep_public_classes rapidcheck GTest::gtest_main sidestep_warnings)
 sidestep_proptest(guarantees 2000 sidestep_guarantees_test)
+set_tests_properties(proptests.guarantees PROPERTIES LABELS partly_long)

@@ -18,7 +18,7 @@ configure_package_config_file(scripts/cmake/sidestepConfig.cmake.in
   ${PROJECT_BINARY_DIR}/sidestepConfig.cmake
   INSTALL_DESTINATION ${SIDESTEP_PACKAGE_DIR})
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/sidestepConfigVersion.cmake
-  COMPATIBILITY SameMinorVersion)
+  COMPATIBILITY SameMajorVersion)
 install(FILES ${PROJECT_BINARY_DIR}/sidestepConfig.cmake
   ${PROJECT_BINARY_DIR}/sidestepConfigVersion.cmake DESTINATION ${SIDESTEP_PACKAGE_DIR})
 

@@ -71,5 +71,6 @@ cmd_package() {
     pack static-arm64 aarch64
     try_packages aarch64 arm64 /usr/bin/qemu-aarch64-static
   fi
+  (cd "$PACKAGES" && sha256sum sidestep* >SHA256SUMS)  # download.sh verifies a program with it
   (cd "$PACKAGES" && du --apparent-size -h -- *)
 }

@@ -2,7 +2,7 @@
 add_test(NAME check.cases
   COMMAND ${RUN_MODULE} tests.check.check_test $<TARGET_FILE:sidestep>)
 # The longest test starts first.
-set_tests_properties(check.cases PROPERTIES LABELS check COST 300 TIMEOUT 1800
+set_tests_properties(check.cases PROPERTIES LABELS "check;partly_long" COST 300 TIMEOUT 1800
   ENVIRONMENT SIDESTEP_GRPC=$<BOOL:${SIDESTEP_GRPC}>)
 
 # The command without gRPC, whether this build has it or not. The linker takes this file instead of

@@ -13,8 +13,13 @@ SIDESTEP = os.path.abspath(sys.argv.pop(1))
 HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
 
-# Marks a test that only ./dev test --long runs.
-long = unittest.skipUnless(os.environ.get("SIDESTEP_LONG_TESTS"), "needs SIDESTEP_LONG_TESTS")
+LONG_TESTS = os.environ.get("SIDESTEP_LONG_TESTS")  # "only" skips the others
+
+
+def long(test):
+    """Marks a test that ./dev test leaves out. Its file needs the label partly_long in CTest."""
+    test.is_long = True
+    return unittest.skipUnless(LONG_TESTS, "needs SIDESTEP_LONG_TESTS")(test)
 
 
 def run(*arguments, limits=(), cwd=None, program=SIDESTEP):
@@ -71,6 +76,8 @@ class Scratch(unittest.TestCase):
     """Each test has a folder of its own."""
 
     def setUp(self):
+        if LONG_TESTS == "only" and not hasattr(getattr(self, self._testMethodName), "is_long"):
+            self.skipTest("./dev test runs it")
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
         self.folder = scratch.name

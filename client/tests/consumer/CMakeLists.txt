@@ -9,7 +9,7 @@ if(WITH_REFERENCE)
 elseif(SIDESTEP_SOURCE)
   add_subdirectory(${SIDESTEP_SOURCE} sidestep)
 else()
-  find_package(sidestep 0.9 CONFIG REQUIRED COMPONENTS client)
+  find_package(sidestep 1.0 CONFIG REQUIRED COMPONENTS client)
 endif()
 
 add_executable(client_consumer consumer.cpp)

@@ -12,8 +12,8 @@
 // Preconditions are not checked; <fault_strategy.h> does that for you. Times are in ms, and each
 // `now` is 0 <= now < kTimeEnd.
 //
-// formal/modern proves the seven guarantees for this very text, so it uses only the plain C++ that
-// formal/common/translate.py lists.
+// formal/modern proves the guarantees, apart from a part of `returns`, for this very text. So it
+// uses only the plain C++ that formal/common/translate.py lists.
 #pragma once
 
 #include "java_common.h"

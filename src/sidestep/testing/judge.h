@@ -34,7 +34,7 @@ inline constexpr std::array<GuaranteeText, 7> kGuarantees{{
      "no call crashes or hangs, and each selection returns a queue"},
     {Guarantee::exists, "GU-2", "exists", "the queue is in the topic's route"},
     {Guarantee::avoids, "GU-3", "avoids",
-     "an isolated broker is never chosen while an alternative exists"},
+     "no isolated broker is chosen while a reachable alternative exists"},
     {Guarantee::moves_on, "GU-4", "moves-on",
      "a retry leaves the last broker while an alternative exists"},
     {Guarantee::last_resort, "GU-5", "last-resort",

@@ -19,7 +19,7 @@ if(SIDESTEP_SOURCE)
     add_custom_command(TARGET core_${name} POST_BUILD COMMAND core_${name})
   endforeach()
 else()
-  find_package(sidestep 0.9 CONFIG REQUIRED COMPONENTS producer)
+  find_package(sidestep 1.0 CONFIG REQUIRED COMPONENTS producer)
   include(every_header.cmake)
 endif()
 
