@@ -1,15 +1,14 @@
-"""Runs the route, validation or key vectors: input_test.py FILE [FLAG_TO_SKIP…]
+"""Runs the route, validation or key vectors: input_test.py FILE [JAVA_RELEASE] [FLAG_TO_SKIP…]
 
 The sample port skips Fallback in spec/vectors/route.json, because only `classic` has that.
 """
 
-import json
-import pathlib
 import sys
 
 from key import position_of_key
 from route import RouteError, adapt_template, to_queue_list
 from validation import invalid_part
+from vector_file import read_vectors
 
 
 def validate(case):
@@ -42,9 +41,8 @@ def run(case):
     return convert(case) if "route" in case else validate(case)
 
 
-for case in json.loads(pathlib.Path(sys.argv[1]).read_bytes())["cases"]:
-    if set(case["flags"]).isdisjoint(sys.argv[2:]):
-        result = run(case)
-        got = {name: result.get(name) for name in case["expected"]}
-        assert got == case["expected"], f"{case['name']}: expected {case['expected']}, got {got}"
+for case in read_vectors(*sys.argv[1:])["cases"]:
+    result = run(case)
+    got = {name: result.get(name) for name in case["expected"]}
+    assert got == case["expected"], f"{case['name']}: expected {case['expected']}, got {got}"
 print("passed")

@@ -10,9 +10,10 @@ def send_to_queue(queue, transport, options):
     return transport(queue, options["sendMsgTimeout"])
 
 
-def send(strategy, topic, transport, clock, options):
-    """`transport(queue, time_limit)` makes one attempt, and returns its outcome."""
-    retries = 0 if options["mode"] == "oneway" else options["retryTimesWhenSendFailed"]
+def send(strategy, topic, transport, clock, options, oneway=False):
+    """`transport(queue, time_limit)` makes one attempt, and returns its outcome. All sends of a
+    producer share its `strategy` and its `options`."""
+    retries = 0 if oneway else options["retryTimesWhenSendFailed"]
     deadline = clock() + options["sendMsgTimeout"]
     last = stored = error = None
     for attempt in range(1 + retries):

@@ -1,48 +1,67 @@
-"""Runs the send vectors: send_test.py spec/vectors/modern_send.json [FLAG_TO_SKIP…]"""
+"""Runs the send vectors: send_test.py FILE [JAVA_RELEASE] [FLAG_TO_SKIP…]"""
 
-import json
-import pathlib
 import sys
 
 from port import MessageQueue
 from send import send, send_to_queue
+from vector_file import read_vectors
 
 CALLS = {"select", "send", "update"}  # a client without a fault table leaves out "update"
 
 
+def queue_of(given):
+    return MessageQueue(given["broker"], given["queueId"])
+
+
 class Stub:
-    """The strategy, the transport and the clock of one case."""
+    """The strategy, the transport and the clock of one producer."""
 
     def __init__(self, case, now):
-        self.case, self.now = case, now
-        calls = [call for call in case["expectedCalls"] if call["call"] in CALLS]
-        self.expected = iter([*calls, case.get("expectedCause", case["expectedResult"])])
+        self.name, self.options, self.now = case["name"], case["options"], now
+
+    def check_send(self, script):
+        self.now += script.get("waitMs", 0)
+        self.start = self.now
+        self.selections, self.outcomes = iter(script["selections"]), iter(script["outcomes"])
+        calls = [call for call in script["expectedCalls"] if call["call"] in CALLS]
+        self.expected = iter([*calls, script.get("expectedCause", script["expectedResult"])])
+        if script["mode"] == "named":
+            kind, code = send_to_queue(queue_of(script["queue"]), self.transport, self.options)
+        else:
+            oneway = script["mode"] == "oneway"
+            kind, code = send(
+                self, script["topic"], self.transport, self.clock, self.options, oneway
+            )
+        self.expect(kind=kind, code=code)
 
     def expect(self, **got):
         wanted = next(self.expected)
-        assert wanted.items() <= got.items(), f"{self.case['name']}: expected {wanted}, got {got}"
+        assert wanted.items() <= got.items(), f"{self.name}: expected {wanted}, got {got}"
 
+    def clock(self):
+        return self.now
+
+    # If your strategy reads the clock itself, use self.now for `now` in the next two methods.
     def select_one_message_queue(self, topic, last, reset_index, now):
-        self.expect(call="select", lastBroker=last, resetIndex=reset_index)
-        return MessageQueue(self.case["selections"].pop(0), 0)
+        at = now - self.start
+        self.expect(call="select", topic=topic, lastBroker=last, resetIndex=reset_index, atMs=at)
+        return queue_of(next(self.selections))
+
+    def update_fault_item(self, broker, latency, failed, reachable, now):
+        flags = {"isolation": failed, "reachable": reachable}
+        self.expect(call="update", broker=broker, latencyMs=latency, **flags, atMs=now - self.start)
 
     def transport(self, queue, limit):
-        self.expect(call="send", broker=queue.broker, timeLimitMs=limit)
-        outcome = self.case["outcomes"].pop(0)
+        self.expect(call="send", broker=queue.broker, queueId=queue.id, timeLimitMs=limit)
+        outcome = next(self.outcomes)
         self.now += outcome["latencyMs"]
         return outcome["kind"], outcome.get("code")
 
-    def update_fault_item(self, name, ms, failed, reachable, now):
-        self.expect(call="update", broker=name, latencyMs=ms, isolation=failed, reachable=reachable)
 
-
-vectors = json.loads(pathlib.Path(sys.argv[1]).read_text())
+vectors = read_vectors(*sys.argv[1:])
 for case in vectors["cases"]:
-    if set(case["flags"]).isdisjoint(sys.argv[2:]):
-        stub, options = Stub(case, vectors["clockStartMs"]), case["options"]
-        if options["mode"] == "named":
-            kind, code = send_to_queue(MessageQueue("a", 0), stub.transport, options)
-        else:
-            kind, code = send(stub, None, stub.transport, lambda: stub.now, options)
-        stub.expect(kind=kind, code=code)
+    stub = Stub(case, vectors["clockStartMs"])
+    for script in case["sends"]:
+        for _ in range(script.get("times", 1)):
+            stub.check_send(script)
 print("passed")

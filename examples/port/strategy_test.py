@@ -1,14 +1,13 @@
-"""Runs the selection or exact vectors: strategy_test.py FILE [FLAG_TO_SKIP…]
+"""Runs the selection or exact vectors: strategy_test.py FILE [JAVA_RELEASE] [FLAG_TO_SKIP…]
 
 The sample port skips CounterOverflow and UnusedMethod in spec/vectors/modern_exact.json.
 """
 
-import json
-import pathlib
 import random
 import sys
 
 from port import MQFaultStrategy, TopicPublishInfo
+from vector_file import read_vectors
 
 REAL_RANDRANGE = random.randrange
 
@@ -99,8 +98,8 @@ def passes(case, runs, now):
     return True
 
 
-vectors = json.loads(pathlib.Path(sys.argv[1]).read_text())
-cases = [case for case in vectors["cases"] if set(case["flags"]).isdisjoint(sys.argv[2:])]
+vectors = read_vectors(*sys.argv[1:])
+cases = vectors["cases"]
 failed = [case for case in cases if not passes(case, vectors["runs"], vectors["clockStartMs"])]
 assert not failed, f"{len(failed)} of {len(cases)} cases failed"
 print("passed")

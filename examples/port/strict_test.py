@@ -1,10 +1,9 @@
 """Runs the vectors of `strict`: strict_test.py FILE [FLAG_TO_SKIP…]"""
 
-import json
-import pathlib
 import sys
 
 from strict import Attempt, AttemptLog, Strategy, result_of, status_of
+from vector_file import read_vectors
 
 
 class Run:
@@ -71,8 +70,8 @@ def passes(case, now):
     return True
 
 
-vectors = json.loads(pathlib.Path(sys.argv[1]).read_text())
-cases = [case for case in vectors["cases"] if set(case["flags"]).isdisjoint(sys.argv[2:])]
+vectors = read_vectors(*sys.argv[1:])
+cases = vectors["cases"]
 failed = [case for case in cases if not passes(case, vectors["clockStartMs"])]
 assert not failed, f"{len(failed)} of {len(cases)} cases failed"
 print("passed")

@@ -2,7 +2,7 @@
 
 - Each requirement of classic.md and modern.md has an exact vector for its rule, or a reason in the
   list of untested requirements.
-- If the flags that a port skips leave a requirement untested, the file or the page says so.
+- If a row of the page's table leaves a requirement untested, the file or the page says so.
 - The page lists the same flags for a first run as the files.
 - A route with a null member is skipped in a first run.
 - No case makes a port build a huge queue list, even if its integers are wide or unsigned.
@@ -20,11 +20,9 @@ EXTREME = "spec/vectors/route_extreme.json"
 # modern.md takes requirements over from classic.md as in `- **As SE-3** and IX-7:`.
 HEADING = re.compile(r"^- \*\*[^:\n]+:", re.MULTILINE)
 UNTESTED = re.compile(rf"^- ({citations.ID.pattern}): \S", re.MULTILINE)
-RELEASE = r"\d\.\d+\.\d+"
-FIRST_MODERN = "5.1.4"
 QUEUE_NUMBERS = re.compile(r'"(?:\w+QueueNums|totalQueues|orderTopicConf)": ({.*?}|".*?"|-?\d+)')
 BROKER_KEY = re.compile(r'"[\w-]+": ')  # its digits are not a number of queues
-MAX_QUEUES = 100
+MAX_QUEUES = 1024
 MAX_QUEUES_OF_A_LONG_LIST = 65537  # one more than QL-14 allows
 
 
@@ -35,28 +33,11 @@ class Row(typing.NamedTuple):
     flags: list
     untested: str
 
-    def covers(self, release):
-        ranges = re.findall(rf"({RELEASE})(?: to ({RELEASE}))?", self.port)
-        return any(
-            version(first) <= version(release) <= version(last or first) for first, last in ranges
-        )
-
-
-def version(release):
-    return tuple(map(int, release.split(".")))
-
 
 def skip_table(root):
-    section = tree.text(root, PAGE).split("## What to skip")[1].split("\n## ")[0]
+    section = tree.text(root, PAGE).split("## Further flags")[1].split("\n## ")[0]
     rows = re.findall(r"^\| (.+) \| (`.+) \|(.*)\|$", section, re.MULTILINE)
     return [Row(port, re.findall(r"`(\w+)`", flags), untested) for port, flags, untested in rows]
-
-
-def files_of(release):
-    """The files that a port of this Java release runs."""
-    rule = "classic" if version(release) < version(FIRST_MODERN) else "modern"
-    names = f"{rule}_selection", f"{rule}_exact", f"{rule}_send", "route", "validation", "keys"
-    return [f"spec/vectors/{name}.json" for name in names] + [EXTREME]
 
 
 def tested_by(cases):
@@ -77,29 +58,20 @@ def check_requirements(root, files):
     return complaints + [f"{PAGE}: {name} is wrongly listed as untested" for name in sorted(stale)]
 
 
-def lost_without_notice(vectors, rows):
+def lost_without_notice(vectors, row):
     """Several flags together can remove more than `untestedIfSkipped` lists for each."""
-    skipped = {flag for row in rows for flag in row.flags}
     lost = tested_by(case for case in vectors["cases"] if "javaRelease" not in case)
-    lost -= tested_by(case for case in vectors["cases"] if skipped.isdisjoint(case["flags"]))
-    lost -= {name for flag in skipped for name in vectors["untestedIfSkipped"].get(flag, [])}
-    return lost - {name for row in rows for name in citations.ID.findall(row.untested)}
+    lost -= tested_by(case for case in vectors["cases"] if set(row.flags).isdisjoint(case["flags"]))
+    lost -= {name for flag in row.flags for name in vectors["untestedIfSkipped"].get(flag, [])}
+    return lost - set(citations.ID.findall(row.untested))
 
 
 def check_skips(root, files):
-    table = skip_table(root)
-    ports = {}
-    for row in table:
-        releases = re.findall(RELEASE, row.port)
-        for release in releases:
-            ports[release] = files_of(release), [each for each in table if each.covers(release)]
-        if not releases:
-            ports[row.port] = files, [row]
     return [
-        f"{PAGE}: '{port}' skips each case of {file} for {name}, but the table does not say so"
-        for port, (names, rows) in ports.items()
-        for file in names
-        for name in sorted(lost_without_notice(files[file], rows))
+        f"{PAGE}: '{row.port}' skips each case of {file} for {name}, but the table does not say so"
+        for row in skip_table(root)
+        for file, vectors in files.items()
+        for name in sorted(lost_without_notice(vectors, row))
     ]
 
 

@@ -114,7 +114,7 @@ RARE_BUGS = {
 DEADLINE_BUGS = [("if limit < 0:", "if False:"), ("deadline - start", 'options["sendMsgTimeout"]')]
 LOOP_BUGS = [
     ("range(1 + retries)", "range(max(1, retries))"),
-    ('0 if options["mode"] == "oneway" else ', ""),
+    ("0 if oneway else ", ""),
     ("last, attempt > 0", "None, attempt > 0"),
     ("attempt > 0", "True"),
     *DEADLINE_BUGS,
@@ -131,7 +131,56 @@ LOOP_BUGS = [
     ("error = kind, code", "error = error if error and error[1] and not code else (kind, code)"),
     ("stored or CALL_TIMEOUT", "stored or error"),
     ("stored = kind, code", "stored = stored or (kind, code)"),
+    ("transport(queue, limit)\n", "transport(queue._replace(id=attempt), limit)\n"),
+    ("return transport(queue,", "return transport(queue._replace(id=0),"),
+    (
+        "last, start =",
+        "first = first if attempt else queue.id; queue = queue._replace(id=first); last, start =",
+    ),
+    ("last, start = queue.broker,", "last, start = queue.broker.lower(),"),
+    ("attempt > 0, clock())", 'attempt > 0, deadline - options["sendMsgTimeout"])'),
+    ('"error_code", clock())', '"error_code", start)'),
+    ('"error_code", clock())', '"error_code", clock() % 2**32)'),
+    ("code not in RETRIED_CODES", "(code not in RETRIED_CODES or (attempt and code == 2))"),
 ]
+# Bugs that only a later send of the same producer shows. `options` lives as long as the producer.
+LASTING_BUGS = [
+    (
+        'if kind != "invalid_response":',
+        'options["sendMsgTimeout"] -= clock() - start\n        if kind != "invalid_response":',
+    ),
+    ("deadline = clock()", 'deadline = options.setdefault("start", clock())'),
+    ("deadline = clock()", 'options["retryTimesWhenSendFailed"] = retries; deadline = clock()'),
+    ("deadline = clock()", 'topic = options.setdefault("topic", topic); deadline = clock()'),
+    (
+        "stored = kind, code",
+        'stored = kind, code; options["retryAnotherBrokerWhenNotStoreOK"] = False',
+    ),
+    (
+        "return stored or error",
+        'options["stored"] = stored or options.get("stored"); return options["stored"] or error',
+    ),
+    (
+        "deadline = clock()",
+        'n = options["n"] = options.get("n", 0) + 1; retries *= n < 256; deadline = clock()',
+    ),
+]
+# As in Go or C#, the counter is an int32, and a negative position is an error.
+CRASH_AT_OVERFLOW = [
+    (NEXT, "queue = self.queues[self.counter % len(self.queues) if self.counter < 2**31 else 99]")
+]
+# Crashes at the input of a flag that a first run skips.
+FIRST_RUN_CRASHES = {
+    "route.json": [
+        ("skipped.append(entry)", 'entry.split(":")[1]'),
+        ("owners.get(queue) for", "list(owners.values())[queue.id] for"),
+        (
+            "return [MessageQueue(broker, i) for broker, n",
+            "return [MessageQueue(broker, range(256)[i]) for broker, n",
+        ),
+    ],
+    "validation.json": [("if body_size == 0 or", "if range(2**22 + 1)[body_size] == 0 or")],
+}
 # The file of vectors -> bugs that C++ makes unlikely, so that the mutants lack them.
 INPUT_BUGS = {
     "validation.json": [
@@ -252,9 +301,16 @@ class Ports(Scratch):
 class InputVectors(Ports):
     def test_the_sample_passes_and_each_bug_fails(self):
         for file, bugs in INPUT_BUGS.items():
-            self.assertTrue(self.passes([], "input_test.py", file, "Fallback"))
+            vectors = "input_test.py", file, *(["Fallback"] if file == "route.json" else [])
+            self.assertTrue(self.passes([], *vectors))
             for bug in bugs:
-                self.assertFalse(self.passes([bug], "input_test.py", file, "Fallback"), bug)
+                self.assertFalse(self.passes([bug], *vectors), bug)
+
+    def test_the_flags_of_a_first_run_hide_no_crash(self):
+        for file, bugs in FIRST_RUN_CRASHES.items():
+            self.assertTrue(self.passes([], "input_test.py", file, "skipAtFirst"))
+            for bug in bugs:
+                self.assertFalse(self.passes([bug], "input_test.py", file, "skipAtFirst"), bug)
 
 
 class StrictVectors(Ports):
@@ -271,7 +327,7 @@ class SendVectors(Ports):
 
     def test_the_sample_passes_and_each_bug_fails(self):
         self.assertTrue(self.passes_send_vectors())
-        for bug in LOOP_BUGS:
+        for bug in LOOP_BUGS + LASTING_BUGS:
             self.assertFalse(self.passes_send_vectors(bug), bug)
 
     def test_a_port_that_fixes_a_defect_skips_its_flag(self):
@@ -285,7 +341,7 @@ class SendVectors(Ports):
         port += [
             ('failed = kind == "error_code"', 'failed = kind in ("error_code", "client_error")')
         ]
-        vectors = "send_test.py", "classic_send.json", "TimeoutPerAttempt"
+        vectors = "send_test.py", "classic_send.json", "4.9.8"
         self.assertTrue(self.passes(port, *vectors))
         for bug in DEADLINE_BUGS:
             self.assertFalse(self.passes([*port, bug], *vectors), bug)
@@ -376,6 +432,9 @@ class Findings(Ports):
                 self.assertIn(words, out)
                 self.assertRegex(out, r"own finding, .*\n(    .{1,160}\n){2,6}    \^ ")
                 self.assertFalse(self.passes_selection_vectors(bug))
+
+    def test_a_crash_at_the_overflow_of_the_counter_fails_the_vectors(self):
+        self.assertFalse(self.passes_selection_vectors(CRASH_AT_OVERFLOW))
 
     def test_a_refresh_that_restarts_the_rotation_fails_the_vectors(self):
         self.assertFalse(self.passes_selection_vectors(RESTARTS_AT_REFRESH))

@@ -4,13 +4,18 @@
 #include <iostream>
 
 #include "members.h"
+#include "release_flags.h"
 #include "sidestep/support/text.h"
+#include "sidestep/testing/java_release.h"
 #include "tools/common/files.h"
 #include "tools/common/json_document.h"
 #include "vectors.h"
 
 namespace sidestep::testing::vectors {
 namespace {
+
+/// The Java releases whose ports run a file.
+using Releases = std::vector<std::string>;
 
 /// Pretty-prints JSON, which Boost.JSON cannot do: a short, flat object or array takes one line.
 std::string pretty(const json::value& value, const std::string& indent = "") {
@@ -34,31 +39,62 @@ std::string pretty(const json::value& value, const std::string& indent = "") {
   return value.is_object() ? "{" + body + "}" : "[" + body + "]";
 }
 
-/// The requirements of the cases without this flag. A case from another Java release does not
-/// count, because most ports skip it.
-Names tested_without(const json::array& cases, const std::string& flag) {
+/// The requirements that the cases test, unless they have one of these flags.
+Names tested_without(const json::array& cases, const Names& flags) {
+  const auto is_skipped = [&](const std::string& flag) { return flags.contains(flag); };
   Names tested;
   for (const json::value& test : cases)
-    if (!member<Names>(test, "flags").contains(flag) && !test.as_object().contains("javaRelease"))
+    if (std::ranges::none_of(member<Names>(test, "flags"), is_skipped))
       tested.merge(member<Names>(test, "requirements"));
   return tested;
 }
 
-/// Adds `untestedIfSkipped` to the header: for each flag, the requirements that only its cases
-/// test.
-json::object with_untested_requirements(json::object file) {
-  const json::array cases = file.at("cases").as_array();
+Names untested_without(const json::array& cases, const Names& flags) {
+  Names untested = tested_without(cases, {});
+  for (const std::string& requirement : tested_without(cases, flags)) untested.erase(requirement);
+  return untested;
+}
+
+/// For each flag, the requirements that only its cases test. A case from another Java release does
+/// not count, because most ports skip it.
+json::object untested_by_flag(const json::object& file) {
+  json::array cases;
+  for (const json::value& test : file.at("cases").as_array())
+    if (!test.as_object().contains("javaRelease")) cases.push_back(test);
   json::object untested;
-  for (const auto& flag : file.at("flags").as_object()) {
-    std::vector<std::string> lost;
-    std::ranges::set_difference(tested_without(cases, ""), tested_without(cases, flag.key()),
-                                std::back_inserter(lost));
-    if (!lost.empty()) untested[flag.key()] = json::value_from(lost);
+  for (const auto& flag : file.at("flags").as_object())
+    if (const Names lost = untested_without(cases, {std::string(flag.key())}); !lost.empty())
+      untested[flag.key()] = json::value_from(lost);
+  return untested;
+}
+
+/// Splits the releases into ranges whose ports skip the same flags of this file.
+json::array skips_by_release(const json::object& file, const Releases& releases) {
+  json::array ranges;
+  for (const std::string& release : releases) {
+    Names flags = flags_skipped_by(release);
+    std::erase_if(flags, [&](auto& flag) { return !file.at("flags").as_object().contains(flag); });
+    if (ranges.empty() || member<Names>(ranges.back(), "flags") != flags) {
+      const Names untested = untested_without(file.at("cases").as_array(), flags);
+      ranges.push_back(json::object{{"releases", json::array()},
+                                    {"flags", json::value_from(flags)},
+                                    {"untested", json::value_from(untested)}});
+    }
+    ranges.back().as_object().at("releases").as_array().emplace_back(release);
   }
-  file.erase("cases");  // they stay last
-  file["untestedIfSkipped"] = untested;
-  file["cases"] = cases;
-  return file;
+  return ranges;
+}
+
+/// Adds `skipByRelease` and `untestedIfSkipped` to the end of the header.
+json::object with_skips(const json::object& file, const Releases& releases) {
+  json::object members;
+  for (const auto& [name, value] : file)
+    if (name != "skipByRelease" && name != "untestedIfSkipped" && name != "cases")
+      members[name] = value;
+  if (!releases.empty()) members["skipByRelease"] = skips_by_release(file, releases);
+  members["untestedIfSkipped"] = untested_by_flag(file);
+  members["cases"] = file.at("cases");
+  return members;
 }
 
 /// Adds `schema` to the header, after `format`.
@@ -73,8 +109,8 @@ json::object with_schema(const json::object& file, const std::string& schema) {
 
 void write_vectors(const std::string& folder, bool only_checks) {
   const auto update = [&](const std::string& name, const std::string& schema,
-                          const json::object& file) {
-    const std::string text = pretty(with_untested_requirements(with_schema(file, schema))) + "\n";
+                          const Releases& releases, const json::object& file) {
+    const std::string text = pretty(with_skips(with_schema(file, schema), releases)) + "\n";
     if (!only_checks) common::write_file(folder + name, text);
     if (common::read_file(folder + name) != text)
       throw std::runtime_error(folder + name + " is out of date; run: ./dev update");
@@ -84,15 +120,22 @@ void write_vectors(const std::string& folder, bool only_checks) {
     file["version"] = kVersion;
     return file;
   };
+  Releases all;
   for (const std::string rule : {"classic", "modern"}) {
-    update(rule + "_selection.json", "selection", selection_vectors(rule));
-    update(rule + "_send.json", "send", send_vectors(rule));
+    const IsolationRule isolation = isolation_rule_of(java_release(rule).behaviour);
+    Releases releases;
+    for (const JavaRelease& release : java_releases())
+      if (isolation_rule_of(release.behaviour) == isolation) releases.push_back(release.name);
+    update(rule + "_selection.json", "selection", releases, selection_vectors(rule));
+    update(rule + "_send.json", "send", releases, send_vectors(rule));
     const std::string exact = rule + "_exact.json";
-    update(exact, "selection", exact_vectors(rule, handwritten(exact)));
+    update(exact, "selection", releases, exact_vectors(rule, handwritten(exact)));
+    all.insert(all.end(), releases.begin(), releases.end());
   }
-  for (const std::string stem : {"keys", "route", "strict_selection", "validation"})
-    update(stem + ".json", stem, handwritten(stem + ".json"));
-  update("route_extreme.json", "route", handwritten("route_extreme.json"));
+  for (const std::string stem : {"keys", "route", "validation"})
+    update(stem + ".json", stem, all, handwritten(stem + ".json"));
+  update("route_extreme.json", "route", all, handwritten("route_extreme.json"));
+  update("strict_selection.json", "strict_selection", {}, handwritten("strict_selection.json"));
 }
 
 }  // namespace

@@ -245,6 +245,54 @@ bool fits_the_file(const Scenario& scenario) {
   });
 }
 
+json::object set_counter(std::int32_t value) {
+  return {{"call", "setCounter"}, {"topic", "T"}, {"value", value}};
+}
+
+/// A counter passes the largest int32 after 25 days at 1,000 messages a second. Java may then miss
+/// a queue or choose an isolated broker, so these cases only demand queues that exist, and that
+/// the rotation goes on.
+json::array overflow_cases(const IsolationRule& rule) {
+  constexpr std::size_t kSelections = 20;
+  constexpr std::int32_t kStarts = 8;  // so that the overflow meets each probe of a selection
+  // No number of queues divides 2^31, so a signed remainder of the smallest int32 is negative.
+  const SetRoute route{"T", {{"a", 3}, {"b", 3}}};
+  json::array cases;
+  const auto add = [&](const std::string& name, const std::vector<std::string>& failed,
+                       const std::string& last, const char* bug_of_classic = nullptr) {
+    json::array steps;
+    steps.push_back(step_of(route));
+    for (const std::string& broker : failed)
+      steps.push_back(
+          step_of(Update{.broker = broker, .latency = 5, .failed = true, .reachable = false}));
+    json::object select = step_of(Select{route.topic, last});
+    select.erase("resetIndex");  // which would take the counter away from the overflow
+    select["times"] = kSelections;
+    const bool uses_all = failed.empty() && last.empty();
+    select["expectedCounts"] =
+        ExpectedCounts{queues_of(route.brokers), uses_all ? 1U : 0U, kSelections}.to_json();
+    for (std::int32_t distance = 0; distance < kStarts; ++distance) {
+      steps.push_back(set_counter(INT32_MAX - distance));
+      steps.push_back(select);
+    }
+    Names flags{"SetsCounter"};
+    if (!failed.empty()) flags.insert("FaultTable");
+    if (bug_of_classic != nullptr && !rule.is_modern) flags.insert(bug_of_classic);
+    json::object options;
+    options["sendLatencyFaultEnable"] = !failed.empty();
+    cases.push_back(json::object{{"name", "the counter passes the largest int32 " + name},
+                                 {"requirements", json::value_from(Names{"GU-1", "GU-2"})},
+                                 {"flags", json::value_from(flags)},
+                                 {"options", options},
+                                 {"steps", steps}});
+  };
+  add("in first attempts", {}, "", "StuckAtOverflow");
+  add("in retries", {}, "a");
+  add("while a broker is isolated", {"a"}, "");
+  add("while all brokers are isolated", {"a", "b"}, "", "NegativeQueueId");
+  return cases;
+}
+
 }  // namespace
 
 json::object selection_vectors(const std::string& rule_name) {
@@ -267,9 +315,18 @@ json::object selection_vectors(const std::string& rule_name) {
   json::array cases;
   for (const auto& [name, scenario] : scenarios)
     cases.push_back(SelectionCase(scenario, rule).to_json(name, java));
-  const json::object notes{
+  for (const json::value& test : overflow_cases(rule)) cases.push_back(test);
+  json::object notes{
       {"FaultTable", "The case turns sendLatencyFaultEnable on."},
-      {"JavaFails", "Some Java release with this latency table breaks a guarantee in this case."}};
+      {"JavaFails", "Some Java release with this latency table breaks a guarantee in this case."},
+      {"SetsCounter", "The case sets a topic's counter."}};
+  if (!rule.is_modern) {
+    notes["NegativeQueueId"] =
+        "At the overflow, the fallback of Java 4.8.0 to 4.9.3 returns a negative queue id. Skip "
+        "this only to copy that bug.";
+    notes["StuckAtOverflow"] =
+        "After the overflow, Java 4.8.0 uses only two queues. Skip this only to copy that bug.";
+  }
   return {{"description", "Test vectors for the guarantees of the rule " + rule_name},
           {"version", kVersion},
           {"license", kLicense},

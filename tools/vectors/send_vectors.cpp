@@ -28,7 +28,7 @@ const std::map<std::string, std::string> kFlagNotes{
     {"RetryNotStoreOK", "The case needs retryAnotherBrokerWhenNotStoreOK."},
     {"SelectsAfterTimeout",
      "Java selects before it checks the timeout. If your port checks first, do not skip the case, "
-     "but drop its last expected call."},
+     "but drop each selection that is the last expected call of its send."},
     {"SharedTimeout",
      "The attempts share one timeout, as in Java since 4.3.0. Replaces TimeoutPerAttempt: if you "
      "skip both, nothing tests the time limit of a retry."},
@@ -38,93 +38,86 @@ const std::map<std::string, std::string> kFlagNotes{
     {"TransientCodeNotRetried", "Java gives up although another broker could take the message."},
     {"ZeroLimit", "In Java, a limit per request of 0 ms is a limit, and does not mean none."}};
 
-/// One send of the model. Isolation is off, so that the selections return a, b, c in turn.
+json::object queue_of(const model::Queue& queue) {
+  return {{"broker", queue.broker}, {"queueId", queue.id}};
+}
+
+/// One send of the model, whose clock starts at 0. Nothing in a send depends on an earlier one.
 class RecordedSend {
  public:
-  RecordedSend(model::Behaviour rule, const SendCase& test)
+  RecordedSend(model::Behaviour rule, const SendCase& test, const ScriptedSend& script,
+               std::size_t earlier_selections)
       : test_(test),
+        script_(script),
+        earlier_selections_(earlier_selections),
         is_modern_(rule == model::modern),
-        requirements_(test.requirements.begin(), test.requirements.end()) {
-    if (!is_modern_ && !test.shares_timeout) requirements_.erase("SL-22");  // it has no deadline
-    std::map<std::string, std::int32_t> route;
-    for (std::int32_t i = 0; i < test.brokers; ++i) route[broker(i)] = 1;
-    model::Topic topic(route);
-    // A shared timeout works as in modern, and its cases avoid the other differences.
-    model::Strategy strategy{test.shares_timeout ? model::modern : rule,
-                             /*send_latency_fault_enable=*/false,
-                             [&] { return test.brokers - 1; },
-                             {}};
-    strategy.on_select = std::bind_front(&RecordedSend::record_select, this);
-    strategy.on_update = std::bind_front(&RecordedSend::record_update, this);
+        // A shared timeout works as in modern, and its cases avoid the other differences.
+        strategy_{test.shares_timeout ? model::modern : rule,
+                  /*send_latency_fault_enable=*/false, [] { return 0; }} {
+    strategy_.on_select = std::bind_front(&RecordedSend::record_select, this);
+    strategy_.on_update = std::bind_front(&RecordedSend::record_update, this);
+    model::SendParameters options = test.options;
+    options.oneway = script.oneway;
+    options.queue = script.queue;
 
-    model::Send send(strategy, topic, test.options);
+    model::Send send(strategy_, topic_, options);
     while (!send.end) {
-      outcome_ = test.outcomes[std::min(outcomes_.size(), test.outcomes.size() - 1)];
+      outcome_ = script.outcomes[std::min(outcomes_.size(), script.outcomes.size() - 1)];
       record_attempt(send.attempt);
-      strategy.now += outcome_.latency;
-      send.report(strategy, topic, kOutcomesByName.at(outcome_.kind), outcome_.code);
+      strategy_.now += outcome_.latency;
+      send.report(strategy_, topic_, kOutcomesByName.at(outcome_.kind), outcome_.code);
     }
     record_result(*send.end);
     flag_options();
   }
 
   const Names& flags() const { return flags_; }
+  std::size_t selections() const { return selections_.size(); }
 
   json::object to_json() const {
-    json::object test{{"name", test_.name},
-                      {"requirements", json::value_from(requirements_)},
-                      {"flags", json::value_from(flags_)},
-                      {"options", options()},
-                      {"selections", selections_},
-                      {"outcomes", outcomes_},
-                      {"expectedCalls", calls_},
-                      {"expectedResult", result_}};
+    const char* mode = script_.queue ? "named" : "sync";
+    if (script_.oneway) mode = "oneway";
+    json::object send{{"mode", mode}, {"topic", script_.topic}};
+    if (script_.queue) send["queue"] = queue_of(*script_.queue);
+    if (script_.wait > 0) send["waitMs"] = script_.wait;
+    if (script_.times > 1) send["times"] = script_.times;
+    send["selections"] = selections_;
+    send["outcomes"] = outcomes_;
+    send["expectedCalls"] = calls_;
+    send["expectedResult"] = result_;
     if (!java_error_.empty()) {
-      test["expectedCause"] = cause_;
-      test["javaError"] = java_error_;
+      send["expectedCause"] = cause_;
+      send["javaError"] = java_error_;
     }
-    if (test_.shares_timeout) test["javaRelease"] = "4.9.8";
-    return test;
+    return send;
   }
 
  private:
-  std::string broker(std::ptrdiff_t selection) const {
-    return {static_cast<char>('a' + selection % test_.brokers)};
-  }
-
-  json::object options() const {
-    const model::SendParameters& given = test_.options;
-    const char* mode = given.queue ? "named" : "sync";
-    if (given.oneway) mode = "oneway";
-    json::object all{{"mode", mode},
-                     {"sendMsgTimeout", given.timeout},
-                     {"retryTimesWhenSendFailed", given.retries},
-                     {"retryAnotherBrokerWhenNotStoreOK", given.retry_not_ok}};
-    if (given.attempt_timeout) all["sendMsgMaxTimeoutPerRequest"] = *given.attempt_timeout;
-    return all;
-  }
-
   void flag_options() {
     const model::SendParameters& given = test_.options;
-    if (given.oneway) flags_.insert("Oneway");
-    if (given.queue) flags_.insert("NamedQueue");
-    if (given.retry_not_ok && !given.queue) flags_.insert("RetryNotStoreOK");
+    if (script_.oneway) flags_.insert("Oneway");
+    if (script_.queue) flags_.insert("NamedQueue");
+    if (given.retry_not_ok && !script_.queue) flags_.insert("RetryNotStoreOK");
     if (given.attempt_timeout) flags_.insert("LimitPerRequest");
     if (given.attempt_timeout == 0) flags_.insert("ZeroLimit");
     if (test_.shares_timeout) flags_.insert("SharedTimeout");
   }
 
+  /// Also leaves the model no other queue to select than the case's next one.
   void record_select(const std::string& last, bool reset) {
-    json::object call{{"call", "select"}, {"lastBroker", nullptr}};
+    json::object call{{"call", "select"}, {"topic", script_.topic}, {"lastBroker", nullptr}};
     if (!last.empty()) call["lastBroker"] = last;
     if (is_modern_) call["resetIndex"] = reset;
-    if (is_modern_ && reset) requirements_.insert("SL-28");
+    call["atMs"] = strategy_.now;
     calls_.push_back(call);
-    selections_.emplace_back(broker(std::ssize(selections_)));
+    topic_.queues = {
+        test_.queues[(earlier_selections_ + selections_.size()) % test_.queues.size()]};
+    selections_.push_back(queue_of(topic_.queues[0]));
   }
 
   void record_attempt(const model::Send::Attempt& attempt) {
-    json::object call{{"call", "send"}, {"broker", attempt.queue.broker}};
+    json::object call{
+        {"call", "send"}, {"broker", attempt.queue.broker}, {"queueId", attempt.queue.id}};
     const bool exceeds_timeout = attempt.start + attempt.timeout > test_.options.timeout;
     if (!exceeds_timeout || expects_defect("TimeoutPerAttempt"))
       call["timeLimitMs"] = attempt.timeout;
@@ -139,7 +132,8 @@ class RecordedSend {
     outcomes_.push_back(outcome);
     if (outcome_.kind == "stored") is_stored_ = true;
     if (outcome_.kind == "interrupted") flags_.insert("Interruption");
-    if (is_modern_ && outcome_.code == core::kSystemBusy) flags_.insert("SystemBusyRetried");
+    if (is_modern_ && outcome_.code == core::kSystemBusy && !script_.queue)
+      flags_.insert("SystemBusyRetried");
     if (is_modern_ && outcome_.code == core::kGoAway) flags_.insert("GoAwayRetried");
   }
 
@@ -151,6 +145,7 @@ class RecordedSend {
     if (is_modern_ && (outcome_.kind == "stored" || expects_defect(defect)))
       call["reachable"] = reachable;
     if (outcome_.code == core::kMessageIllegal) flags_.insert("MessageErrorIsolates");
+    call["atMs"] = strategy_.now;
     calls_.push_back(call);
   }
 
@@ -164,9 +159,11 @@ class RecordedSend {
     if (calls_.back().at("call") == "select") flags_.insert("SelectsAfterTimeout");
     if (end.outcome == unchecked) flags_.insert("InvalidResponseEscapes");
     if (end.outcome != stored && is_stored_) flags_.insert("StoreStatusLost");
-    const std::set transient{core::kSystemBusy, core::kFlowControl, core::kGoAway};
-    if (end.outcome == broker_error && transient.contains(end.code))
-      flags_.insert("TransientCodeNotRetried");
+    const bool only_modern_retries =
+        outcome_.code == core::kSystemBusy || outcome_.code == core::kGoAway;
+    const bool gives_up =
+        outcome_.code == core::kFlowControl || (only_modern_retries && !is_modern_);
+    if (gives_up && !script_.queue) flags_.insert("TransientCodeNotRetried");
   }
 
   /// Whether the case expects an argument that depends on this defect. If so, it gets the flag.
@@ -176,13 +173,46 @@ class RecordedSend {
   }
 
   const SendCase& test_;
+  const ScriptedSend& script_;
+  std::size_t earlier_selections_;
   bool is_modern_;
+  model::Strategy strategy_;
+  model::Topic topic_{std::map<std::string, std::int32_t>{{"a", 1}}};
   ScriptedOutcome outcome_;  ///< of the latest attempt
   bool is_stored_ = false;
-  Names requirements_, flags_;
+  Names flags_;
   json::array selections_, outcomes_, calls_;
   json::object result_, cause_, java_error_;
 };
+
+json::object options_of(const model::SendParameters& given) {
+  json::object options{{"sendMsgTimeout", given.timeout},
+                       {"retryTimesWhenSendFailed", given.retries},
+                       {"retryAnotherBrokerWhenNotStoreOK", given.retry_not_ok}};
+  if (given.attempt_timeout) options["sendMsgMaxTimeoutPerRequest"] = *given.attempt_timeout;
+  return options;
+}
+
+json::object recorded_case(model::Behaviour rule, const SendCase& test) {
+  Names requirements(test.requirements.begin(), test.requirements.end()), flags;
+  if (rule != model::modern && !test.shares_timeout) requirements.erase("SL-22");  // no deadline
+  json::array sends;
+  std::size_t selections = 0;
+  for (const ScriptedSend& script : test.sends) {
+    const RecordedSend send(rule, test, script, selections);
+    selections += send.selections();
+    sends.push_back(send.to_json());
+    flags.insert(send.flags().begin(), send.flags().end());
+    if (rule == model::modern && send.selections() > 1) requirements.insert("SL-28");
+  }
+  json::object recorded{{"name", test.name},
+                        {"requirements", json::value_from(requirements)},
+                        {"flags", json::value_from(flags)},
+                        {"options", options_of(test.options)},
+                        {"sends", sends}};
+  if (test.shares_timeout) recorded["javaRelease"] = "4.9.8";
+  return recorded;
+}
 
 }  // namespace
 
@@ -191,9 +221,9 @@ json::object send_vectors(const std::string& rule_name) {
   json::array cases;
   json::object notes;
   for (const SendCase& test : send_cases(release.behaviour)) {
-    const RecordedSend send(release.behaviour, test);
-    cases.push_back(send.to_json());
-    for (const std::string& flag : send.flags()) notes[flag] = kFlagNotes.at(flag);
+    cases.push_back(recorded_case(release.behaviour, test));
+    for (const std::string& flag : member<Names>(cases.back(), "flags"))
+      notes[flag] = kFlagNotes.at(flag);
   }
   return {{"description", "Test vectors for the send loop of the rule " + rule_name},
           {"javaRelease", release.name},

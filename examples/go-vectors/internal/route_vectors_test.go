@@ -13,7 +13,7 @@ import (
 )
 
 func TestRouteVectors(t *testing.T) {
-	vectors.Run(t, "route.json", checkRouteVector)
+	vectors.Run(t, "route.json", checkRouteVector, "5.5.1")
 }
 
 // stubNameServer responds to each request with the same route.

@@ -15,23 +15,31 @@ import (
 	"github.com/apache/rocketmq-client-go/v2/primitive"
 )
 
-// The loop gives each attempt the whole timeout, so it needs no fake clock.
+// As in Java 4.2.0, the loop gives each attempt the whole timeout, so it needs no fake clock.
 func TestSendVectors(t *testing.T) {
-	vectors.Run(t, "classic_send.json", checkSendVector,
-		"Interruption", "NamedQueue", "RetryNotStoreOK", "SharedTimeout", // the client lacks these
+	vectors.Run(t, "classic_send.json", checkSendVector, "4.2.0",
+		"Interruption", "NamedQueue", "RetryNotStoreOK", // the client lacks these
 		"InvalidResponseEscapes") // a defect of Java
 }
 
 type sendVector struct {
-	Options struct {
-		Mode                                     string
-		SendMsgTimeout, RetryTimesWhenSendFailed int
-	}
-	Selections     []string
+	Options struct{ SendMsgTimeout, RetryTimesWhenSendFailed int }
+	Sends   []scriptedSend
+}
+
+type scriptedSend struct {
+	Mode, Topic    string
+	Times          int
+	Selections     []selection
 	Outcomes       []attemptOutcome
 	ExpectedCalls  []vectors.Object
 	ExpectedResult vectors.Object
 	ExpectedCause  vectors.Object
+}
+
+type selection struct {
+	Broker  string
+	QueueID int
 }
 
 type attemptOutcome struct {
@@ -39,14 +47,31 @@ type attemptOutcome struct {
 	Code int16
 }
 
-// sendStub is the selector and the transport of one send. The real client decodes the responses.
+// sendStub is the selector and the transport of one producer. The real client decodes the
+// responses.
 type sendStub struct {
 	internal.RMQClient
 	expected   []vectors.Object // the remaining calls, and then the result
 	difference error            // the first one
-	selections []string
+	selections []selection
 	outcomes   []attemptOutcome
 	outcome    attemptOutcome // of the current attempt
+}
+
+// begin prepares the stub for the next send.
+func (s *sendStub) begin(script scriptedSend) {
+	s.selections, s.outcomes, s.expected = script.Selections, script.Outcomes, nil
+	for _, call := range script.ExpectedCalls {
+		if call["call"] != "update" { // the client has no fault table
+			delete(call, "atMs") // and its selector needs no time
+			s.expected = append(s.expected, call)
+		}
+	}
+	if script.ExpectedCause != nil {
+		s.expected = append(s.expected, script.ExpectedCause)
+	} else {
+		s.expected = append(s.expected, script.ExpectedResult)
+	}
 }
 
 func (s *sendStub) record(got vectors.Object) {
@@ -57,25 +82,30 @@ func (s *sendStub) record(got vectors.Object) {
 }
 
 func (s *sendStub) Select(
-	_ *primitive.Message, _ []*primitive.MessageQueue, lastBroker string,
+	message *primitive.Message, _ []*primitive.MessageQueue, lastBroker string,
 ) *primitive.MessageQueue {
-	call := vectors.Object{"call": "select"}
+	call := vectors.Object{"call": "select", "topic": message.Topic}
 	if lastBroker != "" {
 		call["lastBroker"] = lastBroker
 	}
 	if s.record(call); s.difference != nil {
 		return nil
 	}
-	queue := &primitive.MessageQueue{Topic: "T", BrokerName: s.selections[0]}
+	queue := &primitive.MessageQueue{
+		Topic: message.Topic, BrokerName: s.selections[0].Broker, QueueId: s.selections[0].QueueID,
+	}
 	s.outcome = s.outcomes[0]
 	s.selections, s.outcomes = s.selections[1:], s.outcomes[1:]
 	return queue
 }
 
 func (s *sendStub) InvokeSync(
-	_ context.Context, address string, _ *remote.RemotingCommand, limit time.Duration,
+	_ context.Context, address string, request *remote.RemotingCommand, limit time.Duration,
 ) (*remote.RemotingCommand, error) {
-	s.record(vectors.Object{"call": "send", "broker": address, "timeLimitMs": limit.Milliseconds()})
+	s.record(vectors.Object{
+		"call": "send", "broker": address, "queueId": json.Number(request.ExtFields["queueId"]),
+		"timeLimitMs": limit.Milliseconds(),
+	})
 	switch s.outcome.Kind {
 	case "stored", "error_code", "written":
 		return &remote.RemotingCommand{Code: s.outcome.Code}, nil
@@ -103,7 +133,9 @@ func (a addressStub) FindBrokerAddrByName(broker string) string {
 	if a.send.outcome.Kind != "client_error" {
 		return broker
 	}
-	delete(a.send.expected[0], "timeLimitMs") // the attempt ends before it gets one
+	// The attempt ends before it has a request.
+	delete(a.send.expected[0], "queueId")
+	delete(a.send.expected[0], "timeLimitMs")
 	a.send.record(vectors.Object{"call": "send", "broker": broker})
 	return ""
 }
@@ -113,18 +145,7 @@ func checkSendVector(data []byte) error {
 	if err := json.Unmarshal(data, &test); err != nil {
 		return err
 	}
-	stub := &sendStub{selections: test.Selections, outcomes: test.Outcomes}
-	for _, call := range test.ExpectedCalls {
-		if call["call"] != "update" { // the client has no fault table
-			stub.expected = append(stub.expected, call)
-		}
-	}
-	if test.ExpectedCause != nil {
-		stub.expected = append(stub.expected, test.ExpectedCause)
-	} else {
-		stub.expected = append(stub.expected, test.ExpectedResult)
-	}
-
+	stub := &sendStub{}
 	p, err := NewDefaultProducer(
 		WithInstanceName("vectors"),
 		WithNameServer([]string{"127.0.0.1:9"}),
@@ -136,11 +157,18 @@ func checkSendVector(data []byte) error {
 	}
 	stub.RMQClient, p.client = p.client, stub
 	p.state = int32(internal.StateRunning) // Start would contact the name server
-	p.publishInfo.Store("T", &internal.TopicPublishInfo{
-		HaveTopicRouterInfo: true, MqList: []*primitive.MessageQueue{{}},
-	})
-	stub.record(resultOfSend(p, test.Options.Mode))
-	return stub.difference
+	for _, script := range test.Sends {
+		p.publishInfo.LoadOrStore(script.Topic, &internal.TopicPublishInfo{
+			HaveTopicRouterInfo: true, MqList: []*primitive.MessageQueue{{}},
+		})
+		for i := 0; i == 0 || i < script.Times; i++ {
+			stub.begin(script)
+			if stub.record(resultOfSend(p, script)); stub.difference != nil {
+				return stub.difference
+			}
+		}
+	}
+	return nil
 }
 
 var storeStatusCodes = map[primitive.SendStatus]interface{}{
@@ -150,9 +178,9 @@ var storeStatusCodes = map[primitive.SendStatus]interface{}{
 	primitive.SendFlushSlaveTimeout: 12,
 }
 
-func resultOfSend(p *defaultProducer, mode string) vectors.Object {
-	message := primitive.NewMessage("T", []byte("body"))
-	if mode == "oneway" {
+func resultOfSend(p *defaultProducer, script scriptedSend) vectors.Object {
+	message := primitive.NewMessage(script.Topic, []byte("body"))
+	if script.Mode == "oneway" {
 		if err := p.SendOneWay(context.Background(), message); err != nil {
 			return causeOf(err)
 		}

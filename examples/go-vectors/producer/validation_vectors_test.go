@@ -10,7 +10,7 @@ import (
 )
 
 func TestValidationVectors(t *testing.T) {
-	vectors.Run(t, "validation.json", checkValidationVector)
+	vectors.Run(t, "validation.json", checkValidationVector, "5.5.1")
 }
 
 func checkValidationVector(data []byte) error {

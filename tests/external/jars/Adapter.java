@@ -69,7 +69,7 @@ final class Adapter {
                         threads.computeIfAbsent(words[1], n -> Executors.newSingleThreadExecutor());
                 break;
             case "item": return faultItem(strategy, words[1], Injected.now);
-            case "send": return new ScriptedSend(words).run(producer);
+            case "send": return ScriptedSend.execute(words, producer);
             case "vectors": return failedVectors(words[1]);
             default: throw new IllegalArgumentException("unknown line: " + words[0]);
         }
@@ -88,9 +88,8 @@ final class Adapter {
             try {
                 if (test.containsKey("steps")) {
                     StrategyVector.check(test, file.getInteger("runs"));
-                } else if (test.containsKey("expectedCalls")) {
-                    execute("route T a 1".split(" "));
-                    new SendVector(test).check(producer);
+                } else if (test.containsKey("sends")) {
+                    SendVector.check(test, producer);
                 } else {
                     InputVector.check(test, producer);
                 }

@@ -60,7 +60,7 @@ public final class Injected {
     public static MessageQueue selectOneMessageQueue(Object strategy, TopicPublishInfo info,
             String last, boolean resetIndex) throws Exception {
         if (vector != null) {
-            return vector.select(last, resetIndex);
+            return vector.select(info, last, resetIndex);
         }
         return (MessageQueue) Reflect.call(
                 strategy, "selectOneMessageQueue", info, last, resetIndex);

@@ -24,29 +24,38 @@ final class ScriptedSend {
             List.of(SendStatus.SEND_OK, SendStatus.FLUSH_DISK_TIMEOUT,
                     SendStatus.SLAVE_NOT_AVAILABLE, SendStatus.FLUSH_SLAVE_TIMEOUT);
 
+    /** The outcome, the code and the latency of each attempt. */
     private final Iterator<String> words;
     private final StringBuilder attempts = new StringBuilder();
     /** The outcome for which an attempt has thrown each exception. */
     private final Map<Throwable, Map<String, Object>> outcomes = new HashMap<>();
     private Exception error;
 
-    ScriptedSend(String[] line) {
-        words = Arrays.asList(line).listIterator(1);
+    ScriptedSend(Iterator<String> words) {
+        this.words = words;
     }
 
-    /** Returns the queue and the timeout of each attempt, and how the send has ended. */
-    String run(DefaultMQProducer producer) throws ReflectiveOperationException {
-        Message message = new Message(words.next(), new byte[1]);
+    /** Executes the line `send`. */
+    static String execute(String[] line, DefaultMQProducer producer)
+            throws ReflectiveOperationException {
+        Iterator<String> words = Arrays.asList(line).listIterator(1);
+        String topic = words.next();
         String mode = words.next();
-        producer.setSendMsgTimeout(nextNumber());
-        producer.setRetryTimesWhenSendFailed(nextNumber());
-        producer.setRetryAnotherBrokerWhenNotStoreOK(nextNumber() == 1);
+        producer.setSendMsgTimeout(Integer.parseInt(words.next()));
+        producer.setRetryTimesWhenSendFailed(Integer.parseInt(words.next()));
+        producer.setRetryAnotherBrokerWhenNotStoreOK(words.next().equals("1"));
         String cap = words.next();
         if (!cap.equals("-")) {
             Reflect.call(producer, "setSendMsgMaxTimeoutPerRequest", Integer.parseInt(cap));
         }
+        return new ScriptedSend(words).run(producer, topic, mode, new MessageQueue(topic, "a", 0));
+    }
+
+    /** Returns the queue and the timeout of each attempt, and how the send has ended. */
+    String run(DefaultMQProducer producer, String topic, String mode, MessageQueue named) {
         Injected.send = this;
-        String ending = send(producer, message, mode, thrown -> error = thrown);
+        Message message = new Message(topic, new byte[1]);
+        String ending = send(producer, message, mode, named, thrown -> error = thrown);
         return attempts + ending;
     }
 
@@ -92,17 +101,16 @@ final class ScriptedSend {
         }
     }
 
-    /** Returns how a blocking send has ended. */
-    static String send(
-            DefaultMQProducer producer, Message message, String mode, Consumer<Exception> onError) {
+    /** Returns how a blocking send has ended. Only the mode `named` uses that queue. */
+    static String send(DefaultMQProducer producer, Message message, String mode, MessageQueue named,
+            Consumer<Exception> onError) {
         try {
             if (mode.equals("oneway")) {
                 producer.sendOneway(message);
                 return "written";
             }
-            SendResult result = mode.equals("named")
-                    ? producer.send(message, new MessageQueue(message.getTopic(), "a", 0))
-                    : producer.send(message);
+            SendResult result =
+                    mode.equals("named") ? producer.send(message, named) : producer.send(message);
             return nameOf(result);
         } catch (MQClientException | MQBrokerException | RemotingException | InterruptedException
                 | NullPointerException e) {

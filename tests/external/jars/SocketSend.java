@@ -29,7 +29,7 @@ final class SocketSend {
     private static String send(DefaultMQProducer producer, String mode) throws Exception {
         Message message = new Message("T", new byte[1]);
         if (mode.equals("sync")) {
-            return ScriptedSend.send(producer, message, mode, error -> {});
+            return ScriptedSend.send(producer, message, mode, null, error -> {});
         }
         CompletableFuture<String> result = new CompletableFuture<>();
         SendCallback callback = new SendCallback() {

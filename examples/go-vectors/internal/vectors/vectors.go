@@ -18,17 +18,32 @@ type Object = map[string]interface{}
 // Check runs one case, given as JSON, and returns the first difference.
 type Check func(data []byte) error
 
-// Run makes a subtest of each case of a file, unless it has one of skippedFlags or of the file's
-// skipAtFirst. A known failure that passes, is skipped or does not exist fails the test, so the list
-// cannot become stale.
-func Run(t *testing.T, file string, check Check, skippedFlags ...string) {
-	var vectors struct {
-		SkipAtFirst []string
-		Cases       []json.RawMessage
+type vectorFile struct {
+	SkipAtFirst   []string
+	SkipByRelease []struct{ Releases, Flags []string }
+	Cases         []json.RawMessage
+}
+
+func (f vectorFile) flagsOfRelease(t *testing.T, release string) []string {
+	for _, skip := range f.SkipByRelease {
+		if intersects(skip.Releases, []string{release}) {
+			return skip.Flags
+		}
 	}
+	t.Fatalf("the header of the file does not list Java %s", release)
+	return nil
+}
+
+// Run makes a subtest of each case of a file. It skips the flags of the Java release that the client
+// follows, those of the file's skipAtFirst, and skippedFlags. A known failure that passes, is skipped
+// or does not exist fails the test, so the list cannot become stale.
+func Run(t *testing.T, file string, check Check, release string, skippedFlags ...string) {
+	var vectors vectorFile
 	if err := json.Unmarshal(read(t, file), &vectors); err != nil {
 		t.Fatal(err)
 	}
+	skippedFlags = append(skippedFlags, vectors.flagsOfRelease(t, release)...)
+	skippedFlags = append(skippedFlags, vectors.SkipAtFirst...)
 	known := knownFailures(t, file)
 	used := map[string]bool{}
 	for _, data := range vectors.Cases {
@@ -39,7 +54,7 @@ func Run(t *testing.T, file string, check Check, skippedFlags ...string) {
 		if err := json.Unmarshal(data, &header); err != nil {
 			t.Fatal(err)
 		}
-		if intersects(header.Flags, skippedFlags) || intersects(header.Flags, vectors.SkipAtFirst) {
+		if intersects(header.Flags, skippedFlags) {
 			continue
 		}
 		entry := entryFor(header.Name, known)
