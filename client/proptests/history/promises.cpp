@@ -108,9 +108,12 @@ bool unsent_message_is_not_in_doubt(const History& run, const SendRecord& send) 
   return !send.result.may_be_stored || send.requests > 0 || may_stay_in_batch;
 }
 
-/// [PR-63] Also those of a batch from which the message has gone back to the send queue.
-bool result_lists_each_request(const History&, const SendRecord& send) {
-  return !send.result.ok() || std::ssize(send.result.attempts) >= send.requests;
+/// [PR-63] Also those of a batch from which the message has gone back to the send queue. [PR-154]
+/// Of many requests, it may leave out those in the middle that have stored nothing.
+bool result_lists_the_requests(const History&, const SendRecord& send) {
+  constexpr int kFirstAndLatest = 20;
+  const std::ptrdiff_t listed = std::ssize(send.result.attempts);
+  return !send.result.ok() || listed >= std::min(send.requests, kFirstAndLatest);
 }
 
 // ---- The brokers come to no harm ----
@@ -387,7 +390,7 @@ std::optional<std::string> judge_history(const History& run) {
   CHECK(confirmed_message_is_stored);
   CHECK(failed_message_is_absent);
   CHECK(unsent_message_is_not_in_doubt);
-  CHECK(result_lists_each_request);
+  CHECK(result_lists_the_requests);
   CHECK(copies_are_bounded);
   CHECK(key_stays_after_a_possible_copy);
   CHECK(requests_are_bounded);

@@ -173,6 +173,20 @@ TEST_F(Linger, OneBadMessageDoesNotFailTheOthers) {
   }
 }
 
+// [PR-59] The batch is split. Its first half then gets no response.
+TEST_F(Linger, AMessageThatIsBatchedAnewKeepsTheCauseOfItsFailure) {
+  broker.react([](const protocol::Command& request) {
+    if (!test_cluster::is_send(request)) return Reaction{};
+    return contains(request.body, "second") ? refusal(kMessageIllegal, "too large") : kSilence;
+  });
+  for (const char* body : {"first", "second"}) send({"T", body}, {.selector = by_key("k")});
+  finish(sim);
+  ASSERT_EQ(results.size(), 2U);
+  EXPECT_EQ(error_of(results[0]).kind, SendErrorKind::no_response);
+  EXPECT_CONTAINS(error_of(results[0]).text,
+                  "; before that, broker a at host-a:10911: response code 13: too large");
+}
+
 // [PR-31] [PR-71]
 TEST_F(Linger, ABatchThatMayBeStoredIsNotSplit) {
   broker.react(on_sends(refusal(kSystemError)));

@@ -38,6 +38,20 @@ TEST(Memory, LingerStaysWithinMaxPendingBytes) {
   finish(w.sim);
 }
 
+// [PR-154] The rule's own log of 900 attempts takes 40 KiB.
+TEST(Memory, ALongOutageAddsFewRecordsOfAttempts) {
+  Workload w(/*brokers=*/1);
+  w.start_warm({.async_timeout = 1h});
+  w.sim.broker(0).stop();
+  w.burst(32);
+  w.run(10000);
+  const std::int64_t before = heap_bytes();
+  w.run(290000);
+  EXPECT_LE((heap_bytes() - before) / 32, 48 << 10) << "bytes per message";
+  w.sim.broker(0).start();
+  EXPECT_EQ(w.failures(), "");
+}
+
 // A body of 200 KB that shrinks to almost nothing.
 TEST(Memory, CompressedBodiesStayWithinMaxPendingBytes) {
   Workload w;

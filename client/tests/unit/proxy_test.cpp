@@ -270,7 +270,7 @@ TEST(ProxySiblings, OneThatIsConnectingBeginsWithAPing) {
   EXPECT_EQ(load.result(second).attempts.front().outcome, core::AttemptOutcome::connect_refused);
 }
 
-// [PR-16] The proxy's "unknown topic" counts as code 14, but the proxy can be reached.
+// [PR-16]
 TEST_F(Proxy, ADeletedTopicDoesNotMoveToTheTemplate) {
   sim.publish(core::kTemplateTopic, 1);
   ASSERT_TRUE(sim.send_sync().ok());

@@ -287,95 +287,79 @@ TEST(Routes, Report_2744_ANewTopicUsesTheTemplateUntilItHasARoute) {
   EXPECT_EQ(brokers_used(sim, "New"), "b");
 }
 
+// [PR-16] [PR-17] Broker b would create the topic, and keep it.
+TEST(Routes, ARestartOfItsOnlyBrokerDoesNotChangeATopic) {
+  for (const Millis downtime : {7000, 60000}) {
+    Workload w;
+    w.route({0});
+    w.route({0, 1}, core::kTemplateTopic);
+    w.sim.start({.linger = 5ms});
+    w.after(1000, [&w] {
+      w.sim.broker(0).stop();
+      w.sim.name_server.remove_route("T");
+      w.route({1}, core::kTemplateTopic);
+    });
+    w.after(1000 + downtime, [&w] {
+      w.sim.broker(0).start();
+      w.route({0});
+    });
+    w.stream(downtime + 5000, 100, /*keys=*/2);
+    const std::string failures = w.failures();
+    if (downtime == 7000) {
+      EXPECT_EQ(failures, "");
+    }
+    EXPECT_TRUE(w.sends.back().result->ok());
+    EXPECT_EQ(w.sim.broker(1).count(), 0U) << downtime;
+  }
+}
+
 /// The topic T is only on a, and is then lost. Broker b creates topics on demand.
 struct LostTopic : testing::Test {
   LostTopic() {
-    for (test_cluster::NameServer* server : {&sim.name_server, &second}) {
-      server->set_route("T", sim.route_on({0}));
-      server->set_route(core::kTemplateTopic, sim.route_on({1}));
-    }
-    sim.start({.name_servers = "names:9876;second:9876"});
+    sim.name_server.set_route("T", sim.route_on({0}));
+    sim.name_server.set_route(core::kTemplateTopic, sim.route_on({1}));
+    sim.start();
     EXPECT_EQ(brokers_used(sim), "a");
     sim.name_server.remove_route("T");
-    second.remove_route("T");
     sim.environment.run_for(2000);
   }
 
+  /// Returns the text of the error.
+  std::string expect_failure_until_it_is_created_again() {
+    const std::string text = error_of(sim.send_sync()).text;
+    EXPECT_CONTAINS(text, "no name server knows topic T");
+    EXPECT_CONTAINS(text, "start its brokers or create it again");
+    EXPECT_EQ(sim.broker(1).count(), 0U);
+    sim.name_server.set_route("T", sim.route_on({1}));
+    EXPECT_EQ(brokers_used(sim), "b");
+    return text;
+  }
+
   SimCluster sim;
-  test_cluster::NameServer second{sim.environment, {"second", 9876}};
 };
 
-// [PR-16] [PR-17]
-TEST_F(LostTopic, MovesToTheTemplateIfItsOnlyMasterIsGone) {
+// [PR-16] [PR-59]
+TEST_F(LostTopic, TheErrorNamesTheRemedyIfItsOnlyMasterIsGone) {
   sim.broker(0).stop();
-  EXPECT_TRUE(sim.send_sync().ok());
-  EXPECT_EQ(brokers_used(sim), "b");
-}
-
-// [PR-16] [PR-17]
-TEST_F(LostTopic, MovesToTheTemplateIfItsOnlyMasterHasBecomeASlave) {
-  sim.broker(0).react(on_sends(refusal(kServiceNotAvailable)));
-  EXPECT_TRUE(sim.send_sync().ok());
-  EXPECT_EQ(brokers_used(sim), "b");
-}
-
-// [PR-16] [PR-17] No send ever tries a master without a writable queue.
-TEST_F(LostTopic, MovesToTheTemplateIfItsMasterWasDrainedBefore) {
-  RouteData drained = sim.route_on({0});
-  drained.queue_datas->front().perm &= ~kWritable;
-  for (test_cluster::NameServer* server : {&sim.name_server, &second})
-    server->set_route("T", drained);
-  sim.environment.run_for(31000);
-  EXPECT_EQ(error_of(sim.send_sync()).kind, SendErrorKind::no_route);
-  for (test_cluster::NameServer* server : {&sim.name_server, &second}) server->remove_route("T");
-  EXPECT_EQ(brokers_used(sim), "b");
-}
-
-// [PR-16]
-TEST_F(LostTopic, KeepsItsRouteIfItsMasterHasOnlyFailedLongAgo) {
-  second.freeze(true);
-  sim.broker(0).stop();
-  EXPECT_FALSE(sim.send_sync().ok());
-  sim.broker(0).start();
-  sim.environment.run_for(10000);
-  second.freeze(false);
-  sim.environment.run_for(31000);
-  EXPECT_EQ(brokers_used(sim), "a");
-}
-
-// [PR-16]
-TEST_F(LostTopic, KeepsItsRouteWhileANameServerIsSilent) {
-  second.freeze(true);
-  sim.broker(0).stop();
-  sim.environment.after(10000, [this] { sim.broker(0).start(); });
-  EXPECT_EQ(brokers_used(sim), "a");
-}
-
-// [PR-16]
-TEST_F(LostTopic, KeepsItsRouteOnceItsMasterRespondsAgain) {
-  second.freeze(true);
-  sim.broker(0).stop();
-  EXPECT_FALSE(sim.send_sync().ok());
-  sim.broker(0).start();
-  sim.broker(0).react(on_sends(refusal(kTopicNotExist)));
-  sim.environment.run_for(1000);
-  EXPECT_EQ(error_of(sim.send_sync()).code, kTopicNotExist);
-  second.freeze(false);
-  sim.environment.run_for(1000);
-  EXPECT_EQ(error_of(sim.send_sync()).code, kTopicNotExist);
-  EXPECT_EQ(sim.broker(1).count(), 0U);
+  const std::string text = expect_failure_until_it_is_created_again();
+  EXPECT_CONTAINS(text, "broker a at host-a:10911: Connection refused");
+  EXPECT_FALSE(contains(text, "broker_addresses")) << text;
 }
 
 // [PR-16] [PR-59]
-TEST_F(LostTopic, WithoutATemplateTheErrorSaysThatTheTopicIsUnknown) {
-  sim.name_server.remove_route(core::kTemplateTopic);
-  second.remove_route(core::kTemplateTopic);
-  sim.broker(0).stop();
-  const std::string text = error_of(sim.send_sync()).text;
-  EXPECT_CONTAINS(text, "no name server knows topic T");
-  EXPECT_FALSE(contains(text, "broker_addresses")) << text;
-  sim.environment.after(10000, [this] { sim.broker(0).start(); });
-  EXPECT_EQ(brokers_used(sim), "a") << "an async send still waits for a restart";
+TEST_F(LostTopic, TheErrorNamesTheRemedyIfItsOnlyMasterHasBecomeASlave) {
+  sim.broker(0).react(on_sends(refusal(kServiceNotAvailable)));
+  EXPECT_CONTAINS(expect_failure_until_it_is_created_again(), "response code 14");
+}
+
+// [PR-16] [PR-59]
+TEST_F(LostTopic, TheErrorNamesTheRemedyIfItsMasterWasDrainedBefore) {
+  RouteData drained = sim.route_on({0});
+  drained.queue_datas->front().perm &= ~kWritable;
+  sim.name_server.set_route("T", drained);
+  sim.environment.run_for(31000);
+  sim.name_server.remove_route("T");
+  expect_failure_until_it_is_created_again();
 }
 
 // [QL-16] [PR-19]

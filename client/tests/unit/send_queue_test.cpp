@@ -184,6 +184,44 @@ TEST_F(SendQueueTest, AJobThatWaitsAgainKeepsItsPlaceAndItsAttempts) {
   EXPECT_EQ(brokers_tried(results[3]), "b");
 }
 
+/// A job has been refused by broker a, and is sent again because its key has moved to b.
+struct MovedJob : SendQueueTest {
+  MovedJob() {
+    add("0");
+    pass(5ms);
+    set_queues({{"b", 0}});
+    client::SendError withdrawn = client::cancelled_error();
+    withdrawn.text += "; before that, a is full";
+    respond(1, {.error = withdrawn, .attempts = std::vector(30, refused_by("a"))});
+  }
+  static client::AttemptRecord refused_by(const std::string& broker) {
+    return {.queue = {broker, 0}, .outcome = core::AttemptOutcome::broker_error, .code = 14};
+  }
+};
+
+// [PR-59]
+TEST_F(MovedJob, KeepsItsCauseIfItExpiresWhileItWaits) {
+  set_queues({});
+  respond(1, {.error = client::cancelled_error()});
+  pass(30s);
+  EXPECT_EQ(error_of(results.at(1)).text, known.error().text + "; before that, a is full");
+}
+
+// [PR-59]
+TEST_F(MovedJob, KeepsItsCauseIfNoTimeIsLeftForAnotherAttempt) {
+  respond(1, {.error = client::no_time_error()});
+  EXPECT_EQ(error_of(results.at(1)).text,
+            "the send timed out before an attempt could start; before that, a is full");
+}
+
+// [PR-59] [PR-154]
+TEST_F(MovedJob, ALaterFailureReplacesTheCauseAndTheLatestAttempts) {
+  const client::SendError refusal{SendErrorKind::broker_error, 14, "", "b is full"};
+  respond(1, {.error = refusal, .attempts = std::vector(10, refused_by("b"))});
+  EXPECT_EQ(error_of(results.at(1)).text, "b is full");
+  EXPECT_EQ(brokers_tried(results.at(1)), "a a a a a a a a a a b b b b b b b b b b");
+}
+
 // [PR-63] [PR-71]
 TEST_F(SendQueueTest, ARequestIsGivenUpBeforeAJobExpiresBehindIt) {
   add("0");

@@ -233,6 +233,28 @@ TEST(Sends, AMissingResponseIsNamedTogetherWithTheEarlierCause) {
                   "before that, broker a at host-a:10911: Connection refused");
 }
 
+// [PR-154]
+TEST(Sends, AResultKeepsTheFirstAndTheLatestAttemptsAndEachPossibleCopy) {
+  SimCluster sim(1);
+  int requests = 0;
+  sim.broker(0).react([&requests](const protocol::Command& request) {
+    if (!test_cluster::is_send(request) || ++requests == 50) return Reaction{};
+    return refusal(requests == 25 ? kSystemError : requests <= 10 ? kFlowControl : kSystemBusy);
+  });
+  sim.start();
+  const SendResult result = sim.send();
+  EXPECT_EQ(sim.attempts(), 50U);
+
+  std::vector<std::int32_t> expected(10, kFlowControl);
+  expected.push_back(kSystemError);
+  expected.insert(expected.end(), 9, kSystemBusy);
+  expected.push_back(kSuccess);
+  std::vector<std::int32_t> codes;
+  for (const client::AttemptRecord& attempt : result.attempts) codes.push_back(attempt.code);
+  EXPECT_EQ(codes, expected);
+  EXPECT_GT(result.attempts.at(11).started, result.duration - 4s);
+}
+
 // [PR-31] [PR-74]
 TEST(Sends, ABusyStoreMayHavePartOfABatch) {
   SimCluster sim(1);

@@ -92,8 +92,9 @@ struct SendResult {
   /// [PR-113].
   std::string recall_handle{};
 
-  /// With `linger`, those of each batch that had the message, unless the send ended before its
-  /// batch.
+  /// The first ten attempts, the latest ten, and each that may have stored the message, in the
+  /// order of their starts [PR-154]. With `linger`, those of each batch that had the message,
+  /// unless the send ended before its batch.
   std::vector<AttemptRecord> attempts{};
   milliseconds duration{};  ///< from the call to the result
   /// Whether the send succeeded, with any store status.

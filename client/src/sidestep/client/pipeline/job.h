@@ -52,6 +52,7 @@ struct Job : ListHook, Scheduled {
   std::size_t max_batch = 1;                    ///< the most messages in a request with this job
   Time lingers_until{};                         ///< until then, it may wait for a fuller batch
   std::vector<AttemptRecord> earlier_attempts;  ///< of the requests that it was taken out of
+  std::string earlier_cause;  ///< [PR-59] why those attempts have failed, or empty
 };
 
 using JobPtr = std::unique_ptr<Job>;

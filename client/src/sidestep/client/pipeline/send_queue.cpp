@@ -9,6 +9,7 @@
 #include <string_view>
 
 #include "batching.h"
+#include "sidestep/client/sender/attempt_records.h"
 #include "sidestep/core/strict/send_state.h"
 #include "sidestep/publish_info.h"
 #include "sidestep/send_types.h"
@@ -47,14 +48,20 @@ bool has_pending_job(const InFlightRequest& request) {
                              [](const JobPtr& job) { return job->state == Job::State::pending; });
 }
 
-/// Takes a job out of its request, so that it can wait again.
-void take_back(JobPtr job, std::vector<AttemptRecord> attempts, Jobs& into, Time now) {
+void add_attempts(Job& job, std::vector<AttemptRecord>&& attempts) {
+  std::ranges::move(attempts, std::back_inserter(job.earlier_attempts));
+  drop_middle_records(job.earlier_attempts);
+}
+
+/// Takes a job out of its failed request, so that it can wait again.
+void take_back(JobPtr job, SendResult&& result, Jobs& into, Time now) {
   job->lingers_until = now;
   if (job->request->has_moved_keys && !job->earlier_attempts.empty()) {
     const Duration left = job->submission.deadline() - now;
     job->lingers_until += std::min<Duration>(kBackOffAfterAnotherMove, max_optional_wait(left));
   }
-  std::ranges::move(attempts, std::back_inserter(job->earlier_attempts));
+  if (std::string cause = cause_of(result); !cause.empty()) job->earlier_cause = std::move(cause);
+  add_attempts(*job, std::move(result.attempts));
   job->request = nullptr;
   const std::uint64_t number = job->number;
   into.emplace(number, std::move(job));
@@ -402,7 +409,7 @@ Jobs SendQueue::fail_or_take_back(InFlightRequest& request, const SendResult& re
     const bool may_succeed = request.has_moved_keys || is_split || request.is_given_up;
     if (is_pending && may_succeed && !result.may_be_stored) {
       if (is_split) job->max_batch = (request.jobs.size() + 1) / 2;
-      take_back(std::move(job), std::move(own.attempts), taken, now);
+      take_back(std::move(job), std::move(own), taken, now);
     } else {
       if (is_pending && request.is_given_up)
         own.error = given_up_at(request.lane->queue, *result.error);
@@ -444,8 +451,12 @@ void SendQueue::end(Job& job, SendResult&& result) {
   SIDESTEP_ASSERT(job.state != Job::State::ended && !job.lane);
   job.state = Job::State::ended;
   job.unschedule();
-  result.attempts.insert(result.attempts.begin(), job.earlier_attempts.begin(),
-                         job.earlier_attempts.end());
+  if (!job.earlier_attempts.empty()) {
+    if (result.error && cause_of(result).empty())
+      result.error = with_earlier_cause(std::move(*result.error), job.earlier_cause);
+    add_attempts(job, std::move(result.attempts));
+    result.attempts = std::move(job.earlier_attempts);
+  }
   driver_.end(job, std::move(result));
 }
 

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <utility>
 
+#include "attempt_records.h"
 #include "sidestep/support/json/printable.h"
 
 namespace sidestep::client {
@@ -35,14 +36,6 @@ std::string describe_failure(const Outcome& outcome) {
   return text + ": " + outcome.reason;
 }
 
-/// The likely reason why no connect to a master of the topic succeeds.
-std::string advice_on_unreachable_master(const Topic& topic) {
-  // [PR-16] The address is that of a route which no name server has any longer.
-  if (topic.failure == RouteQueryFailure::unknown_topic) return topic.error().text;
-  // [PR-34] A broker in a container often registers an address that only the cluster can reach.
-  return "if this address is not reachable from here, set Settings::broker_addresses";
-}
-
 }  // namespace
 
 void SendHandle::withdraw() {
@@ -65,9 +58,8 @@ Attempts::Attempts(Context& context, Routes& routes, Pool& brokers, Topic& topic
 void Attempts::start(const Step& step) {
   Attempt& attempt = open_.emplace_back();
   attempt.number = step.attempt;
-  attempt.index = result_.attempts.size();
+  attempt.record = {.queue = *step.queue, .started = age()};
   attempt.endpoint.broker = step.broker;
-  result_.attempts.push_back({.queue = *step.queue, .started = age()});
   const auto master = topic_.route.masters.find(step.broker);
   if (master == topic_.route.masters.end())
     return handle_.mailbox.post({Event::request, step.attempt, AttemptOutcome::no_address});
@@ -148,7 +140,7 @@ void Attempts::abandon(Open::iterator attempt, AttemptOutcome what) {
     } else {
       outcome.reason = "the request could not be sent";
     }
-    const milliseconds wait = age() - result_.attempts[attempt->index].started;
+    const milliseconds wait = age() - attempt->record.started;
     outcome.reason += " within " + std::to_string(wait.count()) + " ms";
   }
   close(attempt, outcome);
@@ -200,22 +192,24 @@ SendResult Attempts::finish(const core::SendSummary& end) {
 }
 
 SendError Attempts::error_at(const core::SendSummary& end) const {
-  if (end.outcome == SendOutcome::cancelled) return with_earlier_cause(cancelled_error());
-  if (end.outcome == SendOutcome::broker_error) return broker_errors_.at(end.code);
-  if (latest_error_) {
-    SendError error = *latest_error_;
-    if (has_missed_server_) error.text += "; " + advice_on_unreachable_master(topic_);
-    return error;
-  }
-  if (!topic_.has_queues()) return topic_.error();
-  return no_time_error();
+  if (end.outcome == SendOutcome::cancelled)
+    return with_earlier_cause(cancelled_error(), latest_cause_);
+  if (!latest_error_) return topic_.has_queues() ? no_time_error() : topic_.error();
+  SendError error =
+      end.outcome == SendOutcome::broker_error ? broker_errors_.at(end.code) : *latest_error_;
+  // [PR-16] The attempts have followed a route which no name server has any longer.
+  if (topic_.failure == RouteQueryFailure::unknown_topic) error.text += "; " + topic_.error().text;
+  // [PR-34] A broker in a container often registers an address that only the cluster can reach.
+  else if (has_missed_server_ && error.kind == SendErrorKind::connect_failed)
+    error.text += "; if this address is not reachable from here, set Settings::broker_addresses";
+  return error;
 }
 
 /// Also stores a confirmation in the result.
 Outcome Attempts::read_outcome(Attempt& attempt, AttemptOutcome what) {
   if (!attempt.exchange) return {.what = what, .reason = "the route has no address for its master"};
   Exchange& exchange = *attempt.exchange;
-  const AttemptRecord& record = result_.attempts[attempt.index];
+  const AttemptRecord& record = attempt.record;
   if (what == AttemptOutcome::written) {
     is_delivered_ = true;
     result_.queue = record.queue;
@@ -251,7 +245,7 @@ void Attempts::record_confirmation(const std::string& broker, protocol::SendResp
 void Attempts::close(Open::iterator attempt, const Outcome& outcome) {
   const std::int32_t code = outcome.counts_as;
   const Endpoint& endpoint = attempt->endpoint;
-  AttemptRecord& record = result_.attempts[attempt->index];
+  AttemptRecord& record = attempt->record;
   record.ended = age();
   record.outcome = outcome.what;
   record.code = code;
@@ -263,11 +257,6 @@ void Attempts::close(Open::iterator attempt, const Outcome& outcome) {
     routes_.on_confirmed(endpoint.address);
   else if (core::connect_failed(outcome.what) || outcome.counts_as == core::kServiceNotAvailable)
     routes_.suspect(endpoint.address, context_.now());
-  // [PR-16] A former master that is now a slave responds, but with code 14.
-  if (core::connect_failed(outcome.what) || outcome.code == core::kServiceNotAvailable)
-    routes_.set_reachable(endpoint.address, false);
-  else if (outcome.what == AttemptOutcome::broker_error || outcome.what == AttemptOutcome::written)
-    routes_.set_reachable(endpoint.address, true);
 
   std::string reason;
   if (!outcome.reason.empty()) {
@@ -277,18 +266,25 @@ void Attempts::close(Open::iterator attempt, const Outcome& outcome) {
     record_error(*attempt, outcome, {kind_of(outcome.what), code, "", reason});
   }
   context_.observer.on_attempt(endpoint.broker, record, reason);
+  add_record(std::move(record));
   open_.erase(attempt);
+}
+
+/// The records are in the order of their starts, although a hedge may end first.
+void Attempts::add_record(AttemptRecord&& record) {
+  std::vector<AttemptRecord>& records = result_.attempts;
+  const auto next = std::ranges::upper_bound(records, record.started, {}, &AttemptRecord::started);
+  records.insert(next, std::move(record));
+  drop_middle_records(records);
 }
 
 /// [PR-59] Keeps the most telling error. The deadline usually cuts off the last attempt, and that
 /// must not hide why the earlier ones have failed.
 void Attempts::record_error(const Attempt& attempt, const Outcome& outcome, SendError error) {
-  const bool is_timeout = outcome.what == AttemptOutcome::timed_out ||
-                          outcome.what == AttemptOutcome::connect_timed_out;
   const bool knows_more = !latest_cause_.empty() || result_.may_be_stored;
-  if (is_timeout && !outcome.may_be_stored && knows_more) return;
-  if (is_timeout)
-    error = with_earlier_cause(std::move(error));
+  if (is_timeout(outcome.what) && !outcome.may_be_stored && knows_more) return;
+  if (is_timeout(outcome.what))
+    error = with_earlier_cause(std::move(error), latest_cause_);
   else
     latest_cause_ = error.text;
 
@@ -296,11 +292,6 @@ void Attempts::record_error(const Attempt& attempt, const Outcome& outcome, Send
                        !attempt.exchange->connection->has_reached_server();
   if (outcome.what == AttemptOutcome::broker_error) broker_errors_[error.code] = error;
   latest_error_ = std::move(error);
-}
-
-SendError Attempts::with_earlier_cause(SendError error) const {
-  if (!latest_cause_.empty()) error.text += "; before that, " + latest_cause_;
-  return error;
 }
 
 milliseconds Attempts::age() const {

@@ -1,7 +1,6 @@
 // The attempts of one send, and what they mean for its result.
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
 #include <list>
 #include <map>
@@ -68,7 +67,7 @@ class Attempts {
     bool was_sent() const { return exchange && exchange->was_sent; }
 
     std::int32_t number = 0;
-    std::size_t index = 0;  ///< in SendResult::attempts
+    AttemptRecord record;  ///< which the result gets when the attempt has ended
     Endpoint endpoint;
     std::optional<Exchange> exchange;  ///< absent if the broker has no address
     std::optional<Step> proxy_step;    ///< only for a proxy, to enqueue the request again
@@ -82,8 +81,8 @@ class Attempts {
   void record_confirmation(const std::string& broker, protocol::SendResponse&& response);
   void abandon(Open::iterator attempt, AttemptOutcome what);
   void close(Open::iterator attempt, const Outcome& outcome);
+  void add_record(AttemptRecord&& record);
   void record_error(const Attempt& attempt, const Outcome& outcome, SendError error);
-  SendError with_earlier_cause(SendError error) const;
   SendError error_at(const core::SendSummary& end) const;
   milliseconds age() const;
 

@@ -69,9 +69,6 @@ class NameServers::Query {
   }
 
   RouteResponses finish() {
-    const bool has_asked_all =
-        std::ranges::none_of(owner_.hosts_, [](const Host& host) { return host.ips.empty(); });
-    responses_.is_unknown_to_all = has_asked_all && denials_ == servers_.size();
     responses_.has_timed_out = owner_.context_.now() >= deadline;
     for (const Server& server : servers_) add_failure(server.endpoint.address, server.failure);
     for (const Host& host : owner_.hosts_) {
@@ -108,7 +105,6 @@ class NameServers::Query {
     deadline = std::min(deadline, context.now() + kWaitAfterResponse);
     if (response.code == core::kTopicNotExist) {
       responses_.is_unknown = true;
-      ++denials_;
       return "unknown topic";
     }
     auto data = protocol::read_route_response(response);  // [PR-51] limits its size
@@ -140,7 +136,6 @@ class NameServers::Query {
   const protocol::Command request_;
   const bool is_template_;
   std::deque<Server> servers_;
-  std::size_t denials_ = 0;  ///< the servers that do not know the topic
   RouteResponses responses_;
 };
 

@@ -17,7 +17,6 @@ struct RouteResponses {
   bool has_response = false;                  ///< of any kind
   bool has_timed_out = false;                 ///< the query has ended at its deadline
   bool is_unknown = false;                    ///< a server does not know the topic
-  bool is_unknown_to_all = false;             ///< every server has said so
   bool is_denied = false;                     ///< a server's access control refuses the query
   std::optional<std::string> invalid_part{};  ///< of a route that a server has sent
   std::string failures{};                     ///< why the other servers gave no route

@@ -207,7 +207,7 @@ SendError invalid(std::string part, const std::string& problem) {
 SendError cancelled_error() { return {SendErrorKind::cancelled, 0, "", "the send was cancelled"}; }
 
 SendError no_time_error() {
-  return {SendErrorKind::expired_unsent, 0, "", "the send timed out before its first attempt"};
+  return {SendErrorKind::expired_unsent, 0, "", "the send timed out before an attempt could start"};
 }
 
 }  // namespace sidestep::client

@@ -31,7 +31,8 @@ Rank rank_of(const TopicRoute& offer, const TopicRoute& current, const std::set<
   const QueueList& list = offer.list;
   Rank rank{.is_current = offer == current};
   for (std::size_t i = 0; i < list.queues.size(); ++i) {
-    const auto master = master_of_queue(offer, i);
+    const auto master =
+        offer.masters.find(list.owners.empty() ? list.queues[i].broker_name : list.owners[i]);
     if (master == offer.masters.end()) continue;
     const bool works = !failing.contains(master->second);
     ++(works ? rank.working : rank.others);
@@ -43,13 +44,6 @@ Rank rank_of(const TopicRoute& offer, const TopicRoute& current, const std::set<
 }
 
 }  // namespace
-
-std::map<std::string, Address>::const_iterator master_of_queue(const TopicRoute& route,
-                                                               std::size_t position) {
-  const QueueList& list = route.list;
-  return route.masters.find(list.owners.empty() ? list.queues[position].broker_name
-                                                : list.owners[position]);
-}
 
 std::variant<TopicRoute, SendError> to_route(const RouteData& data, const MapAddress& map_address) {
   auto converted = to_publish_info(data);

@@ -25,10 +25,6 @@ struct TopicRoute {
   bool operator==(const TopicRoute&) const = default;
 };
 
-/// The entry of `route.masters` for a queue of the list, or the end if its broker has no master.
-std::map<std::string, Address>::const_iterator master_of_queue(const TopicRoute& route,
-                                                               std::size_t position);
-
 using MapAddress = std::function<std::string(const std::string& address)>;
 
 /// Converts a name server's data. Errors: `bad_route`. `map_address` may be empty.

@@ -25,8 +25,6 @@ constexpr std::size_t kTopicsAlwaysKept = 64;
 
 /// How long a master counts as failing. A name server drops a silent broker after 120 s.
 constexpr Duration kFailureMemory = 150s;
-/// [PR-16] How long a master counts as unreachable. It may recover while no send tries it.
-constexpr Duration kUnreachableMemory = 10s;
 
 /// Why a query has failed in which no name server has said anything about the topic.
 RouteQueryFailure failure_without_route(const RouteResponses& responses) {
@@ -71,13 +69,8 @@ bool Routes::has_queues(std::string_view name) const {
 }
 
 void Routes::suspect(const Address& master, Time time) {
-  Time& failing_from = suspects_.try_emplace(master, Suspect{time}).first->second.failing_from;
+  Time& failing_from = suspects_.try_emplace(master, time).first->second;
   failing_from = std::min(failing_from, time);
-}
-
-void Routes::set_reachable(const Address& master, bool is_reachable) {
-  if (const auto found = suspects_.find(master); found != suspects_.end())
-    found->second.unreachable_until = is_reachable ? Time() : context_.now() + kUnreachableMemory;
 }
 
 void Routes::forget_idle_topics() {
@@ -141,12 +134,10 @@ awaitable<void> Routes::update(Entry& entry) {
   RouteResponses responses = co_await name_servers_.query(entry.topic.name, /*is_template=*/false);
   if (!responses.offers.empty()) entry.has_own_route = true;
   // [PR-17] [RT-3] The brokers in the route of the template topic create a topic on demand.
-  // [PR-16] A restarted name server denies a topic, too, so that alone does not end its own route.
-  const bool is_lost = responses.is_unknown_to_all && !can_reach_a_master(entry.topic.route);
-  if (is_lost || (responses.is_unknown && !entry.has_own_route)) {
+  // [PR-16] A topic is also unknown while its brokers restart, and others must not create it then.
+  if (responses.is_unknown && !entry.has_own_route) {
     RouteResponses of_template =
         co_await name_servers_.query(core::kTemplateTopic, /*is_template=*/true);
-    if (!of_template.offers.empty()) entry.has_own_route = false;
     if (of_template.has_response)
       responses.offers = std::move(of_template.offers);
     else
@@ -161,25 +152,12 @@ awaitable<void> Routes::update(Entry& entry) {
 
 std::set<Address> Routes::failing_masters() {
   const Time now = context_.now();
-  std::erase_if(suspects_, [now](const auto& each) {
-    return now > each.second.failing_from + kFailureMemory;
-  });
+  std::erase_if(suspects_, [now](const auto& each) { return now > each.second + kFailureMemory; });
   std::set<Address> failing;
-  for (const auto& [master, suspicion] : suspects_) {
-    if (now >= suspicion.failing_from) failing.insert(master);
+  for (const auto& [master, failing_from] : suspects_) {
+    if (now >= failing_from) failing.insert(master);
   }
   return failing;
-}
-
-/// Only the masters of writable queues count, because no send tries the others.
-bool Routes::can_reach_a_master(const TopicRoute& route) const {
-  for (std::size_t i = 0; i < route.list.queues.size(); ++i) {
-    const auto master = master_of_queue(route, i);
-    if (master == route.masters.end()) continue;
-    const auto found = suspects_.find(master->second);
-    if (found == suspects_.end() || context_.now() >= found->second.unreachable_until) return true;
-  }
-  return false;
 }
 
 void Routes::apply(Entry& entry, std::span<TopicRoute> offers) {
@@ -219,8 +197,12 @@ void Routes::record_failure(Entry& entry, const RouteResponses& responses) {
     topic.query_error = {SendErrorKind::bad_route, 0, *part, "no valid route for" + details};
   } else if (responses.is_unknown) {
     topic.failure = RouteQueryFailure::unknown_topic;
+    const char* remedy =
+        entry.has_own_route
+            ? "; its last route stays in use, so start its brokers or create it again"
+            : "; create it, or start its brokers";
     topic.query_error = {SendErrorKind::no_route, 0, "topic",
-                         "no name server knows" + details + "; create it, or start its brokers"};
+                         "no name server knows" + details + remedy};
     // [PR-72] A name server that has just started knows no topics.
     is_final = context_.now() >= recovering_until_;
   } else {

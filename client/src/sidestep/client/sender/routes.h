@@ -35,8 +35,8 @@ class Routes {
     Time queried_at{};
     bool is_polled = false;
     bool needs_refresh = false;
-    bool has_route = false;  ///< which may be that of the template topic
-    bool has_own_route = false;
+    bool has_route = false;      ///< which may be that of the template topic
+    bool has_own_route = false;  ///< [PR-16] and so never takes that of the template again
   };
 
  public:
@@ -72,8 +72,6 @@ class Routes {
   /// [PR-140] A master counts as failing from `time` on, unless it has confirmed a message by then.
   void suspect(const Address& master, Time time);
   void on_confirmed(const Address& master) { suspects_.erase(master); }
-  /// [PR-16] Records what the latest attempt at a suspected master has shown.
-  void set_reachable(const Address& master, bool is_reachable);
 
   /// [PR-141] So that ever new topics do not use up memory.
   void forget_idle_topics();
@@ -83,17 +81,11 @@ class Routes {
   std::function<void(const Topic&)> on_change;
 
  private:
-  struct Suspect {
-    Time failing_from;
-    Time unreachable_until{};
-  };
-
   awaitable<void> poll(std::shared_ptr<Entry> entry);
   bool is_in_use(const Entry& entry) const;
   Time next_query(const Entry& entry, Duration pause) const;
   awaitable<void> update(Entry& entry);
   std::set<Address> failing_masters();
-  bool can_reach_a_master(const TopicRoute& route) const;
   void apply(Entry& entry, std::span<TopicRoute> offers);
   void record_failure(Entry& entry, const RouteResponses& responses);
 
@@ -101,7 +93,7 @@ class Routes {
   strict::Strategy& rule_;
   NameServers name_servers_;
   std::map<std::string, std::shared_ptr<Entry>, std::less<>> entries_;
-  std::map<Address, Suspect> suspects_;
+  std::map<Address, Time> suspects_;  ///< from when on each master counts as failing
   /// Until then, "unknown topic" may only mean that the brokers have not registered yet.
   Time recovering_until_{};
   bool is_stopped_ = false;
