@@ -183,7 +183,10 @@ class Score:
 
 def note_on_cases_not_run(rows):
     cases = ", ".join(sorted({f"`{row.case}`" for row in rows if row.grade == NOT_RUN}))
-    return cases and f"\n- ‡ means that a newer case has not been run on this client: {cases}."
+    return cases and (
+        f"\n- ‡ means that a newer case has not been run on this client: {cases}."
+        " Such a row was measured with an earlier release of the check and of the client's program."
+    )
 
 
 def page(rows):
