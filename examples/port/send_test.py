@@ -1,4 +1,4 @@
-"""Runs the send vectors: send_test.py FILE [JAVA_RELEASE] [FLAG_TO_SKIP…]"""
+"""Runs the send vectors: send_test.py FILE JAVA_RELEASE [FLAG_TO_SKIP…]"""
 
 import sys
 

@@ -17,11 +17,15 @@ def flags_of(word, header):
     for skip in header.get("skipByRelease", []):
         if word in skip["releases"]:
             return skip["flags"]
-    sys.exit(f"{word}: the header of this file has no such flag or Java release")
+    releases = [each for skip in header.get("skipByRelease", []) for each in skip["releases"]]
+    words = ", ".join([*header["flags"], *releases])
+    sys.exit(f"{word}: the header of this file has no such flag or Java release. It has: {words}")
 
 
 def read_vectors(path, *skips):
     """Returns the file without the cases to skip."""
+    if not __debug__:
+        sys.exit("the runners use assert, so they cannot run with -O")
     vectors = json.loads(pathlib.Path(path).read_bytes())
     skipped = {flag for word in skips for flag in flags_of(word, vectors)}
     vectors["cases"] = [case for case in vectors["cases"] if skipped.isdisjoint(case["flags"])]

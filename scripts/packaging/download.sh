@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Downloads the static program of a release for this machine, and verifies it. The action calls it.
 #   download.sh REPOSITORY_URL TAG FOLDER     writes FOLDER/bin/sidestep
-# If there is no such program, or the download fails, it says so, writes no program and exits with 0.
-# A wrong checksum is an error.
+# If there is no such program, or the download fails, it says so, writes no program and exits
+# with 0. A wrong checksum is an error.
 set -euo pipefail
 repository=$1 tag=$2 folder=$3
 

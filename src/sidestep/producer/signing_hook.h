@@ -21,7 +21,7 @@ inline std::function<void(protocol::Command&)> signing_hook(const std::string& a
   if (access_key.empty()) throw std::invalid_argument("access_key: must not be empty");
   if (secret_key.empty()) throw std::invalid_argument("secret_key: must not be empty");
   // A global producer may sign a refresh while the process exits, so OpenSSL must not free its
-  // memory then. Only the first use of OpenSSL can ask for that.
+  // memory then. Only the first use of OpenSSL can ask for that; see docs/producer.md.
   OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr);
   return [access_key, secret_key](protocol::Command& request) {
     request.ext.emplace(protocol::access::kAccessKey, access_key);
