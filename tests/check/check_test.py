@@ -402,6 +402,11 @@ class Bugs(Checking):
         # Concurrent sends share the counter, so they may be lucky. Then the next step fails.
         self.expect_caught(program, "one-killed", "DL-4 broken", "of (24|120) sends fail")
 
+    @needs_grpc
+    def test_grpc_compresses_twice(self):
+        program = grpc_client("gzips-twice")
+        self.expect_caught(program, "one-unavailable", "DL-19 broken", "arrive with another body")
+
     @long
     @needs_grpc
     def test_grpc_always_one_broker(self):
@@ -453,6 +458,10 @@ class AllGood(Checking):
     @needs_grpc
     def test_grpc(self):
         self.expect_good_in_every_case(*grpc_client(), protocol="gRPC")
+
+    @needs_grpc
+    def test_grpc_with_gzip(self):
+        self.expect_good(*only("one-killed"), *grpc_client("gzips", "async"), protocol="gRPC")
 
     @needs_grpc
     def test_grpc_with_telemetry(self):
@@ -625,6 +634,12 @@ class NoFalsePasses(Checking):
         self.expect_good(*case, *client("async"))
         self.assertNotIn("overlapped", self.out)
 
+    def test_bodies_that_the_check_cannot_read_are_neither_verified_nor_guessed(self):
+        burst = case_of(START, SEND | {"count": 50, "at_once": True}, id="burst")
+        arguments = *self.own_cases(self.JUDGED, burst), *client("claims-lz4", "async")
+        self.expect_good(*arguments, not_judged=["burst"])
+        self.assertIn("not tested: bodies compressed with LZ4", self.out)
+
     def test_a_check_that_judges_nothing_is_inconclusive(self):
         arguments = "--allow-skips", *only("keys"), *client("no-keys")
         self.expect_inconclusive("no case was judged", *arguments)
@@ -683,11 +698,11 @@ class KnownFailures(Checking):
             self.check(0, *self.BLIP, "--known-failures", self.path("new"), *client(*bugs))
 
     def test_a_case_that_is_better_than_its_entry_fails_nothing(self):
-        known = self.known("only-broker-blips weak\nkeys broken")
+        known = self.known("only-broker-blips weak\nkeys broken  # why")
         write = "--write-known-failures", self.path("known")
         self.check(0, *self.BLIP, *known, *write, *self.all_reports(), *client())
         self.expect_in_all_reports("better than its entry: only-broker-blips good")
-        self.assertEqual(entries_in(self.path("known")), ["keys broken"], "it was not judged")
+        self.assertEqual(entries_in(self.path("known")), ["keys broken  # why"], "not judged")
 
 
 class Command(Checking):
@@ -915,6 +930,7 @@ class Command(Checking):
             ("count: must be from 1 to 10000", SEND | {"count": 0}),
             ("grade: must be weak or broken", SEND | {"grade": "good"}),
             ("only one of at_once, seconds and until", SEND | {"at_once": True, "seconds": 1}),
+            ("only one of at_once and size", SEND | {"at_once": True, "size": 100}),
             ("topics: needs 1 to 40 letters", SEND | {"topics": ["two words"]}),
             ("topics: must not be empty", SEND | {"topics": []}),
             ('"d" is not one of the brokers', state | {"servers": ["d"]}),

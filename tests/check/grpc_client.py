@@ -5,6 +5,7 @@ The numbers of fields are those of the package apache.rocketmq.v2.
 """
 
 import collections
+import gzip
 import os
 import signal
 import struct
@@ -13,6 +14,9 @@ import h2.connection
 import h2.events
 
 from client import BUSY, Client, Failed, Queue, Tls, main
+
+IDENTITY = 1
+GZIP = 2
 
 
 class Grpc(Client):
@@ -36,8 +40,11 @@ class Grpc(Client):
 
     def store(self, send, queue):
         topic = field(1, field(2, send.topic.encode()))
-        message_id = field(3, send.id.encode())
-        message = topic + field(3, message_id) + field(4, send.body.encode())
+        is_compressed, body = (
+            self.encode(send) if isinstance(self, Gzips) else (False, send.body.encode())
+        )
+        encoding = bytes([5 << 3, GZIP if is_compressed else IDENTITY])
+        message = topic + field(3, field(3, send.id.encode()) + encoding) + field(4, body)
         self.call(queue.address, "SendMessage", field(1, message))
 
     def connect(self, host, port):
@@ -88,6 +95,19 @@ class Grpc(Client):
         data = b"".join(event.data for event in events if isinstance(event, h2.events.DataReceived))
         http.increment_flow_control_window(len(data))
         return data[5:]  # after the prefix of gRPC
+
+
+class Gzips(Client):
+    def encode(self, send):
+        return True, gzip.compress(send.body.encode())
+
+
+class GzipsTwice(Gzips):
+    """But only a large body."""
+
+    def encode(self, send):
+        _, body = super().encode(send)
+        return True, gzip.compress(body) if len(send.body) >= 4096 else body
 
 
 class WaitsForSettings(Client):

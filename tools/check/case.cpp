@@ -211,7 +211,8 @@ void validate(const SetRoute& route, const std::string& path) {
 void validate(const SendMessages& send, const std::string& path) {
   // the pipe must have room for all lines
   require_range(send.count, /*min=*/1, /*max=*/send.at_once ? 500 : 10000, path + ".count");
-  require_range(send.size, /*min=*/0, /*max=*/send.at_once ? 0 : 30000, path + ".size");
+  if (send.at_once && send.size != 0) reject(path, "may have only one of at_once and size");
+  require_range(send.size, /*min=*/0, /*max=*/30000, path + ".size");
   require_range(send.seconds, /*min=*/0, /*max=*/600, path + ".seconds");
   require_range(send.pause, /*min=*/1, /*max=*/60000, path + ".pause");
   require_names(send.topics, path + ".topics");

@@ -163,6 +163,7 @@ struct Record {
   bool is_grpc = false;
   bool has_two_name_servers = false;
   Hosts hosts = Hosts::ipv4;
+  bool has_unread_bodies = false;  ///< compressed in a way that the check cannot read
   std::vector<SendRecord> sends;
   std::vector<StateChange> changes;
   std::vector<Millis> route_queries;
@@ -171,7 +172,7 @@ struct Record {
   std::map<std::size_t, StepCounts> steps;  ///< by the index of the step
   std::vector<Span> held_up;                ///< the program or the servers waited for a processor
   std::optional<ProgramFailure> failure;
-  std::optional<std::string> unsupported;  ///< the program lacks a feature, and gives this reason
+  std::optional<std::string> unsupported;  ///< the program or the check lacks a feature: why
   /// Those that the servers do not implement, such as "206 to the name server".
   std::set<std::string> unknown_requests;
   std::vector<LogPart> log;

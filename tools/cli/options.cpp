@@ -17,6 +17,11 @@ constexpr std::int64_t kMinTimeLimit = 10;  ///< ms
 constexpr int kSecondsPerYear = 365 * 24 * 60 * 60;
 constexpr std::size_t kMaxMemoryLimit = 1U << 20U;  ///< MiB
 
+/// A line of a list of known failures, without its comment.
+std::string entry_in(const std::string& line) {
+  return boost::algorithm::trim_copy(line.substr(0, line.find('#')));
+}
+
 }  // namespace
 
 CLI::Validator rate() {
@@ -103,16 +108,20 @@ std::set<std::string> JudgeArguments::known_failures() const {
     return ids;
   }
   std::istringstream lines(common::read_file(known_failures_file));
-  for (std::string line; std::getline(lines, line);) {
-    line = boost::algorithm::trim_copy(line.substr(0, line.find('#')));
-    if (!line.empty()) ids.insert(line);
-  }
+  for (std::string line; std::getline(lines, line);)
+    if (const std::string entry = entry_in(line); !entry.empty()) ids.insert(entry);
   return ids;
 }
 
 void JudgeArguments::write_known_failures(const std::set<std::string>& entries) const {
-  std::string text = "# The failures that sidestep accepts with --known-failures.\n";
-  for (const std::string& entry : entries) text += entry + "\n";
+  std::istringstream old_lines(std::filesystem::exists(new_known_failures_file)
+                                   ? common::read_file(new_known_failures_file)
+                                   : "# The failures that sidestep accepts with --known-failures.");
+  std::string text;
+  std::set<std::string> missing = entries;
+  for (std::string line; std::getline(old_lines, line);)
+    if (entry_in(line).empty() || missing.erase(entry_in(line)) > 0) text += line + "\n";
+  for (const std::string& entry : missing) text += entry + "\n";
   common::save_file(new_known_failures_file, text);
   std::cerr << support::counted(entries.size(), "known failure") << " written to "
             << new_known_failures_file << "\n";

@@ -70,7 +70,8 @@ struct JudgeArguments {
   void prepare() const;
   /// The lines of --known-failures, without comments. A missing file counts as empty.
   std::set<std::string> known_failures() const;
-  /// Writes the file of --write-known-failures, and says so on stderr. Throws InvalidInput.
+  /// Writes the file of --write-known-failures, and says so on stderr. The comments of the file
+  /// stay, except for those of entries that go. Throws InvalidInput.
   void write_known_failures(const std::set<std::string>& entries) const;
 };
 

@@ -139,10 +139,10 @@ Properties read_entries(std::string_view text) {
 }
 
 /// The buffer grows with the output, up to `limit`. So a small body that would expand enormously
-/// costs little memory.
-std::string inflated(std::string_view body, std::size_t limit) {
+/// costs little memory. `window_bits` is that of inflateInit2().
+std::string inflated(std::string_view body, std::size_t limit, int window_bits) {
   z_stream stream{};
-  if (inflateInit(&stream) != Z_OK) throw std::bad_alloc();
+  if (inflateInit2(&stream, window_bits) != Z_OK) throw std::bad_alloc();
   const std::unique_ptr<z_stream, int (*)(z_stream*)> end(&stream, inflateEnd);
   stream.next_in = reinterpret_cast<const Bytef*>(body.data());
   stream.avail_in = static_cast<uInt>(body.size());
@@ -174,7 +174,7 @@ std::string original_body(std::string_view body, std::int32_t flags, std::size_t
   if (type != sys_flag::kZlib && type != 0)
     fail(ErrorKind::illegal, "sys flag",
          "compression type " + std::to_string(type >> 8) + " is not supported; only 3 (zlib) is");
-  return inflated(body, limit);
+  return inflated(body, limit, MAX_WBITS);
 }
 
 }  // namespace
@@ -209,6 +209,11 @@ Result<Properties> read_properties(std::string_view text) {
 
 Result<std::string> decompress(std::string_view body, std::int32_t flags, std::size_t limit) {
   return catch_as_result([&] { return original_body(body, flags, limit); });
+}
+
+Result<std::string> decompress_gzip(std::string_view body, std::size_t limit) {
+  constexpr int kWithEitherHeader = 32;
+  return catch_as_result([&] { return inflated(body, limit, MAX_WBITS + kWithEitherHeader); });
 }
 
 }  // namespace sidestep::test_cluster

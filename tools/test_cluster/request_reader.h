@@ -27,5 +27,7 @@ protocol::Result<protocol::Properties> read_properties(std::string_view text);
 /// `cut`; `surplus`; `out_of_range` above the limit.
 protocol::Result<std::string> decompress(std::string_view body, std::int32_t flags,
                                          std::size_t limit);
+/// The same for a body of gRPC with the encoding GZIP. Accepts the headers of both gzip and zlib.
+protocol::Result<std::string> decompress_gzip(std::string_view body, std::size_t limit);
 
 }  // namespace sidestep::test_cluster

@@ -15,9 +15,12 @@ async fn send(producer: Arc<Producer>, words: Vec<String>, previous: Option<Join
     if let Some(key) = words.get(2) {
         message = message.set_message_group(key);
     }
-    match producer.send(message.build().unwrap()).await {
-        Ok(_) => println!("ok {}", words[1]),
-        Err(error) => println!("error {} {error}", words[1]),
+    let message = message.build().unwrap();
+    // In a task of its own, so that a panic of the client gives a result, too.
+    match tokio::spawn(async move { producer.send(message).await }).await {
+        Ok(Ok(_)) => println!("ok {}", words[1]),
+        Ok(Err(error)) => println!("error {} {error}", words[1]),
+        Err(panic) => println!("error {} {panic}", words[1]),
     }
 }
 

@@ -8,6 +8,10 @@ const std::vector<RouteEntry> kUsualRoute{{"a"}, {"b"}, {"c"}};
 /// and serve the others. Newer servers say it to fewer clients.
 constexpr std::int32_t kLastVersionWithoutGoAway = 441;
 
+bool is_burst(const Record& record) {
+  return std::ranges::count(record.sends, 0, &SendRecord::results) > 1;
+}
+
 }  // namespace
 
 Cluster::Cluster(Record& record, test_cluster::ServerSeries routes)
@@ -130,8 +134,8 @@ Reply Cluster::decide(const std::string& topic, const MessageQueue& queue,
   if (queue.queue_id >= std::max(entry.queues, entry.read_queues.value_or(0)))
     return {Reply::Kind::no_queue};
   if (set.state == State::slow) return {.delay = set.delay};
-  const bool is_burst = std::ranges::count(record_.sends, 0, &SendRecord::results) > 1;
-  return {.delay = is_burst ? kLatencyInBurst : 0, .is_flushed = set.state != State::unflushed};
+  return {.delay = is_burst(record_) ? kLatencyInBurst : 0,
+          .is_flushed = set.state != State::unflushed};
 }
 
 /// A body that names no send belongs to the oldest open one. But in an unknown topic it is a
@@ -161,6 +165,11 @@ Reply Cluster::receive(const std::string& topic, const MessageQueue& queue,
   const bool loses_response = set.state == State::resets_after_storing;
   if (attempt.is_stored && !loses_response) attempt.confirmed_at = attempt.at + reply.delay;
   for (const Arrival& message : messages) {
+    record_.has_unread_bodies |= !message.body;
+    if (!message.body && is_burst(record_)) {
+      record_.unsupported = "the check cannot tell concurrent messages apart with LZ4 or ZSTD";
+      continue;
+    }
     const std::optional<std::size_t> send = send_of(topic, message);
     if (!send || record_.sends[*send].attempts.size() >= kMaxRecorded) continue;
     const std::string body = record_.body_of(*send);

@@ -11,6 +11,7 @@
 #include "sidestep/protocol/frame.h"
 #include "tools/check/servers/grpc_fields.h"
 #include "tools/check/servers/protocol.h"
+#include "tools/test_cluster/request_reader.h"
 
 namespace sidestep::check {
 namespace {
@@ -230,7 +231,10 @@ class Grpc final : public Protocol {
       const std::string properties = field_at(message, {pb::Message::system_properties});
       Arrival arrival{.body = field_at(message, {pb::Message::body}),
                       .id = field_at(properties, {pb::SystemProperties::message_id})};
-      if (number_at(properties, pb::SystemProperties::body_encoding) == kGzip) arrival.body.reset();
+      if (number_at(properties, pb::SystemProperties::body_encoding) == kGzip) {
+        const auto body = test_cluster::decompress_gzip(*arrival.body, protocol::kFrameLimit);
+        arrival.body = body ? *body : "";
+      }
       stored += field(pb::SendMessageResponse::entries,
                       status(kOk) + field(pb::SendResultEntry::message_id, arrival.id));
       messages.push_back(std::move(arrival));
