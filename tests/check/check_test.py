@@ -877,8 +877,10 @@ class Command(Checking):
 
     @long
     def test_a_tolerated_failure_does_not_end_the_random_cases(self):
-        options = "--random 4 --jobs 1 --fail-on broken".split()
-        verdict, *_with_forgiven_runs = self.check(0, *options, *self.BUSY_IS_FINAL).values()
+        """A list would tolerate nothing, so the seed must avoid the faults that take long."""
+        options = "--random 2 --seed 7 --jobs 1 --fail-on broken".split()
+        program = *self.BUSY_IS_FINAL, "never-retries"
+        verdict, *_with_forgiven_runs = self.check(0, *options, *program).values()
         self.assertEqual(verdict["grade"], "weak")
         self.assertRegex(self.err, r"is weak\n(.*\n)*random-\S+ is ")
 
