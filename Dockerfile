@@ -1,4 +1,4 @@
-# For systems other than Debian. Untested: we have no machine with a container engine.
+# For systems other than Debian. These commands have not been tested with this release.
 #   docker build -t sidestep .             builds the project, and runs the tour
 #   docker run --rm sidestep               runs the tests
 #   docker run --rm sidestep ./dev prove   runs any other command

@@ -1,5 +1,6 @@
 # Checks a RocketMQ client in GitHub Actions: docs/test-your-client.md
-# Its script has run on Debian, but GitHub has never run it.
+# GitHub has never run it. It has run under act, as an ordinary user, with a local server as the
+# stand-in for a release's files. The fallback that builds the command has not run in this form.
 name: sidestep
 description: Check how a RocketMQ client copes with unhealthy brokers
 inputs:
