@@ -1,23 +1,38 @@
 import os
 import sys
 import zlib
+from concurrent.futures import ThreadPoolExecutor
 
 from rocketmq.client import Message, Producer
 
 producer = Producer("example")
 producer.set_namesrv_addr(os.environ["NAMESRV_ADDR"])
 producer.start()
-for line in sys.stdin:
-    topic, body, *key = line.split()
+
+
+def send(topic, body, key, previous):
+    if previous:
+        previous.result()  # messages with the same key keep their order
     message = Message(topic)
     message.set_body(body)
     try:
         if key:
             # the client takes a number that is not negative
-            producer.send_orderly(message, zlib.crc32(key[0].encode()) >> 1)
+            producer.send_orderly(message, zlib.crc32(key.encode()) >> 1)
         else:
             producer.send_sync(message)
-        print("ok", body, flush=True)
+        result = f"ok {body}\n"
     except Exception as error:
-        print("error", body, repr(error), flush=True)
+        result = f"error {body} {error!r}\n"
+    os.write(1, result.encode())  # one write, so that no other thread tears the line
+
+
+latest = {}  # the latest send of each key
+with ThreadPoolExecutor(16) as threads:
+    for line in sys.stdin:
+        topic, body, *rest = line.split()
+        key = rest[0] if rest else None
+        sending = threads.submit(send, topic, body, key, latest.get(key))
+        if key:
+            latest[key] = sending
 producer.shutdown()

@@ -1,26 +1,34 @@
 import com.aliyun.openservices.ons.api.*;
 import java.util.*;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 
 public class Main {
-    public static void main(String[] arguments) {
+    static void send(Producer producer, String[] words) {
+        try {
+            producer.send(new Message(words[0], "", words[1].getBytes()));
+            System.out.println("ok " + words[1]);
+        } catch (RuntimeException error) {
+            System.out.println("error " + words[1] + " " + error);
+        }
+    }
+
+    public static void main(String[] arguments) throws Exception {
         var settings = new Properties();
         settings.putAll(Map.of("NAMESRV_ADDR", System.getenv("NAMESRV_ADDR"), "AccessKey", "none",
                 "SecretKey", "none"));
         var producer = ONSFactory.createProducer(settings);
         producer.start();
+        var threads = Executors.newFixedThreadPool(16);
         for (var lines = new Scanner(System.in); lines.hasNextLine();) {
             String[] words = lines.nextLine().split(" "); // TOPIC BODY [KEY]
-            if (words.length > 2) {
+            if (words.length > 2)
                 System.out.println("unsupported " + words[1] + " this producer keeps no order");
-                continue;
-            }
-            try {
-                producer.send(new Message(words[0], "", words[1].getBytes()));
-                System.out.println("ok " + words[1]);
-            } catch (RuntimeException error) {
-                System.out.println("error " + words[1] + " " + error);
-            }
+            else
+                threads.execute(() -> send(producer, words));
         }
+        threads.shutdown();
+        threads.awaitTermination(1, TimeUnit.HOURS);
         producer.shutdown();
     }
 }
