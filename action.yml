@@ -11,7 +11,9 @@ inputs:
     description: for an adapter, the rule that the port implements, such as modern, classic or 4.9.8
     default: ""
   options:
-    description: more options for `sidestep check` or `sidestep conform`, such as --clock
+    description: >-
+      more options for `sidestep check` or `sidestep conform`, such as --clock. They are split at
+      spaces, and have no quotes. The action itself sets --markdown, and for `check` also --out
     default: ""
 runs:
   using: composite
@@ -22,7 +24,10 @@ runs:
         REPOSITORY: ${{ github.server_url }}/${{ github.action_repository }}
         TAG: ${{ github.action_ref }}
       run: |
-        if command -v sidestep >/dev/null; then exit; fi
+        if installed=$(command -v sidestep); then
+          echo "sidestep is $installed from the PATH: $(sidestep --version)"
+          exit
+        fi
         "$GITHUB_ACTION_PATH/scripts/packaging/download.sh" "$REPOSITORY" "$TAG" "$RUNNER_TEMP/sidestep"
         if [ -x "$RUNNER_TEMP/sidestep/bin/sidestep" ]; then
           echo "bin=$RUNNER_TEMP/sidestep/bin" >>"$GITHUB_OUTPUT"
@@ -35,7 +40,7 @@ runs:
       shell: bash
       run: |
         cd "$GITHUB_ACTION_PATH"
-        hash=$(find CMakeLists.txt model src tools -type f | sort | xargs cat | git hash-object --stdin)
+        hash=$(find CMakeLists.txt model src tools -type f | sort | xargs cat | cksum | tr ' ' -)
         echo "hash=$hash" >>"$GITHUB_OUTPUT"
     - id: cache
       if: steps.download.outputs.must-build

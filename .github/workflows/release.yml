@@ -3,7 +3,7 @@
 name: release
 on:
   push:
-    tags: ["v*"]
+    tags: ["v*.*.*"]
 permissions:
   contents: write
 jobs:
@@ -16,6 +16,8 @@ jobs:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git gh
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$PWD" && ./dev package
+      - name: Check that the tag names the version of the packages
+        run: ls "build/packages/sidestep-${GITHUB_REF_NAME#v}-linux-x86_64.tar.gz"
       - run: gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes build/packages/*
         env:
           GH_TOKEN: ${{ github.token }}

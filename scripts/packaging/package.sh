@@ -43,6 +43,7 @@ make_wheel() {
   cp "$1/copyright" "$info/LICENSE"
   printf 'Metadata-Version: 2.1\nName: sidestep\nVersion: %s\nLicense: Apache-2.0\n' "$version" \
     >"$info/METADATA"
+  sed -n 's/^CMAKE_PROJECT_DESCRIPTION:STATIC=/Summary: /p' "$1/CMakeCache.txt" >>"$info/METADATA"
   printf 'Wheel-Version: 1.0\nGenerator: sidestep\nRoot-Is-Purelib: false\n' >"$info/WHEEL"
   printf 'Tag: py3-none-%s\n' {manylinux2014,musllinux_1_1}_"$2" >>"$info/WHEEL"
   /usr/bin/python3 -m wheel pack --dest-dir "$PACKAGES" "$wheel" >&2

@@ -43,7 +43,8 @@ try_in_debian() {
   as_root chroot "$root" dpkg --force-architecture --install "/$(basename "$2")" >&2
   check=(inside "$root" "${@:3}" "${CONFORM[@]}" --out /tmp -- sh /adapter)
   "${check[@]}" /answers >/dev/null || die "sidestep rejects right answers in Debian $1"
-  ! "${check[@]}" /wrong_answers >/dev/null || die "sidestep accepts wrong answers in Debian $1"
+  # The replayed answers do not fit a shrunk scenario, so the complaint would only mislead.
+  ! "${check[@]}" /wrong_answers &>/dev/null || die "sidestep accepts wrong answers in Debian $1"
 }
 
 # try_packages ARCHITECTURE DEBIAN_ARCHITECTURE [EMULATOR]
