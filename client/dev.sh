@@ -27,8 +27,9 @@ slow_coverage() {
 # The limits are statistical, so the scenarios are the same in each run unless a seed is given.
 slow_recovery() {
   need build test
-  build test fleet_recovery
+  build test fleet_recovery client_grid
   $BIN/fleet_recovery "${1:-1000}"
+  $BIN/client_grid
 }
 
 # client_interop [--quick|--write]

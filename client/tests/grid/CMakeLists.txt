@@ -6,6 +6,4 @@ add_executable(client_grid grid.cpp)
 target_compile_definitions(client_grid
   PRIVATE KNOWN_FAILURES="${CMAKE_CURRENT_SOURCE_DIR}/known_failures.txt")
 target_link_libraries(client_grid PRIVATE sidestep_sim sidestep_warnings)
-add_test(NAME client.grid_sample COMMAND client_grid --sample)
-add_test(NAME client.whole_grid CONFIGURATIONS Long COMMAND client_grid)
-set_tests_properties(client.whole_grid PROPERTIES COST 200 TIMEOUT 1800)
+add_test(NAME client.grid_sample COMMAND client_grid --sample)  # ./dev slow recovery runs all
