@@ -36,7 +36,7 @@ packages() {
     socat) echo socat ;;
     shellcheck) echo shellcheck ;;
     venv) echo python3 python3-venv ;;
-    faults) echo nftables strace iproute2 ;;  # for the real servers of tests/external/clients
+    faults) echo nftables strace iproute2 socat ;;  # for the real servers of tests/external/clients
     proof) echo clang$llvm coq ocaml-nox ocaml-findlib ;;
     package) echo mmdebstrap python3 python3-pip python3-wheel ;;
     arm64) echo g++-aarch64-linux-gnu qemu-user-static ;;

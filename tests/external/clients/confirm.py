@@ -29,17 +29,6 @@ CACHE = OUT / "real-results.json"
 CLUSTERS = max(os.cpu_count() // 2, 1)  # an idle cluster needs a third of a core
 # These need each response, retry or connection, which the commit logs do not show.
 UNOBSERVED_REQUIREMENTS = {"DL-11", "DL-14", "DL-15", "DL-20", "DL-30"}
-# The cases whose faults real_cluster.py and real_run.py do not inject.
-UNSUPPORTED_CASES = {
-    "ipv6",
-    "telemetry-fails",
-    "shutdown",
-    "one-errs",
-    "one-forbids",
-    "one-lacks-topic",
-    "one-stopping",
-    "new-master",
-}
 
 
 def is_in_recovery(failure):
@@ -64,6 +53,9 @@ class Suspect(typing.NamedTuple):
     def changes(self):
         return list(filter(is_change, self.steps()))
 
+    def states(self):
+        return {step.get("state") for step in self.changes()}
+
     def kills_a_broker(self):
         return any(
             step.get("state") == "killed" and "a" in step["servers"] for step in self.changes()
@@ -81,9 +73,9 @@ def without_failures(suspects, names):
 
 def why_unsupported(suspect, failure):
     """None if real servers can show this failure."""
-    if suspect.case["id"] in UNSUPPORTED_CASES:
-        return "this case is not run on real servers"
-    states = {step.get("state") for step in suspect.changes()}
+    if any(step.get("failover") for step in suspect.changes()):
+        return "the real cluster has no controller that could replace a master"
+    states = suspect.states()
     if "busy" in states and suspect.is_grpc:
         return 'we found no way to make a real proxy return "too many requests"'
     if "pieces" in states:
@@ -126,6 +118,7 @@ def status_of(failure, case, record):
     could_be_missed = (
         failure.frequency == SOMETIMES
         or case.get("host_names")  # real brokers have no host names here
+        or case["id"] == "one-stopping"  # older brokers say "go away" to more clients
         or failure.figure.startswith("the program")  # perhaps in the recovery phase
     )
     return "not shown" if could_be_missed else "refuted", "no violation"
@@ -172,6 +165,10 @@ def groups_of(suspects):
     def fits(suspect, group):
         own = suspect.changes()
         longest = group[0].changes()
+        if "drops_telemetry" in suspect.states():  # only the first client would meet that fault
+            return False
+        if suspect.case.get("ipv6") != group[0].case.get("ipv6"):
+            return False
         if not own:  # its start would only delay the others
             return not longest
         return longest[: len(own)] == own

@@ -34,6 +34,7 @@ ISOLATED_PYTHON = [
 NAME_SERVER_HOSTS = {"name-server": "127.0.0.1", "name-server-2": "127.0.2.1"}
 NAME_SERVER_PORT = 9876
 PROXY_PORT = 8081
+VIP_OFFSET = 2  # a broker also listens so far below its port
 NAME_SERVER = f"127.0.0.1:{NAME_SERVER_PORT}"
 ADMIN = "127.0.0.99"  # no rule of the firewall touches this address
 TIMEOUT = 90  # s; a busy machine is slow
@@ -44,7 +45,10 @@ TOPICS = [MAIN_TOPIC, "SecondTopic", "IdleTopic", KEY_TOPIC]
 DEFAULT_QUEUES = 4
 DEFAULT_DELAY_MS = 700  # of a slow broker
 FOREVER_MS = 600000
+NEVER_MS = 10**13  # a time since 1970
 BRIEF_FAULT_TIME = 0.7  # s
+PROXY_CACHE_TIME = 2  # s
+THREAD_POLL_INTERVAL = 0.005  # s
 ETHERTYPE_IP = 0x0800
 IP_DESTINATION = slice(16, 20)
 BODY = re.compile(rb"msg-\d+")
@@ -64,6 +68,9 @@ SET_CONFIG = 25
 UNREGISTER = 104
 ROUTE = 105
 CLUSTER = 106
+DELETE_TOPIC = 215
+
+GO_AWAY = 1500  # a response code
 
 # HTTP/2: the types of frames, and their flags
 DATA = 0
@@ -80,6 +87,7 @@ NORMAL = {
     "waitTimeMillsInSendQueue": 3000,
     "syncFlushTimeout": FOREVER_MS,
     "maxMessageSize": 4 << 20,
+    "startAcceptSendRequestTimeStamp": 0,
 }
 PERMISSIONS = {"read_only": 4, "write_only": 2}
 SEND_THREADS = 4
@@ -87,10 +95,13 @@ SEND_THREADS = 4
 TRIAL_RESULTS = {
     "healthy": 0,
     "slow": 0,
+    "errs": 1,
     "busy": 2,
     "unflushed": 10,
     "rejects": 13,
     "unavailable": 14,
+    "forbids": 16,
+    "lacks_topic": 17,
     "killed": ConnectionRefusedError,
     "frozen": TimeoutError,
     "grey": TimeoutError,
@@ -128,7 +139,7 @@ def ask(address, code, body="", timeout=TIMEOUT, **fields):
             "flag": 0,
             "language": "JAVA",
             "opaque": 1,
-            "version": 435,
+            "version": 493,  # a stopping broker says "go away" only to releases after 5.3.1
             "extFields": {name: str(value) for name, value in fields.items()},
         }
     ).encode()
@@ -212,6 +223,8 @@ class Broker(servers.Server):
         self.grpc_port = PROXY_PORT + number
         port = 10911 + 10 * number
         self.second_host = f"127.0.3.{number + 1}"  # the firewall leads from there to the broker
+        self.ipv6_host = f"fd00::{number + 1}"
+        self.other_host = None  # under which it has registered, instead of its own
         own = {
             **NORMAL,
             "brokerName": name,
@@ -225,6 +238,7 @@ class Broker(servers.Server):
             "mappedFileSizeCommitLog": 1 << 27,
             "sendMessageThreadPoolNums": SEND_THREADS,
             "reviveQueueNum": 1,
+            "registerBrokerTimeoutMills": 3000,  # a change of settings waits for it
             **({"brokerId": 1, "brokerRole": "SLAVE"} if letter == "slave" else {}),
             "disappearTimeAfterStart": 86400000 if letter == "entry" else -1,
         }
@@ -265,7 +279,9 @@ class Broker(servers.Server):
         if code != 0:
             raise Failed(f"broker {self.name} refuses the settings {settings}")
 
-    def set_topic(self, topic, queues=DEFAULT_QUEUES, perm=READ_WRITE, read_queues=None):
+    def set_topic(
+        self, topic, queues=DEFAULT_QUEUES, perm=READ_WRITE, read_queues=None, order="false"
+    ):
         ask(
             self.address,
             SET_TOPIC,
@@ -274,7 +290,7 @@ class Broker(servers.Server):
             readQueueNums=read_queues or queues,
             writeQueueNums=queues,
             perm=perm,
-            order="false",
+            order=order,
             topicFilterType="SINGLE_TAG",
             topicSysFlag=0,
             attributes="+message.type=" + ("FIFO" if topic == KEY_TOPIC else "NORMAL"),
@@ -313,13 +329,16 @@ class Broker(servers.Server):
                     raise Failed(f"the proxy {self.name} responds to a send with {responses}")
                 responses += more
 
-    def tamper(self, prefix, call, change):
-        """Changes a system call of the threads whose names have this prefix."""
-        threads = [
+    def threads_named(self, prefix):
+        return [
             name.split("/")[4]
             for name in glob.glob(f"/proc/{self.process.pid}/task/*/comm")
             if processes.tail(name).startswith(prefix)
         ]
+
+    def tamper(self, prefix, call, change):
+        """Changes a system call of the threads whose names have this prefix."""
+        threads = self.threads_named(prefix)
         self.tracer = processes.start(
             [
                 "strace",
@@ -336,6 +355,16 @@ class Broker(servers.Server):
     def delay_disk(self, ms):
         """The broker confirms a message after it has called msync."""
         self.tamper("GroupCommit", "msync", f"delay_enter={ms}ms")
+
+    def drop_first_telemetry(self, has_ended):
+        """Closes the connections of a new proxy when its first telemetry stream arrives. It starts
+        a thread for that stream, which must load many classes before it can respond."""
+        while not has_ended.wait(THREAD_POLL_INTERVAL):
+            if self.threads_named("GrpcClientManag"):
+                self.signal(signal.SIGSTOP)
+                shell(f"ss -K -t sport = :{self.grpc_port}")
+                self.signal(signal.SIGCONT)
+                return
 
     def new_messages(self):
         """The messages of the check that the commit log has got since the last call."""
@@ -396,6 +425,8 @@ class Cluster:
         self.stored = {}  # by the name of the message
         self.tried_brokers = {}  # likewise
         self.fault_timer = None
+        self.faults_ended = threading.Event()
+        self.relays = []
         self.lock = threading.Lock()
         # a client may need a MAC address for its message ids
         shell("ip link set lo up; ip link add eth0 type veth")
@@ -513,12 +544,11 @@ class Cluster:
                     self.slave.set_topic(topic)
                 self.set_state([entry["broker"]], "killed")
         self.routes |= dict.fromkeys(topics, writable_queues(entries))
-        time.sleep(2)  # the proxy's cache
+        time.sleep(PROXY_CACHE_TIME)
 
     def move(self, letters):
         """The brokers register with another address, and their old one refuses connections."""
         for broker in map(self.brokers.get, letters):
-            self.states[broker.name] = "moved"
             self.firewall(
                 broker.host,
                 (
@@ -527,12 +557,33 @@ class Cluster:
                 ),
             )
             shell(f"ss -K -t dst {broker.host}")
+            self.register_at(broker, broker.second_host)
 
-            def is_listed(broker=broker):
-                broker.reconfigure(brokerIP1=broker.second_host, brokerPermission=READ_WRITE)
-                return broker.second_host in ask(NAME_SERVER, ROUTE, topic=MAIN_TOPIC)[1]
+    def register_at(self, broker, host):
+        def is_listed():
+            broker.reconfigure(brokerIP1=host, brokerPermission=READ_WRITE)
+            return host in ask(NAME_SERVER, ROUTE, topic=MAIN_TOPIC)[1]
 
-            until(TIMEOUT, f"the new address of {broker.name}", is_listed)
+        self.states[broker.name] = "moved"
+        broker.other_host = host
+        until(TIMEOUT, f"the new address of {broker.name}", is_listed)
+
+    def use_ipv6(self):
+        """The brokers register with IPv6 addresses. A relay leads from there to their IPv4 sockets,
+        and from ::1 to the name server and the entry."""
+        self.relay("::1", NAME_SERVER_HOSTS["name-server"], NAME_SERVER_PORT, PROXY_PORT)
+        for broker in self.brokers.values():
+            shell(f"ip address add {broker.ipv6_host} dev lo")
+            self.relay(
+                broker.ipv6_host, broker.host, broker.port, broker.port - VIP_OFFSET, PROXY_PORT
+            )
+            self.register_at(broker, f"[{broker.ipv6_host}]")
+        time.sleep(PROXY_CACHE_TIME)
+
+    def relay(self, ipv6_host, host, *ports):
+        for port in ports:
+            listener = f"TCP6-LISTEN:{port},bind=[{ipv6_host}],fork,reuseaddr,nodelay"
+            self.relays.append(processes.start(["socat", listener, f"TCP4:{host}:{port},nodelay"]))
 
     def set_name_server(self, name, state, has_two):
         """Also for the entry. Of two name servers, the firewall kills or silences one."""
@@ -573,10 +624,11 @@ class Cluster:
         )
 
     def set_state(self, letters, state, delay=DEFAULT_DELAY_MS, other_way=False):
-        """Raises Failed unless a send meets the new state. The `other_way` hides a kill from the
-        name server, and lets the broker itself reset connections."""
+        """Raises Failed unless a send meets the new state. The `other_way` hides a kill or a stop
+        from the name server, and lets the broker itself reset connections."""
         brokers = [self.brokers[letter] for letter in letters]
         if state == "healthy":
+            self.set_state([each for each in letters if self.states[each] == "stopping"], "killed")
             self.start(*brokers)
         for broker in brokers:
             self.cause(broker, state, delay, other_way)
@@ -595,7 +647,13 @@ class Cluster:
                 processes.end(broker.tracer)
             broker.reconfigure(**NORMAL, brokerIP1=broker.host)
             if self.states[broker.name] == "moved":
-                self.forget(broker, broker.address.replace(broker.host, broker.second_host))
+                self.forget(broker, broker.address.replace(broker.host, broker.other_host))
+            if self.states[broker.name] in ("forbids", "lacks_topic"):
+                # A connection that was closed behind the firewall would remove the broker later.
+                self.unregister(broker)
+                for topic in TOPICS:
+                    broker.set_topic(topic)
+                self.register(broker)
             if self.states[broker.name] == "killed":
                 broker.try_proxy()  # the first send loads many classes
                 self.register(broker)
@@ -603,6 +661,14 @@ class Cluster:
             if other_way:
                 self.firewall(broker.uplink, f"ip daddr {broker.uplink} drop")
             broker.kill()
+        elif state == "stopping":
+            broker.reconfigure(shutdownWaitTimeSeconds=FOREVER_MS // 1000)
+            if other_way:
+                self.firewall(broker.uplink, f"ip daddr {broker.uplink} drop")
+            broker.signal(signal.SIGTERM)
+            until(
+                TIMEOUT, f"the stop of {broker.name}", lambda: broker.try_send(TIMEOUT) == GO_AWAY
+            )
         elif state == "gone":
             self.firewall(broker.host, f"ip daddr {broker.host} drop")
         elif state == "unflushed":
@@ -610,6 +676,17 @@ class Cluster:
             broker.delay_disk(200)
         elif state == "rejects":
             broker.reconfigure(maxMessageSize=1)
+        elif state == "errs":
+            broker.reconfigure(startAcceptSendRequestTimeStamp=NEVER_MS)
+        elif state == "forbids":
+            # A read-only broker refuses only ordered topics. The name server must not learn of it.
+            for topic in TOPICS:
+                broker.set_topic(topic, order="true")
+            self.firewall(broker.uplink, f"ip daddr {broker.uplink} drop")
+            broker.reconfigure(brokerPermission=PERMISSIONS["read_only"])
+        elif state == "lacks_topic":
+            for topic in TOPICS:
+                ask(broker.address, DELETE_TOPIC, topic=topic)
         elif state == "frozen":
             broker.signal(signal.SIGSTOP)
         elif state in ("grey", "slow"):
@@ -662,10 +739,32 @@ class Cluster:
         self.fault_timer = threading.Timer(BRIEF_FAULT_TIME, end)
         self.fault_timer.start()
 
+    def drop_telemetry_once(self, names):
+        """Restarts these proxies, and lets the first telemetry stream of each one fail."""
+        proxies = [self.brokers.get(name, self.entry) for name in names]
+        for proxy in proxies:
+            if proxy is self.entry:
+                proxy.kill()
+                self.start_name_server([])
+            else:
+                self.set_state([proxy.name], "killed")
+                self.set_state([proxy.name], "healthy")
+        time.sleep(PROXY_CACHE_TIME)
+        for proxy in proxies:
+            threading.Thread(
+                target=proxy.drop_first_telemetry, args=[self.faults_ended], daemon=True
+            ).start()
+
     def heal(self, later_topics):
         """Ends all faults, and restores the usual route."""
+        self.faults_ended.set()
+        self.faults_ended = threading.Event()
         if self.fault_timer:
             self.fault_timer.join()
+        if self.relays:
+            shell("ip -6 address flush dev lo scope global")  # or lookups would ignore IPv4
+        while self.relays:
+            processes.end(self.relays.pop())
         if self.slave.process:
             self.slave.kill()
         for key in list(self.rules):

@@ -24,6 +24,7 @@ RESULT_TIMEOUT = 60
 MAX_WAIT = 65
 SETTLE_TIME = 0.3
 MIN_RECOVERY_TIME = 5
+MAX_SHUTDOWN_TIME = 30
 FIRST_SENDS = 6  # one of them must succeed
 CONSECUTIVE_SUCCESSES = 24  # show that a topic works again
 START_DEFAULTS = {"warm_up": 12, "name_servers": 1, "burst": 0, "other_topics": []}
@@ -86,7 +87,7 @@ class Send:
 
 
 class ProgramFailure(Exception):
-    """The program has crashed, hangs, or cannot send at all [DL-16]."""
+    """The program has crashed, hangs, cannot send at all [DL-16], or does not exit [DL-32]."""
 
     def __init__(self, kind, words):
         super().__init__(words)
@@ -138,6 +139,8 @@ class Run:
             time.sleep(step["ms"] / 1000)
         elif step["do"] == "send":
             self.send_messages(index, SEND_DEFAULTS | step)
+        elif step["do"] == "stop":
+            self.end_input()
         else:
             self.recover()
 
@@ -198,6 +201,18 @@ class Run:
             return any(copy.broker == broker and copy.queue >= lowest_queue for copy in copies)
         return len(sends) == step["count"]
 
+    def end_input(self):
+        self.process.stdin.close()
+        try:
+            status = self.process.wait(MAX_SHUTDOWN_TIME)
+        except subprocess.TimeoutExpired:
+            words = f"still runs {MAX_SHUTDOWN_TIME:.1f} s"
+        else:
+            if status == 0:
+                return
+            words = describe_status(status)
+        raise ProgramFailure("shutdown", words + " after the end of its input")
+
     def recover(self):
         """Ends when each topic works, or with a failed or stale send after the deadline."""
         deadline = max(self.resumed_at + MAX_WAIT, time.monotonic() + MIN_RECOVERY_TIME)
@@ -221,6 +236,8 @@ class Run:
         hosts = list(real_cluster.NAME_SERVER_HOSTS.values())[:name_servers]
         if self.suspect.case.get("host_names"):
             hosts[0] = "localhost"
+        if self.suspect.case.get("ipv6"):
+            hosts[0] = "[::1]"
         self.process = subprocess.Popen(
             self.suspect.command,
             stdin=subprocess.PIPE,
@@ -421,6 +438,8 @@ def run_together(cluster, suspects, other_way):
         if step["do"] == "route":
             topics = [real_topic(topic, suffix) for topic in step.get("topics", TOPICS)]
             cluster.set_route(step["brokers"], topics)
+        elif step["state"] == "drops_telemetry":
+            cluster.drop_telemetry_once(step["servers"])
         elif step.get("once"):
             cluster.fault_once(step["servers"], step["state"])
         elif step.get("new_address"):
@@ -434,6 +453,8 @@ def run_together(cluster, suspects, other_way):
 
     new_topics = [topic for step in changes for topic in step.get("topics", [])]
     cluster.heal([real_topic(topic, suffix) for topic in new_topics])
+    if suspects[0].case.get("ipv6"):
+        cluster.use_ipv6()
     runs = [Run(suspect, cluster, suffix) for suspect in suspects]
     has_ended = threading.Event()
     with concurrent.futures.ThreadPoolExecutor(len(runs) + 1) as pool:
