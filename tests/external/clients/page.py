@@ -30,6 +30,7 @@ SHORTER = {  # for the cells
     r"sends to \w+ still fail (\d+) s.*": r"fail for \1 s",
     r"sends to \w+ still use the old route.*": "keeps an old route",
     "sends fail": "fail",
+    ".* after the end of its input": "no clean exit",
     "^(exited with|was ended).*": "the program ends",
     "fails each of its first.*": "all fail",
     r"(broker \w|a new queue) gets nothing in": "unused for",
@@ -43,12 +44,14 @@ SHORTER = {  # for the cells
     r"\d+ new processes start at 1 queue": "same first queue",
 }
 RARE = "rare-keys"
-# These cases share a column but not a grade, so their cells name the situation.
+# These cases share a column with very different ones, so their cells name the situation.
 SITUATIONS = {
     "one-killed": "1 down",
     "down-at-start": "1 down",
     "two-killed": "2 down",
     "rolling-restart": "rolling restart",
+    "ipv6": "IPv6",
+    "telemetry-fails": "telemetry fails",
 }
 
 TEXT = """# Scorecard of published clients
@@ -94,8 +97,9 @@ so there may be more.
 
 Real servers confirmed {confirmed} failures. Another {others} could not be reproduced, and \
 this page omits {refuted} that they refuted. The cluster has a name server and three {version} \
-brokers, each inside a proxy in local mode. A failure is confirmed if one of two runs violates \
-the same requirement, with the same grade and symptom.
+brokers, unless the failure's row names another release. Each broker runs inside a proxy in local \
+mode, and for IPv6 behind a relay. A failure is confirmed if one of two runs violates the same \
+requirement, with the same grade and symptom.
 """
 
 
@@ -112,7 +116,7 @@ def brief(row):
     text = row.figure
     for long, short in SHORTER.items():
         text = re.sub(long, short, text)
-    if row.case in SITUATIONS and text.endswith("fail"):
+    if row.case in SITUATIONS and text.endswith(("fail", "ends")):
         text += f" ({SITUATIONS[row.case]})"
     return text
 
@@ -183,10 +187,7 @@ class Score:
 
 def note_on_cases_not_run(rows):
     cases = ", ".join(sorted({f"`{row.case}`" for row in rows if row.grade == NOT_RUN}))
-    return cases and (
-        f"\n- ‡ means that a newer case has not been run on this client: {cases}."
-        " Such a row was measured with an earlier release of the check and of the client's program."
-    )
+    return cases and f"\n- ‡ means that a newer case has not been run on this client: {cases}."
 
 
 def page(rows):
