@@ -1,6 +1,7 @@
 # Checks a RocketMQ client in GitHub Actions: docs/test-your-client.md
-# GitHub has never run it. It has run under act, as an ordinary user, with a local server as the
-# stand-in for a release's files. The fallback that builds the command has not run in this form.
+# GitHub has never run it. Both the download and the build have passed under act, as an ordinary user
+# on Debian 12, with `check` and with `conform`. A local server stood in for a release's files, and
+# steps that do nothing for actions/cache.
 name: sidestep
 description: Check how a RocketMQ client copes with unhealthy brokers
 inputs:

@@ -1,5 +1,6 @@
 # Runs the checks that every change must pass. They are the stages of .ci/run, in parallel jobs.
-# GitHub has never run this file. actionlint accepts it, and its commands are tested on Debian.
+# GitHub has never run this file. Each job has passed under act, with a bare Debian 12 as the image,
+# and with stand-ins for actions/checkout and actions/upload-artifact.
 name: ci
 on:
   push:

@@ -1,5 +1,6 @@
 # Publishes the site on GitHub Pages. In the settings of the repository, choose "GitHub Actions" as the source of Pages.
-# GitHub has never run this file. actionlint accepts it, and ./dev site, which does the work, is tested.
+# GitHub has never run this file. The job `build` has passed under act, with a bare Debian 12 as the
+# image, and with stand-ins for both of its actions. The job `publish` has never run.
 name: site
 on:
   push:

@@ -1,5 +1,6 @@
 # Runs the long checks each night. Each has its own job, because together they need more time than GitHub gives one job.
-# GitHub has never run this file. actionlint accepts it.
+# GitHub has never run this file. Only the job `recovery` has run, under act, with a bare Debian 12 as
+# the image, and with stand-ins for the actions.
 name: slow
 on:
   schedule: [{cron: "0 1 * * *"}]
