@@ -17,7 +17,8 @@ LONG_TESTS = os.environ.get("SIDESTEP_LONG_TESTS")  # "only" skips the others
 
 
 def long(test):
-    """Marks a test that ./dev test leaves out. Its file needs the label partly_long in CTest."""
+    """Marks a test or a class that ./dev test leaves out. Its file needs the label partly_long in
+    CTest."""
     test.is_long = True
     return unittest.skipUnless(LONG_TESTS, "needs SIDESTEP_LONG_TESTS")(test)
 
@@ -76,7 +77,8 @@ class Scratch(unittest.TestCase):
     """Each test has a folder of its own."""
 
     def setUp(self):
-        if LONG_TESTS == "only" and not hasattr(getattr(self, self._testMethodName), "is_long"):
+        method = getattr(self, self._testMethodName)
+        if LONG_TESTS == "only" and not (hasattr(self, "is_long") or hasattr(method, "is_long")):
             self.skipTest("./dev test runs it")
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
