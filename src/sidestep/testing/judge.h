@@ -36,7 +36,7 @@ inline constexpr std::array<GuaranteeText, 7> kGuarantees{{
     {Guarantee::avoids, "GU-3", "avoids",
      "no isolated broker is chosen while a reachable alternative exists"},
     {Guarantee::moves_on, "GU-4", "moves-on",
-     "a retry leaves the last broker while an alternative exists"},
+     "a retry leaves the last broker while a reachable alternative exists"},
     {Guarantee::last_resort, "GU-5", "last-resort",
      "a reachable broker other than the last is preferred to an isolated one that is unreachable "
      "or was just tried"},
