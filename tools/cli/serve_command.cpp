@@ -162,6 +162,7 @@ void add_serve(CLI::App& app, int& exit_code) {
       ->type_name("MS");
   command->footer(
       R"(The servers listen on this machine only. They count messages but do not store them.
+They speak the remoting protocol, and no gRPC.
 The brokers are named a, b, c and so on. Ctrl-C stops them and prints their counts.
 
 FAULT is one of:
