@@ -27,24 +27,37 @@ record_answers() {
   rm -f "$TRIALS/answers"
   "$1" "${CONFORM[@]}" \
     -- sh -c "python3 -B examples/port/adapter.py | tee -a $TRIALS/answers" >/dev/null
-  sed 's,/1$,/99,' "$TRIALS/answers" >"$TRIALS/wrong_answers"
   cat >"$TRIALS/adapter" <<'SH'
 while read -r verb rest; do
   if [ "$verb" = select ]; then read -r answer <&3 && printf '%s\n' "$answer"; fi
-done 3<"$1"
+done 3</answers
+SH
+}
+
+# The adapter of a port that always chooses the first queue of a topic.
+write_wrong_adapter() {
+  cat >"$TRIALS/wrong_adapter" <<'SH'
+while read -r verb topic broker rest; do
+  case $verb in
+    route) eval "first_of_$topic=\$broker" ;;
+    select) eval "echo sidestep: \$first_of_$topic/0" ;;
+  esac
+done
 SH
 }
 
 # try_in_debian RELEASE PACKAGE PROGRAM…
 try_in_debian() {
-  local root check
+  local root program rc=0
   root=$(debian_root "$1")
-  as_root cp "$TRIALS"/{adapter,answers,wrong_answers} "$2" "$root/"
+  as_root cp "$TRIALS"/{adapter,answers,wrong_adapter} "$2" "$root/"
   as_root chroot "$root" dpkg --force-architecture --install "/$(basename "$2")" >&2
-  check=(inside "$root" "${@:3}" "${CONFORM[@]}" --out /tmp -- sh /adapter)
-  "${check[@]}" /answers >/dev/null || die "sidestep rejects right answers in Debian $1"
-  # The replayed answers do not fit a shrunk scenario, so the complaint would only mislead.
-  ! "${check[@]}" /wrong_answers &>/dev/null || die "sidestep accepts wrong answers in Debian $1"
+  program=(inside "$root" "${@:3}")
+  "${program[@]}" "${CONFORM[@]}" --out /tmp -- sh /adapter >/dev/null \
+    || die "sidestep rejects right answers in Debian $1"
+  "${program[@]}" conform --rule round-robin --part vectors --out /tmp/wrong \
+    -- sh /wrong_adapter >/dev/null || rc=$?
+  [ $rc = 1 ] || die "sidestep exits with $rc instead of 1 for a wrong port in Debian $1"
 }
 
 # try_packages ARCHITECTURE DEBIAN_ARCHITECTURE [EMULATOR]
@@ -55,6 +68,7 @@ try_packages() {
   mkdir -p "$empty"
   tar -xzf "$PACKAGES"/sidestep-*-linux-"$1".tar.gz --strip-components=1 -C "$empty"
   record_answers build/static/bin/sidestep
+  write_wrong_adapter
   if [ -n "${3:-}" ]; then
     emulator=(/emulator)
     for release in empty bookworm trixie; do as_root cp "$3" "$TRIALS/$release/emulator"; done
