@@ -130,9 +130,15 @@ def nft(commands):
     subprocess.run(["nft", ";".join(commands)], check=True)
 
 
+def connect(address, timeout):
+    """A connection that the firewall lets through. It has no rules for IPv6."""
+    host, port = address.rsplit(":", 1)
+    source = None if host.startswith("[") else (ADMIN, 0)
+    return socket.create_connection((host.strip("[]"), int(port)), timeout, source)
+
+
 def ask(address, code, body="", timeout=TIMEOUT, **fields):
     """One request in the remoting protocol. Returns the response code and the body."""
-    host, port = address.split(":")
     header = json.dumps(
         {
             "code": code,
@@ -143,10 +149,7 @@ def ask(address, code, body="", timeout=TIMEOUT, **fields):
             "extFields": {name: str(value) for name, value in fields.items()},
         }
     ).encode()
-    with (
-        socket.create_connection((host, int(port)), timeout, (ADMIN, 0)) as connection,
-        connection.makefile("rb") as stream,
-    ):
+    with connect(address, timeout) as connection, connection.makefile("rb") as stream:
         connection.sendall(
             struct.pack(">II", 4 + len(header) + len(body), len(header)) + header + body.encode()
         )
@@ -296,11 +299,11 @@ class Broker(servers.Server):
             attributes="+message.type=" + ("FIFO" if topic == KEY_TOPIC else "NORMAL"),
         )
 
-    def try_send(self, timeout):
-        """What a send meets."""
+    def try_send(self, timeout, relay=None):
+        """What a send meets, directly or at the address of a relay."""
         try:
             return ask(
-                self.address,
+                relay or self.address,
                 SEND,
                 "trial",
                 timeout,
@@ -317,11 +320,9 @@ class Broker(servers.Server):
         except OSError as error:
             return type(error)
 
-    def try_proxy(self):
-        """Raises Failed unless a gRPC send succeeds."""
-        with socket.create_connection(
-            (self.host, self.grpc_port), TIMEOUT, (ADMIN, 0)
-        ) as connection:
+    def try_proxy(self, relay=None):
+        """Raises Failed unless a gRPC send succeeds, directly or at the address of a relay."""
+        with connect(relay or f"{self.host}:{self.grpc_port}", TIMEOUT) as connection:
             connection.sendall(grpc_trial_send())
             responses = b""
             while PROXY_OK not in responses:
@@ -358,9 +359,11 @@ class Broker(servers.Server):
 
     def drop_first_telemetry(self, has_ended):
         """Closes the connections of a new proxy when its first telemetry stream arrives. It starts
-        a thread for that stream, which must load many classes before it can respond."""
+        a thread for that stream, which must load many classes before it can respond. That ends the
+        fault, also for the other proxies."""
         while not has_ended.wait(THREAD_POLL_INTERVAL):
             if self.threads_named("GrpcClientManag"):
+                has_ended.set()
                 self.signal(signal.SIGSTOP)
                 shell(f"ss -K -t sport = :{self.grpc_port}")
                 self.signal(signal.SIGCONT)
@@ -570,7 +573,7 @@ class Cluster:
 
     def use_ipv6(self):
         """The brokers register with IPv6 addresses. A relay leads from there to their IPv4 sockets,
-        and from ::1 to the name server and the entry."""
+        and from ::1 to the name server and the entry. Raises an error unless sends get through."""
         self.relay("::1", NAME_SERVER_HOSTS["name-server"], NAME_SERVER_PORT, PROXY_PORT)
         for broker in self.brokers.values():
             shell(f"ip address add {broker.ipv6_host} dev lo")
@@ -579,6 +582,12 @@ class Cluster:
             )
             self.register_at(broker, f"[{broker.ipv6_host}]")
         time.sleep(PROXY_CACHE_TIME)
+        _, route = ask(f"[::1]:{NAME_SERVER_PORT}", ROUTE, topic=MAIN_TOPIC)
+        for broker in self.brokers.values():
+            address = f"{broker.other_host}:{broker.port}"
+            if address not in route or broker.try_send(TIMEOUT, address) != 0:
+                raise Failed(f"broker {broker.name} cannot be used at {address}")
+            broker.try_proxy(f"{broker.other_host}:{PROXY_PORT}")
 
     def relay(self, ipv6_host, host, *ports):
         for port in ports:
@@ -740,7 +749,7 @@ class Cluster:
         self.fault_timer.start()
 
     def drop_telemetry_once(self, names):
-        """Restarts these proxies, and lets the first telemetry stream of each one fail."""
+        """Restarts these proxies, and lets the first telemetry stream to any of them fail."""
         proxies = [self.brokers.get(name, self.entry) for name in names]
         for proxy in proxies:
             if proxy is self.entry:
