@@ -99,7 +99,8 @@ Real servers confirmed {confirmed} failures. Another {others} could not be repro
 this page omits {refuted} that they refuted. The cluster has a name server and three {version} \
 brokers, unless the failure's row names another release. Each broker runs inside a proxy in local \
 mode, and for IPv6 behind a relay. A failure is confirmed if one of two runs violates the same \
-requirement, with the same grade and symptom.
+requirement, with the same grade and symptom. That is tried when a failure first appears, so the \
+figure from real servers may come from an earlier form of the case or of the client's program.
 """
 
 
