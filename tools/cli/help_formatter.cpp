@@ -1,7 +1,10 @@
 #include "tools/cli/help_formatter.h"
 
 #include <algorithm>
+#include <boost/algorithm/string/replace.hpp>
+#include <boost/algorithm/string/trim.hpp>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "sidestep/support/text.h"
@@ -32,7 +35,39 @@ std::vector<std::string> notes_on(const CLI::Option& option) {
   return notes;
 }
 
+/// One row of two columns. The description begins on the next line if the name leaves no room.
+std::string row(const std::string& name, const std::string& description, std::size_t left_width) {
+  std::string left = "  " + name;
+  if (description.empty()) return left + "\n";
+  const std::string new_line = "\n" + std::string(left_width, ' ');
+  if (left.size() < left_width)
+    left.resize(left_width, ' ');
+  else
+    left += new_line;
+  return left + boost::replace_all_copy(description, "\n", new_line) + "\n";
+}
+
 }  // namespace
+
+std::string HelpFormatter::make_help(const CLI::App* app, std::string name,
+                                     CLI::AppFormatMode mode) const {
+  std::string usage = boost::trim_copy(make_usage(app, std::move(name)));
+  if (!usage.starts_with("Usage:")) usage = "Usage: " + usage;  // newer releases omit the word
+  std::string help = app->get_description() + "\n" + usage + "\n";
+  for (const std::string& section : {make_positionals(app), make_groups(app, mode),
+                                     make_subcommands(app, mode), app->get_footer()})
+    if (!section.empty()) help += "\n" + boost::trim_copy(section) + "\n";
+  return help;
+}
+
+std::string HelpFormatter::make_subcommand(const CLI::App* command) const {
+  return row(command->get_name(), command->get_description(), get_column_width());
+}
+
+std::string HelpFormatter::make_option(const CLI::Option* option, bool is_positional) const {
+  return row(make_option_name(option, is_positional) + make_option_opts(option),
+             make_option_desc(option), get_column_width());
+}
 
 std::string HelpFormatter::make_option_opts(const CLI::Option* option) const {
   const std::string value = option->get_type_name();
