@@ -10,9 +10,9 @@ slow_portable() {
   for target in ${1:-libcxx windows macos}; do "portable_$target"; done
 }
 
-# Installs the core, and runs its examples.
+# Installs the core, runs its examples, and compiles the property tests.
 portable_libcxx() {
-  need compiler libcxx
+  need reference libcxx
   find_clang
   local folder=$PORTABLE/libcxx
   local options=(-G Ninja -DCMAKE_CXX_COMPILER="$SIDESTEP_CLANG" -DCMAKE_CXX_FLAGS=-stdlib=libc++
@@ -22,6 +22,12 @@ portable_libcxx() {
   cmake -S examples/core -B "$folder/examples" "${options[@]}" -DCMAKE_PREFIX_PATH="$folder/prefix"
   cmake --build "$folder/examples" -j "$JOBS"
   find "$folder/examples" -maxdepth 1 -type f -executable -print0 | xargs -0 -n 1 env
+  # Debian builds GoogleTest and RapidCheck for libstdc++, so nothing can be linked with them here.
+  # That leaves out the mutants, which a program generates.
+  local objects
+  cmake -B "$folder/tests" "${options[@]}" -DCMAKE_BUILD_TYPE=Debug -DSIDESTEP_TESTS=ON
+  objects=$(ninja -C "$folder/tests" -t targets all | grep -o '^proptests/.*\.o' | grep -v mutant)
+  xargs ninja -C "$folder/tests" -j "$JOBS" <<<"$objects"
 }
 
 # Builds with MinGW, and runs the tests under Wine.
