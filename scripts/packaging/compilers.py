@@ -25,11 +25,13 @@ COMPILERS = [("GCC", version) for version in ("11", "12", "13", "14")] + [
 ]
 BOOST = [f"1.{minor}" for minor in range(81, 92) if minor != 87]  # conda-forge has no 1.87
 # Each compiler with an old and a new release of Boost. Together they have all releases.
-COMBINATIONS = [
+OLDER_COMBINATIONS = [
     (*compiler, boost)
     for i, compiler in enumerate(COMPILERS)
     for boost in (BOOST[i % 5], BOOST[-1 - i % 5])
 ]
+# The newest compilers and the newest Boost that conda-forge had in January 2027.
+NEWEST_COMBINATIONS = [("GCC", "16", "1.91"), ("Clang", "23", "1.91")]
 # By name: the release of Debian, its Boost, and the package and the command of the compiler.
 # conda-forge has no Clang 15.
 DEBIAN = {
@@ -214,7 +216,7 @@ def main():
     os.makedirs(WORK, exist_ok=True)
     trials = [
         (f"{compiler} {version}", boost, lambda c=compiler, v=version, b=boost: try_conda(c, v, b))
-        for compiler, version, boost in COMBINATIONS
+        for compiler, version, boost in OLDER_COMBINATIONS + NEWEST_COMBINATIONS
     ]
     trials += [(name, how[1], lambda h=how: try_debian(*h)) for name, how in DEBIAN.items()]
     passed = []
