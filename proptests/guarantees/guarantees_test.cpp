@@ -41,7 +41,8 @@ std::string broken_by(const char* name) {
   const model::Behaviour release = java_release(name).behaviour;
   const IsolationRule rule = isolation_rule_of(release);
   std::vector<NamedScenario> scenarios = fixed_scenarios(rule, /*has_clock=*/true);
-  for (support::SeededRandom random(1, 0); scenarios.size() < 120;)
+  support::SeededRandom random(1, 0);
+  for (int i = 0; i < 50; ++i)
     scenarios.push_back({"", random_scenario(random, rule, /*has_clock=*/true)});
 
   std::set<Guarantee> broken;
@@ -86,7 +87,7 @@ TEST(JavaReleases, AnUnknownNameGetsItsNeighbours) {
       return error.what();
     }
   };
-  const std::string newest = java_release("modern").name;
+  const std::string newest = java_releases().back().name;
   EXPECT_EQ(complaint("4.10.0"), "4.10.0: no such rule; the nearest releases are 4.9.8 and 5.0.0");
   EXPECT_EQ(complaint("3.5.8"), "3.5.8: no such rule; the oldest release is 4.0.0");
   EXPECT_EQ(complaint("99"), "99: no such rule; the newest known release is " + newest);

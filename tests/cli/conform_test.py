@@ -58,6 +58,24 @@ BUGS = {
         ("self.counter = random", "self.queues += self.queues[:1] * 2; self.counter = random")
     ],
 }
+# A retry prefers an isolated broker to an available one that is marked as unreachable. That breaks
+# the central invariant, but none of the seven guarantees.
+RETRY_SKIPS_UNREACHABLE = [
+    ("is_available(b, now))", "is_available(b, now) and (not last or self.reachable[b]))")
+]
+# The choice is wrong in just one state, which random scenarios rarely meet: four other brokers are
+# all of different kinds, and the last one is isolated and unreachable.
+WRONG_IN_ONE_STATE = [
+    (
+        "is_off = not self.enabled",
+        (
+            "is_off = not self.enabled; "
+            "kind = lambda b: (self.is_available(b, now), self.reachable[b]); "
+            "others = {kind(q.broker) for q in topic.queues if q.broker != last}; "
+            "is_off |= len(others) == 4 and kind(last) == (False, False)"
+        ),
+    )
+]
 UNREACHABLE_FOR_EVER = [("is_available(b, now))", "is_available(b, now) and self.reachable[b])")]
 RESTARTS_AT_REFRESH = [("self.counter = random.randrange(len(self.queues))", "self.counter = -1")]
 
@@ -374,6 +392,10 @@ class ExactVectors(Ports):
         ]:
             self.assertFalse(self.passes_exact_vectors([bug], "SetsCounter", "SetsRandom"), bug)
 
+    def test_a_wrong_choice_in_some_states_fails(self):
+        for bug in RETRY_SKIPS_UNREACHABLE, WRONG_IN_ONE_STATE:
+            self.assertFalse(self.passes_exact_vectors(bug), bug)
+
     def test_a_port_with_another_queue_order_skips_one_flag(self):
         self.assertTrue(
             self.passes_exact_vectors(SOUND_DESIGNS["brokers take turns"], "QueueOrder")
@@ -385,6 +407,10 @@ class ExactVectors(Ports):
 
 
 class Findings(Ports):
+    def test_the_fixed_scenarios_meet_a_rare_state(self):
+        code, out = self.conform(WRONG_IN_ONE_STATE, "--part=vectors")
+        self.assertEqual((code, findings(out)), (1, ["avoids"]), out)
+
     @long
     def test_sound_ports_conform_and_pass_the_vectors(self):
         for name, changes in {"the sample": [], **SOUND_DESIGNS}.items():

@@ -109,8 +109,9 @@ std::string not_judged(const testing::IsolationRule& rule) {
   if (!rule.isolates()) return other_steps;
   const char* const selection =
       rule.is_modern
-          ? "Not judged: the exact sequence of selections, and the fallback's choice if no other\n"
-            "broker is reachable; run spec/vectors/modern_exact.json.\n"
+          ? "Not judged: the exact sequence of selections, the fallback's choice if no other\n"
+            "broker is reachable, and the choice of an isolated broker if all alternatives are\n"
+            "marked as unreachable; run spec/vectors/modern_exact.json.\n"
           : "Not judged: the exact sequence of selections, and the fallback's choice\n"
             "(pickOneAtLeast) if all brokers are isolated; run spec/vectors/classic_exact.json.\n";
   return selection + other_steps;

@@ -1,6 +1,7 @@
 // The selection vectors: scenarios with the queues that the guarantees allow.
 #include <algorithm>
 
+#include "call_steps.h"
 #include "sidestep/testing/java_release.h"
 #include "sidestep/testing/scenario.h"
 #include "steps.h"
@@ -42,36 +43,7 @@ struct Series {
   }
 };
 
-json::object step_of(const SetRoute& route) {
-  json::object numbers;
-  for (const Broker& broker : route.brokers) numbers[broker.name] = broker.queues;
-  return {{"call", "route"}, {"topic", route.topic}, {"writeQueueNums", numbers}};
-}
-
-json::object step_of(const Update& update) {
-  return {{"call", "update"},
-          {"broker", update.broker},
-          {"latencyMs", update.latency},
-          {"isolation", update.failed},
-          {"reachable", update.reachable}};
-}
-
-json::object step_of(const Wait& wait) { return {{"call", "wait"}, {"ms", wait.time}}; }
-
-json::object step_of(const Select& select) {
-  json::object step{{"call", "select"}, {"topic", select.topic}};
-  if (!select.last.empty()) {
-    step["lastBroker"] = select.last;
-    step["resetIndex"] = true;
-  }
-  return step;
-}
-
-json::object step_of_call(const Call& call) {
-  return std::visit([](const auto& one) { return step_of(one); }, call);
-}
-
-json::object step_of(const Series& series) {
+json::object step_of_series(const Series& series) {
   json::array turn;
   for (const auto& [call, is_ignored] : series.turn) {
     turn.push_back(step_of_call(call));
@@ -205,7 +177,7 @@ class SelectionCase {
     for (std::size_t turn = 0; turn < series.turns; ++turn)
       for (const Series::Part& part : series.turn) script_.calls.push_back(part.call);
     series_.push_back(series);
-    steps_.push_back(step_of(series));
+    steps_.push_back(step_of_series(series));
     requirements_.insert(series.requirements.begin(), series.requirements.end());
   }
 
@@ -298,7 +270,8 @@ json::array overflow_cases(const IsolationRule& rule) {
 json::object selection_vectors(const std::string& rule_name) {
   const model::Behaviour release = java_release(rule_name).behaviour;
   const IsolationRule rule = isolation_rule_of(release);
-  std::vector<NamedScenario> scenarios = fixed_scenarios(rule, /*has_clock=*/true);
+  // The other fixed scenarios are the states of a selection, which the exact vectors have.
+  std::vector<NamedScenario> scenarios = handwritten_scenarios(rule);
   std::erase_if(scenarios, [](const auto& named) { return !fits_the_file(named.scenario); });
   support::SeededRandom random(1, 0);
   std::size_t number = 1;

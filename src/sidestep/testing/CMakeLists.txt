@@ -12,7 +12,8 @@ sidestep_library(testing
   judge.cpp
   known_failures.cpp
   random_scenario.cpp
-  scenario.cpp)
+  scenario.cpp
+  selection_states.cpp)
 sidestep_embed(sidestep_testing sidestep/testing/corpus.h testing::corpus_files
   fuzz/corpus/guarantees/*)
 target_link_libraries(sidestep_testing PUBLIC sidestep_core)

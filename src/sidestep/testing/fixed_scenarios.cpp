@@ -1,7 +1,8 @@
-// The scenarios that run first. Most also open the selection vectors in spec/vectors.
+// The scenarios that run first. Most handwritten ones also open the selection vectors.
 #include <algorithm>
 
 #include "sidestep/testing/scenario.h"
+#include "sidestep/testing/selection_states.h"
 
 namespace sidestep::testing {
 
@@ -239,6 +240,19 @@ std::vector<NamedScenario> long_histories(const IsolationRule& rule) {
   };
 }
 
+/// Selects in the state, and once more after its isolations have ended. A port can treat a broker
+/// that has recovered differently from one that was never isolated.
+NamedScenario scenario_in(const SelectionState& state, const IsolationRule& rule) {
+  const std::vector<Call> calls = calls_to_reach(state);
+  const Select select = selection_in(state);
+  const Rounds rounds{{select.topic}, select.last};
+  Scenario scenario{true, {calls.begin(), calls.end()}};
+  scenario.steps.emplace_back(rounds);
+  if (has_isolated_broker(state))
+    scenario.steps.insert(scenario.steps.end(), {Wait{rule.after_failure}, rounds});
+  return {description_of(state), scenario};
+}
+
 bool has_wait(const Step& step) {
   const auto is_wait = [](const Call& call) { return std::holds_alternative<Wait>(call); };
   if (const auto* repeat = std::get_if<Repeat>(&step))
@@ -249,11 +263,18 @@ bool has_wait(const Step& step) {
 
 }  // namespace
 
-std::vector<NamedScenario> fixed_scenarios(const IsolationRule& rule, bool has_clock) {
+std::vector<NamedScenario> handwritten_scenarios(const IsolationRule& rule) {
   std::vector<NamedScenario> scenarios = table_boundaries(rule);
   std::ranges::move(situations(rule), std::back_inserter(scenarios));
   std::ranges::move(integer_and_container_limits(rule), std::back_inserter(scenarios));
   std::ranges::move(long_histories(rule), std::back_inserter(scenarios));
+  return scenarios;
+}
+
+std::vector<NamedScenario> fixed_scenarios(const IsolationRule& rule, bool has_clock) {
+  std::vector<NamedScenario> scenarios = handwritten_scenarios(rule);
+  for (const SelectionState& state : selection_states(rule))
+    scenarios.push_back(scenario_in(state, rule));
   if (has_clock) return scenarios;
   for (auto& [name, scenario] : scenarios)
     scenario.steps.erase(std::ranges::find_if(scenario.steps, has_wait), scenario.steps.end());

@@ -71,6 +71,9 @@ struct NamedScenario {
 
 /// Each edge of the rule's tables, the situations in which real ports have gone wrong, and the
 /// usual limits of integers and containers.
+std::vector<NamedScenario> handwritten_scenarios(const IsolationRule& rule);
+
+/// The handwritten scenarios, and one for each state of selection_states.h.
 /// `has_clock` false: each scenario ends before its first Wait.
 std::vector<NamedScenario> fixed_scenarios(const IsolationRule& rule, bool has_clock);
 
