@@ -23,6 +23,10 @@ for known_failures in tests/external/go-vectors/*.txt; do
     (cd "$client/$package" && go test -c -vet=off -o vectors.test && ulimit -v $MEMORY_LIMIT_KIB \
       && ./vectors.test -test.run 'Vectors$' -test.v -test.timeout 1m) >>"$log" 2>&1 || status=1
   done
+  # Go also reports success if no test or no case has run.
+  for test in TestRouteVectors TestSendVectors TestValidationVectors; do
+    grep -q -- " --- PASS: $test/" "$log" || { echo "no case of $test has passed" >&2; status=1; }
+  done
   grep -vE -- '^PASS|--- (PASS|SKIP)|=== RUN|known failure:' "$log" >&2 || true
   echo "rocketmq-client-go $version: $(grep -c ' --- PASS' "$log") cases pass," \
     "$(grep -c ' --- SKIP' "$log") are known failures; see $log"
