@@ -1,5 +1,18 @@
-// The states of `modern` that the fuzzer keeps an input for. Each counts only if a wrong choice in
-// it would break the invariant.
+// Tells the fuzzer modern_invariant_fuzz.cpp which states of `modern` its inputs have reached.
+//
+// libFuzzer keeps an input only if it reaches new code. The rule has few branches, so that alone
+// would keep too few inputs to catch a wrong number or condition. The functions here therefore
+// describe the current state with a few small values, and pass them to reach(subject, values...).
+// The fuzzer then also keeps one input for each new combination of a subject and its values.
+//
+// - Nothing here checks anything. These functions only decide which inputs are kept.
+// - The fuzzer checks that the rule chooses an eligible broker if there is one. A broker is
+//   eligible if it is not isolated, and is not the last broker, which got the previous attempt.
+// - Most functions ignore a state in which no mistake could break that invariant.
+// - scale(n) is the number of bits of n. It makes a large number small, and still changes at the
+//   limits where narrow integers overflow.
+// - The corpus was chosen with these subjects and values, in this order. After a change to them,
+//   merge it again (fuzz/README.md).
 #pragma once
 
 #include "fuzz/support/java_events.h"
@@ -9,78 +22,149 @@
 
 namespace sidestep::fuzz {
 
-/// The arguments of a selection, and what the model knows about each broker.
+/// Everything that the fuzzer keeps while it runs one input. It begins with one broker.
 struct ModernState {
+  // The arguments of the core's selection.
   core::modern::Config config{.send_latency_fault_enable = true};
   core::modern::FaultTable table = core::modern::FaultTable(1);
   core::modern::TopicPublishInfo topic{{core::Queue{0, 0}}};
-  JavaEvent request{};                                                     ///< the latest one
-  std::vector<model::FaultItem> items = std::vector<model::FaultItem>(1);  ///< by broker
-  std::vector<int> updates = std::vector<int>(1);  ///< their number, by broker
+  /// The latest event of the kind `request`. It gives the next selections their last broker and
+  /// the start of their counter, and says whether they reset that counter.
+  JavaEvent request{};
+
+  /// The model's fault item of each broker, which does not depend on the core's table. A broker is
+  /// isolated while `now < until`.
+  std::vector<model::FaultItem> items = std::vector<model::FaultItem>(1);
+  /// How many updates each broker has had.
+  std::vector<int> updates = std::vector<int>(1);
 };
 
+/// The number of queues whose broker is eligible at this time.
 inline std::ptrdiff_t eligible_queues(const ModernState& s, core::Millis now) {
   return std::ranges::count_if(s.topic.message_queue_list, [&](core::Queue queue) {
     return queue.broker != s.request.last && now >= s.items[queue.broker].until;
   });
 }
 
-/// Which pass has chosen, and how far it had to go. `steps`: those of the counter, at least 1.
+/// Records how far a selection had to search, because a search that ends one queue too early fails
+/// only if the right queue is the last one that it probes.
+///
+/// A selection makes up to three passes over the list: for an eligible broker, then for a reachable
+/// one, and then for any queue. Each probe of a queue steps the counter, and `steps` is the number
+/// of these steps, at least 1.
 inline void reach_selection(const ModernState& s, const core::modern::Selection& chosen,
                             std::ptrdiff_t steps) {
   const std::ptrdiff_t size = std::ssize(s.topic.message_queue_list);
-  const bool is_retry = s.request.last != core::kNoBroker,
-             is_whole_round = steps == size && size > 2;
-  reach("pass", (steps - 1) / size, is_retry, s.request.resets, scale(steps), is_whole_round);
-  if (steps == 1 || steps > size) return;
-  reach("chosen", is_whole_round, is_retry, chosen.position == 0, chosen.position == size - 1,
-        s.items[chosen.mq.broker].reachable, s.table[chosen.mq.broker].present);
+  const std::ptrdiff_t pass = (steps - 1) / size;  // the one that has chosen, counted from 0
+  const bool is_retry = s.request.last != core::kNoBroker;
+  // With one or two queues, a search reaches the last one too easily to be of interest.
+  const bool probed_whole_list = steps == size && size > 2;
+  reach("pass", pass, is_retry, s.request.resets, scale(steps), probed_whole_list);
+
+  // The chosen queue is of interest only if the first pass has skipped others to find it.
+  if (steps == 1 || pass > 0) return;
+  const bool is_first_in_list = chosen.position == 0;
+  const bool is_last_in_list = chosen.position == size - 1;
+  const bool is_reachable = s.items[chosen.mq.broker].reachable;
+  const bool has_fault_item = s.table[chosen.mq.broker].present;
+  reach("chosen", probed_whole_list, is_retry, is_first_in_list, is_last_in_list, is_reachable,
+        has_fault_item);
 }
 
-/// How many brokers are isolated, and the sizes of the arguments.
+/// Records how large the numbers of a selection are: the count of isolated brokers, the id of the
+/// last broker, the counter and the time. A bug may show only once one of them passes a limit.
 inline void reach_cluster(const ModernState& s, core::Millis now) {
+  // If no queue or every queue is eligible, no choice can break the invariant.
   const std::ptrdiff_t eligible = eligible_queues(s, now);
   if (eligible == 0 || eligible == std::ssize(s.topic.message_queue_list)) return;
-  const auto isolated =
-      std::ranges::count_if(s.items, [&](const auto& item) { return now < item.until; });
+
   const JavaEvent& request = s.request;
-  reach("isolated", scale(isolated), eligible == 1, request.last == core::kNoBroker,
+  const auto isolated_brokers =
+      std::ranges::count_if(s.items, [&](const auto& item) { return now < item.until; });
+  const bool has_isolation = isolated_brokers > 0;
+  const bool has_one_right_choice = eligible == 1;
+  const bool is_first_attempt = request.last == core::kNoBroker;
+  const std::int32_t counter_without_sign = request.counter & INT32_MAX;
+  const bool is_counter_negative = request.counter < 0;
+  const int pairs_of_time_bits = scale(now) / 2;  // coarser, because a time has up to 63 bits
+  reach("isolated", scale(isolated_brokers), has_one_right_choice, is_first_attempt,
         request.resets);
-  reach("last", scale(request.last), isolated > 0, s.config.send_latency_fault_enable,
+  reach("last", scale(request.last), has_isolation, s.config.send_latency_fault_enable,
         request.resets);
-  reach("counter", scale(request.counter & INT32_MAX), request.counter < 0, eligible == 1,
+  reach("counter", scale(counter_without_sign), is_counter_negative, has_one_right_choice,
         request.resets);
-  reach("time", scale(now) / 2, isolated > 0);
+  reach("time", pairs_of_time_bits, has_isolation);
 }
 
-/// What an update has done to an isolation. `old` is the broker's item before it.
+/// Whether a broker was isolated before an update. The numbers are values for reach().
+enum class PastIsolation : std::uint8_t { never = 0, ended = 1, running = 2 };
+
+inline PastIsolation past_isolation(const model::FaultItem& item, core::Millis now) {
+  if (item.until > now) return PastIsolation::running;
+  return item.until > 0 ? PastIsolation::ended : PastIsolation::never;
+}
+
+/// Records an update that has just been applied to `s`. `old` is the broker's item before it.
+///
+/// A wrong update ends the broker's isolation either too early or too late. After an update, the
+/// fuzzer selects 1 ms before the right end and again at that end. Whether these selections would
+/// notice a mistake depends on the other brokers, so an update is recorded only for the mistakes
+/// that they would notice.
 inline void reach_update(const ModernState& s, const JavaEvent& update, const model::FaultItem& old,
                          core::Millis now) {
   const std::vector<core::Queue>& queues = s.topic.message_queue_list;
-  const auto own = std::ranges::count(queues, update.broker, &core::Queue::broker);
-  if (own == 0 || update.broker == s.request.last) return;
+  const auto own_queues = std::ranges::count(queues, update.broker, &core::Queue::broker);
+  // Such a broker is never eligible, however long it is isolated.
+  if (own_queues == 0 || update.broker == s.request.last) return;
+
+  // The time from which the broker is available.
   const core::Millis end = std::max(s.items[update.broker].until, now);
-  const int before = old.until > now ? 2 : old.until > 0;  // never isolated, no longer, or still
-  const bool extends = end > std::max(old.until, now);
-  const auto reach_if = [&](bool would_show, std::string_view mistake) {
-    if (!would_show) return;
-    reach(mistake, 0, before, extends, update.failed, update.time, s.config.latency_max.size());
-    reach(mistake, 1, before, extends, update.failed, update.reachable, old.reachable,
-          update.time<old.latency, update.time> old.latency, update.time < 550);
-    reach(mistake, 2, extends, scale(update.broker));
-    reach(mistake, 3, extends, scale(s.updates[update.broker]));
+  const PastIsolation before = past_isolation(old, now);
+  const bool extends_isolation = end > std::max(old.until, now);
+  const core::Millis latency = update.time;
+  const bool is_faster_than_before = latency < old.latency;
+  const bool is_slower_than_before = latency > old.latency;
+  constexpr core::Millis kShortestIsolatingLatency = 550;  // of Java's table
+  const bool is_too_fast_to_isolate = latency < kShortestIsolatingLatency;
+  const std::size_t latency_table_size = s.config.latency_max.size();  // tells the tables apart
+
+  // All values together would have too many combinations, so they are recorded in four groups.
+  enum Group : std::uint8_t { exact_latency, change_of_item, broker_id, update_count };
+  const auto reach_groups = [&](std::string_view mistake) {
+    reach(mistake, exact_latency, before, extends_isolation, update.failed, latency,
+          latency_table_size);
+    reach(mistake, change_of_item, before, extends_isolation, update.failed, update.reachable,
+          old.reachable, is_faster_than_before, is_slower_than_before, is_too_fast_to_isolate);
+    reach(mistake, broker_id, extends_isolation, scale(update.broker));
+    reach(mistake, update_count, extends_isolation, scale(s.updates[update.broker]));
   };
-  reach_if(end > now && eligible_queues(s, end - 1) > 0, "an early end");
-  reach_if(eligible_queues(s, end) == own && own < std::ssize(queues), "a late end");
+
+  // An early end lets the rule choose this broker, which is wrong only if another one is eligible.
+  const bool would_notice_early_end = end > now && eligible_queues(s, end - 1) > 0;
+  // A late end makes the rule avoid this broker. That is wrong only if no other broker is eligible,
+  // and there is another one that the rule could choose instead.
+  const bool would_notice_late_end =
+      eligible_queues(s, end) == own_queues && own_queues < std::ssize(queues);
+  if (would_notice_early_end) reach_groups("an early end");
+  if (would_notice_late_end) reach_groups("a late end");
 }
 
-/// Before the removal. It may be the wrong broker's, or may not end the isolation.
+/// Records the state just before the fault item of `broker` is removed.
+///
+/// A wrong removal may leave the broker isolated, or may remove the item of another broker, most
+/// likely that of a neighbour in the table or the first one. Either shows only if that broker is
+/// isolated, so this records which of them are.
 inline void reach_removal(const ModernState& s, core::BrokerId broker, core::Millis now) {
+  // An id outside the table counts as not isolated. That includes the one before 0, which wraps.
   const auto is_isolated = [&](std::size_t other) {
     return other < s.items.size() && now < s.items[other].until;
   };
-  reach("removal", is_isolated(broker), is_isolated(broker + 1), is_isolated(broker - 1),
-        is_isolated(0), s.items[broker].reachable, eligible_queues(s, now) == 0);
+  const bool is_next_isolated = is_isolated(broker + 1);
+  const bool is_previous_isolated = is_isolated(broker - 1);
+  const bool is_first_isolated = is_isolated(0);
+  const bool has_no_eligible_queue = eligible_queues(s, now) == 0;
+  reach("removal", is_isolated(broker), is_next_isolated, is_previous_isolated, is_first_isolated,
+        s.items[broker].reachable, has_no_eligible_queue);
 }
 
 }  // namespace sidestep::fuzz
