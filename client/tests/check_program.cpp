@@ -1,27 +1,41 @@
-// Our producer as a program for `sidestep check`. With the argument --async, it does not wait for
-// one send before it begins the next.
+// The client as a program for `sidestep check`. It sends from several threads with the blocking
+// call, or with the argument --async from one thread that does not wait for the results.
 #include <cstdlib>
 #include <iostream>
-#include <sstream>
 
 #include <sidestep/client/producer.h>
 
+#include "tests/check/concurrent_sends.h"
+
+using namespace sidestep::client;
+namespace program = sidestep::check_program;
+
+namespace {
+
+SendOptions options_for(const program::Line& line) {
+  return {.selector = line.key.empty() ? Selector() : by_key(line.key)};
+}
+
+program::Error error_of(const SendResult& result) {
+  return result.error ? program::Error(result.error->text) : std::nullopt;
+}
+
+}  // namespace
+
 int main(int argc, char**) {
-  using namespace sidestep::client;
   Producer producer({.name_servers = std::getenv("NAMESRV_ADDR")});
   producer.start();
-  for (std::string line; std::getline(std::cin, line);) {
-    std::string topic, body, key;
-    std::istringstream(line) >> topic >> body >> key;
-    const SendOptions options{.selector = key.empty() ? Selector() : by_key(key)};
-    const auto print = [body](boost::system::error_code, const SendResult& result) {
-      std::cout << (result.error ? "error " + body + " " + result.error->text + "\n"
-                                 : "ok " + body + "\n")
-                << std::flush;
-    };
-    if (argc > 1)
-      producer.async_send({.topic = topic, .body = body}, options, print);
-    else
-      print({}, producer.send({.topic = topic, .body = body}, options));
+  if (argc > 1) {
+    for (std::string text; std::getline(std::cin, text);) {
+      const program::Line line(text);
+      producer.async_send({.topic = line.topic, .body = line.body}, options_for(line),
+                          [line](boost::system::error_code, const SendResult& result) {
+                            program::print_result(line, error_of(result));
+                          });
+    }
+  } else {
+    program::send_concurrently([&](const program::Line& line) {
+      return error_of(producer.send({.topic = line.topic, .body = line.body}, options_for(line)));
+    });
   }
 }

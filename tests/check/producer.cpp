@@ -4,25 +4,24 @@
 #include <sidestep/producer/producer.h>
 
 #include <cstdlib>
-#include <iostream>
-#include <sstream>
+
+#include "tests/check/concurrent_sends.h"
 
 using namespace sidestep::producer;
 using namespace std::chrono_literals;
+namespace program = sidestep::check_program;
 
 template <class Rule>
 void send_lines(DefaultMQProducer<Rule> producer) {
-  for (std::string line; std::getline(std::cin, line);) {
-    Message message;
-    std::string key;
-    std::istringstream(line) >> message.topic >> message.body >> key;
+  program::send_concurrently([&](const program::Line& line) -> program::Error {
+    const Message message{.topic = line.topic, .body = line.body};
     try {
-      key.empty() ? producer.send(message) : producer.send_by_key(message, key);
-      std::cout << "ok " << message.body << std::endl;
+      line.key.empty() ? producer.send(message) : producer.send_by_key(message, line.key);
+      return std::nullopt;
     } catch (const SendError& error) {
-      std::cout << "error " << message.body << " " << error.what() << std::endl;
+      return error.what();
     }
-  }
+  });
 }
 
 int main(int argc, char** argv) {
