@@ -22,7 +22,7 @@ from tests.external.real_servers.processes import Failed
 from . import real_cluster
 from .install import OUT, SIDESTEP
 from .real_run import is_change, recovery_steps, run_together
-from .rows import SOMETIMES
+from .rows import KILL_WAS_HIDDEN, SOMETIMES
 
 JUDGE = SIDESTEP.with_name("judge_record")
 CACHE = OUT / "real-results.json"
@@ -136,7 +136,7 @@ def confirm_group(cluster, suspects):
             for failure in suspect.failures:
                 status, figure = status_of(failure, suspect.case, record)
                 if status == "confirmed" and other_way and suspect.kills_a_broker():
-                    figure += "; while the name server still lists the killed broker"
+                    figure += KILL_WAS_HIDDEN
                 print(f"real servers: {failure.name}: {status}: {figure}", file=sys.stderr)
                 results[failure.name] = {"status": status, "real_figure": figure}
         confirmed = {name for name in results if results[name]["status"] == "confirmed"}

@@ -11,6 +11,7 @@ FILE = pathlib.Path(__file__).with_name("scorecard.tsv")
 ALWAYS = "always"
 SOMETIMES = "sometimes"
 NOT_RUN = "not run"  # the grade of a case that is newer than the measurement of its client
+KILL_WAS_HIDDEN = "; while the name server still lists the killed broker"  # ends a real_figure
 
 
 class Row(typing.NamedTuple):

@@ -70,7 +70,7 @@ class ComparisonTest(unittest.TestCase):
 
     def test_the_page_says_that_a_result_varies(self):
         row = VARYING._replace(client="java-async", status="confirmed")
-        self.assertIn("| 1/48 fail in some runs |", page([row]))
+        self.assertIn("| 1/48 fail in some runs of [one-resets](#the-cases) |", page([row]))
         self.assertIn("`one-resets`: 1 of 48 sends fail in some runs", page([row]))
 
     def test_a_case_that_was_not_run_is_marked_until_it_has_a_result(self):
