@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 #ifdef __GLIBC__
 #include <dlfcn.h>
+#include <fcntl.h>
 #include <netdb.h>
 #include <sys/resource.h>
 #include <unistd.h>
@@ -11,6 +12,7 @@
 #include <filesystem>
 #include <thread>
 
+#include "scripted_servers.h"
 #include "sidestep/producer/producer.h"
 #include "sidestep/protocol/frame.h"
 #include "tools/test_cluster/cluster.h"
@@ -26,6 +28,16 @@ extern "C" int getaddrinfo(const char* host, const char* port, const addrinfo* h
     return look_up(host, port, hints, found);
   const int error = look_up("127.0.0.2", port, hints, found);
   return error != 0 ? error : look_up("127.0.0.1", port, hints, &(*found)->ai_next);
+}
+
+/// The connects that this thread has begun on a socket with the flag close-on-exec.
+static thread_local int connects_with_close_on_exec = 0;
+
+/// Replaces the system's function in this program, to look at a socket before its connect.
+extern "C" int connect(int descriptor, const sockaddr* address, socklen_t size) {
+  if (fcntl(descriptor, F_GETFD) == FD_CLOEXEC) ++connects_with_close_on_exec;
+  const auto original = reinterpret_cast<decltype(&connect)>(dlsym(RTLD_NEXT, "connect"));
+  return original(descriptor, address, size);
 }
 #endif
 
@@ -235,7 +247,26 @@ TEST_F(Tcp, AConnectTriesTheNextAddressOfAHost) {
   server_.host = "two-addresses.test";
   EXPECT_EQ(call(), AttemptOutcome::response);
 }
+
+// [TP-19]
+TEST_F(Tcp, EachSocketIsCloseOnExecBeforeItsConnect) {
+  server_.host = "two-addresses.test";
+  connects_with_close_on_exec = 0;
+  EXPECT_EQ(call(), AttemptOutcome::response);
+  EXPECT_EQ(connects_with_close_on_exec, 2);
+}
 #endif
+
+// [TP-15]
+TEST_F(Tcp, AnErrorNamesAnUnknownHostOnce) {
+  cluster_.with([](Cluster& servers) {  // the resolver refuses this name without a query
+    servers.name_server().set_route("T", test_cluster::make_route({{"a", {"a..b", 10911}}}, 1));
+  });
+  DefaultMQProducer<Modern> producer(
+      {.namesrv_addr = cluster_.name_servers(), .send_msg_timeout = kAmple}, transport_);
+  EXPECT_STREQ(test::error_of(producer, test::kMessage, MessageQueue{"a", 0}).what(),
+               "a/0: a..b:10911: the host was not found");
+}
 
 // [TP-11] This comes after the tests of file descriptors, because an abandoned lookup outlives it,
 // and opens files.
