@@ -1,6 +1,6 @@
 // The producer against its model: both make the same queries and send requests, and get the same
 // results, while routes, owners and addresses change. The first four bytes choose the rule, the
-// settings and a route, and each further four are one round with a send.
+// settings, a route and the number of name servers, and each further four are a round with a send.
 #include "fuzz/support/harness.h"
 #include "proptests/producer/comparison.h"
 #include "sidestep/support/byte_random.h"
@@ -16,8 +16,10 @@ void compare(support::ByteRandom random, InputReader bytes) {
   constexpr bool kIsModern = std::same_as<Rule, Modern>;
   const Options options = random_options(random, kIsModern);
   const PublishedRoute route = random_route(random);
-  trace(kIsModern ? "Modern: " : "Classic: ", options, "; ", route);
-  Comparison<Rule> comparison(options, route);
+  const std::size_t name_servers = random_number_of_name_servers(random);
+  trace(kIsModern ? "Modern: " : "Classic: ", options, "; ", route,
+        "; name servers: ", name_servers);
+  Comparison<Rule> comparison(options, route, name_servers);
   while (!bytes.ended()) {
     random.read(bytes.next());
     const Round round = random_round(random);

@@ -5,6 +5,13 @@ namespace {
 
 using namespace producer::test;
 
+producer::ProducerSettings settings_of(const Options& options, std::size_t name_servers) {
+  producer::ProducerSettings settings = options.settings();
+  for (std::size_t i = 0; i < name_servers; ++i)
+    settings.namesrv_addr += std::string(kNameServers[i]) + ":9876;";
+  return settings;
+}
+
 /// Each broker has its own. They are not in the order of the names.
 std::int64_t epoch_of(const std::string& broker) { return broker[0] * 5 % 16; }
 
@@ -64,9 +71,10 @@ Observation observe(ScriptedServers& servers, const SendEnd& end) {
 }  // namespace
 
 template <class Rule>
-Comparison<Rule>::Comparison(const Options& options, PublishedRoute first_route)
-    : scripted_(options.settings()),
-      model_(std::same_as<Rule, Modern> ? model::modern : model::classic, options),
+Comparison<Rule>::Comparison(const Options& options, PublishedRoute first_route,
+                             std::size_t name_servers)
+    : scripted_(settings_of(options, name_servers)),
+      model_(std::same_as<Rule, Modern> ? model::modern : model::classic, options, name_servers),
       route_(std::move(first_route)) {}
 
 template <class Rule>
@@ -77,7 +85,8 @@ auto Comparison<Rule>::play(const Round& round) -> Both {
     if (round.queues_move) std::ranges::rotate(owners, owners.begin() + 1);
   }
   servers.routes["T"] = route_data_of(route_, round.domain);
-  servers.faults["ns1"] = round.name_server;
+  for (std::size_t i = 0; i < kNameServers.size(); ++i)
+    servers.faults[kNameServers[i]] = round.name_servers[i];
   servers.script = round.replies;
   servers.time += milliseconds(round.pause);
   Observation expected = model_.play(round, route_, in_ms(servers.time));

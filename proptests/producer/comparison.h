@@ -31,7 +31,7 @@ class Comparison {
     Observation expected, actual;
   };
 
-  Comparison(const Options& options, PublishedRoute first_route);
+  Comparison(const Options& options, PublishedRoute first_route, std::size_t name_servers);
   Both play(const Round& round);
 
  private:

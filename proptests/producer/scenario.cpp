@@ -24,7 +24,7 @@ Reply random_reply(Random& random) {
   return reply;
 }
 
-/// The latencies are at the time limits of a refresh and of a send.
+/// The latencies are at the time limits of a name server, of a refresh and of a send.
 Reply random_name_server_reply(Random& random) {
   Reply reply;
   if (one_in(random, 4))
@@ -83,9 +83,11 @@ std::ostream& operator<<(std::ostream& out, const Destination& destination) {
 std::ostream& operator<<(std::ostream& out, const Round& round) {
   if (round.new_route) out << *round.new_route << "; ";
   if (round.queues_move) out << "static queues move; ";
-  out << "masters in " << round.domain << "; name server: " << round.name_server << "; a pause of "
-      << round.pause << " ms; " << (round.refreshes ? "a refresh; " : "") << "a send to "
-      << round.destination;
+  out << "masters in " << round.domain << "; ";
+  for (std::size_t i = 0; i < kNameServers.size(); ++i)
+    out << kNameServers[i] << ": " << round.name_servers[i] << "; ";
+  out << "a pause of " << round.pause << " ms; " << (round.refreshes ? "a refresh; " : "")
+      << "a send to " << round.destination;
   for (const Reply& reply : round.replies) out << ", " << reply;
   return out;
 }
@@ -120,6 +122,10 @@ PublishedRoute random_route(Random& random) {
   return route;
 }
 
+std::size_t random_number_of_name_servers(Random& random) {
+  return 1 + random.below(kNameServers.size());
+}
+
 Destination random_destination(Random& random) {
   if (one_in(random, 5)) return {.key = "order-" + std::to_string(random.below(24))};
   if (one_in(random, 5)) return {.queue = {{random.of({"b", "__syslo__global__"}), 1}}};
@@ -133,14 +139,18 @@ std::deque<Reply> random_replies(Random& random) {
 }
 
 Round random_round(Random& random) {
-  return {.new_route = one_in(random, 4) ? std::optional(random_route(random)) : std::nullopt,
-          .queues_move = one_in(random, 4),
-          .domain = random.of({".east", ".east", ".west"}),
-          .name_server = random_name_server_reply(random),
-          .pause = random.of<Millis>({0, 0, 2000, 10000, 30000}),
-          .refreshes = one_in(random, 2),
-          .destination = random_destination(random),
-          .replies = random_replies(random)};
+  Round round{.new_route = one_in(random, 4) ? std::optional(random_route(random)) : std::nullopt,
+              .queues_move = one_in(random, 4),
+              .domain = random.of({".east", ".east", ".west"}),
+              .name_servers = {random_name_server_reply(random)},
+              .pause = random.of<Millis>({0, 0, 2000, 10000, 30000}),
+              .refreshes = one_in(random, 2),
+              .destination = random_destination(random),
+              .replies = random_replies(random)};
+  // These choices come last, because the fuzzer's corpus depends on the order of those above.
+  while (round.name_servers.size() < kNameServers.size())
+    round.name_servers.push_back(random_name_server_reply(random));
+  return round;
 }
 
 }  // namespace sidestep::proptests

@@ -2,6 +2,8 @@
 // share them.
 #pragma once
 
+#include <array>
+
 #include "sidestep/support/random.h"
 #include "tests/producer/scripted_servers.h"
 
@@ -19,7 +21,10 @@ struct Options {
   producer::ProducerSettings settings() const;
 };
 
-/// What the name server knows about the topic, apart from the addresses.
+/// The producer has the first one, two or three of these name servers.
+inline constexpr std::array kNameServers{"ns1", "ns2", "ns3"};
+
+/// What each name server knows about the topic, apart from the addresses. None knows the template.
 struct PublishedRoute {
   Route brokers;
   /// For a static topic: by scope, the owner of each queue, or "" if it has none. A broker owns
@@ -38,7 +43,8 @@ struct Round {
   std::optional<PublishedRoute> new_route;
   bool queues_move = false;  ///< in each scope, each queue goes to the owner of the next one
   std::string domain;        ///< now each master's host is its broker's name and this suffix
-  producer::test::Reply name_server;  ///< its reply to each query of this round
+  /// For each of kNameServers, its reply to each query of this round.
+  std::vector<producer::test::Reply> name_servers;
   core::Millis pause = 0;
   bool refreshes = false;
   Destination destination;
@@ -57,6 +63,7 @@ Options random_options(support::Random& random, bool is_modern);
 /// Up to four brokers, each with `least_queues` to 3 queues.
 Route random_brokers(support::Random& random, std::int32_t least_queues);
 PublishedRoute random_route(support::Random& random);
+std::size_t random_number_of_name_servers(support::Random& random);
 Destination random_destination(support::Random& random);
 std::deque<producer::test::Reply> random_replies(support::Random& random);
 Round random_round(support::Random& random);
