@@ -1,3 +1,5 @@
+import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.EventExecutorGroup;
 import java.util.Collections;
 import java.util.Random;
 import java.util.Scanner;
@@ -7,12 +9,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.apache.commons.lang3.reflect.FieldUtils;
+import org.apache.rocketmq.client.hook.SendMessageContext;
+import org.apache.rocketmq.client.hook.SendMessageHook;
 import org.apache.rocketmq.client.impl.producer.TopicPublishInfo;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.client.producer.selector.SelectMessageQueueByHash;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageQueue;
+import org.apache.rocketmq.remoting.exception.RemotingTimeoutException;
 
 /** Sends with the unchanged jars, as the lines of producers.h say, and answers each line. */
 @SuppressWarnings("deprecation") // getDefaultMQProducerImpl, in some releases
@@ -54,7 +59,45 @@ final class ProducerSend {
         FieldUtils.writeField(producer.getDefaultMQProducerImpl(), "topicPublishInfoTable",
                 tableWithRandomNumber(in.nextInt()), true);
         producer.start();
+        producer.getDefaultMQProducerImpl().registerSendMessageHook(new AwaitClose(producer));
         return producer;
+    }
+
+    /**
+     * Lets an attempt that has timed out end only when the client has dropped its connection.
+     *
+     * After a timeout, NettyRemotingClient.closeChannel() leaves the connection in its table, from
+     * which a worker thread removes it later. If the next attempt at that broker comes first, it
+     * takes this connection, and fails without a request. This race is in the table of differences
+     * of spec/producer.md.
+     */
+    private static final class AwaitClose implements SendMessageHook {
+        private final EventExecutorGroup workers;
+
+        AwaitClose(DefaultMQProducer producer) {
+            Object instance = Reflect.field(producer.getDefaultMQProducerImpl(), "mQClientFactory");
+            Object api = Reflect.field(instance, "mQClientAPIImpl");
+            Object client = Reflect.field(api, "remotingClient");
+            workers = (EventExecutorGroup) Reflect.field(client, "defaultEventExecutorGroup");
+        }
+
+        @Override
+        public String hookName() {
+            return "AwaitClose";
+        }
+
+        @Override
+        public void sendMessageBefore(SendMessageContext context) {}
+
+        @Override
+        public void sendMessageAfter(SendMessageContext context) {
+            if (context.getException() instanceof RemotingTimeoutException) {
+                // Each worker runs its tasks in order, and one of them already has the close.
+                for (EventExecutor worker : workers) {
+                    worker.submit(() -> {}).syncUninterruptibly();
+                }
+            }
+        }
     }
 
     /** A table that makes the counter of each route start and restart at this number. */
