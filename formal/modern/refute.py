@@ -10,7 +10,7 @@ translates that copy to Coq, and lets Coq check this:
     Theorem refuted : ~ theorem. Proof. intros Holds. <proof> Qed.
 
 The mutants are defined in proptests/mutants/mutants.json. Each proof is a counterexample, written
-in Coq's tactics, and has the same three steps:
+in Coq's tactics, and has the same three steps, although the shortest ones work on `Holds` itself:
 
 1. It applies `Holds`, the assumption that the theorem is true, to concrete inputs. The claim that
    results is called `H`.
@@ -26,6 +26,12 @@ The inputs come from Sample.v. Brokers are numbers, and times are in ms.
 - A history lists earlier calls, the newest first. `responds_fast b` is a success at broker b.
   `fails b reachable` isolates b from the time 0 to 10000, and sets its flag `reachable`.
 - `none` stands for the last broker of a first attempt.
+
+The arguments of `Holds` are the variables of the theorem's `forall`, in order. Each `_` stands for
+a premise that the following tactics prove. Ids such as [FT-7] refer to spec/modern.md.
+
+A selection makes a first pass over the queues for a broker that is not isolated, and a second pass
+for one that is reachable. Both skip the last broker. Its last resort is the next queue in turn.
 """
 
 import pathlib
@@ -73,7 +79,8 @@ A_SAFETY_CONDITION_FAILS = "vm_compute in H. now decompose [and] H."
 # as reachable, and came at the time 0. Broker 1 has no fault item.
 TABLE_WITH_ITEM_OF_BROKER_0 = "(Spec.update_item (table sample) 0 5 0 true 0)"
 
-# The tie-breakers that stand for Java's shuffle in a pick: broker 0 comes before broker 1.
+# A pick, Java's pickOneAtLeast, returns the first reachable broker of the shuffled fault table.
+# These numbers stand for the shuffle: broker 0 comes before broker 1.
 TIE_BREAKERS = "(Build_array _ 2 id)"
 
 BUGS = [
@@ -90,7 +97,8 @@ BUGS = [
         f"{TABLE_WITH_ITEM_OF_BROKER_0} 0",
         "fun f => has_item f 0",
     ),
-    # The specification picks broker 0, which is reachable, but the mutant does not.
+    # The specification picks broker 0, which is reachable. The mutant looks for an unreachable
+    # broker instead, and finds none.
     wrong_result(
         "modern-picks-an-unreachable-broker",
         "same_pick",
@@ -150,7 +158,8 @@ BUGS = [
         one_selection("[fails 0 false; fails 1 true]", "none", BROKER_0_WAS_FORBIDDEN),
     ),
     # Both brokers are isolated but reachable, so the second pass, which looks for a reachable
-    # broker, decides. In a retry after broker 0 it must choose broker 1, but the mutant stays.
+    # broker, decides. In a retry after broker 0, the theorem forbids broker 0, which is both
+    # isolated and the last broker. The mutant chooses it.
     Bug(
         "modern-second-pass-forgets-the-last-broker",
         "last_resort_is_reachable",
@@ -182,7 +191,8 @@ BUGS = [
     ),
     # Both brokers are isolated and unreachable. Each of the two passes then goes once around the
     # list, and the last resort takes the next queue. The mutant forgets that last step of the
-    # counter, so two attempts both get the position 0, and the position 1 gets none.
+    # counter, so of 2 attempts, the position 0 gets both, and the position 1 none. The theorem
+    # allows a difference of 1 between queues of one broker.
     Bug(
         "modern-last-resort-keeps-the-counter",
         "equal_shares_during_an_isolation",
@@ -229,7 +239,9 @@ BUGS = [
     # Each attempt gets the error code 1, which Java retries. The mutant gives up after the first.
     Bug("modern-retries-the-wrong-codes", "send_uses_its_retries", GIVES_UP_EARLY),
     # With isolation off, three attempts that all time out must go to three different brokers. The
-    # mutant resets the counter at each retry, and so returns to one that it has tried.
+    # mutant resets the counter at each retry, and so tries the brokers 1, 2 and 1. The arguments
+    # `[1; 2] 1 []` are the brokers before the repeated one, that one, and those after it. `H` then
+    # claims that broker 0 is among the first two.
     Bug(
         "modern-resets-while-off",
         "send_tries_all_brokers_before_repeating",
@@ -239,9 +251,11 @@ BUGS = [
              as H; [easy|easy|now vm_compute|now left|easy|cbn in H; lia].""",
     ),
     # The theorem says that a send has fewer failed attempts than the route has brokers, if one of
-    # them is healthy; here that is broker 1 of two. `Run` is a send that has just begun, and each
-    # `times_out` adds a failed attempt at broker 0. The mutant allows a second one, because its
-    # retry forgets the last broker, and reads a clock on which the isolation is already over.
+    # them is healthy. `Run` describes a new send: the route has the brokers 0 and 1, broker 1 is
+    # healthy, the send starts at 0 with a timeout of 3000 and 2 retries, and the two empty lists
+    # are its history and its failures. Each `times_out` adds a failed attempt at broker 0. The
+    # mutant allows a second one, because its retry forgets the last broker, and adds 10 s to the
+    # time, so that the isolation seems to be over.
     Bug(
         "modern-retry-forgets-its-failures",
         "send_fails_at_no_broker_twice",

@@ -1,4 +1,5 @@
-// Tells the fuzzer modern_invariant_fuzz.cpp which states of `modern` its inputs have reached.
+// Tells the fuzzer modern_invariant_fuzz.cpp which states its inputs have reached. It tests
+// the rule `modern`, which chooses the queue for a message, and isolates slow and failed brokers.
 //
 // libFuzzer keeps an input only if it reaches new code. The rule has few branches, so that alone
 // would keep too few inputs to catch a wrong number or condition. The functions here therefore
@@ -9,8 +10,8 @@
 // - The fuzzer checks that the rule chooses an eligible broker if there is one. A broker is
 //   eligible if it is not isolated, and is not the last broker, which got the previous attempt.
 // - Most functions ignore a state in which no mistake could break that invariant.
-// - scale(n) is the number of bits of n. It makes a large number small, and still changes at the
-//   limits where narrow integers overflow.
+// - scale(n) is the number of bits of n. It makes a large number small, and still changes where a
+//   narrow integer overflows, as from 127 to 128.
 // - The corpus was chosen with these subjects and values, in this order. After a change to them,
 //   merge it again (fuzz/README.md).
 #pragma once
@@ -57,9 +58,10 @@ inline void reach_selection(const ModernState& s, const core::modern::Selection&
   const std::ptrdiff_t size = std::ssize(s.topic.message_queue_list);
   const std::ptrdiff_t pass = (steps - 1) / size;  // the one that has chosen, counted from 0
   const bool is_retry = s.request.last != core::kNoBroker;
-  // With one or two queues, a search reaches the last one too easily to be of interest.
-  const bool probed_whole_list = steps == size && size > 2;
-  reach("pass", pass, is_retry, s.request.resets, scale(steps), probed_whole_list);
+  // Whether the first pass needed its very last probe. Lists of one or two queues do not count,
+  // because that is common there.
+  const bool ends_first_pass = steps == size && size > 2;
+  reach("pass", pass, is_retry, s.request.resets, scale(steps), ends_first_pass);
 
   // The chosen queue is of interest only if the first pass has skipped others to find it.
   if (steps == 1 || pass > 0) return;
@@ -67,7 +69,7 @@ inline void reach_selection(const ModernState& s, const core::modern::Selection&
   const bool is_last_in_list = chosen.position == size - 1;
   const bool is_reachable = s.items[chosen.mq.broker].reachable;
   const bool has_fault_item = s.table[chosen.mq.broker].present;
-  reach("chosen", probed_whole_list, is_retry, is_first_in_list, is_last_in_list, is_reachable,
+  reach("chosen", ends_first_pass, is_retry, is_first_in_list, is_last_in_list, is_reachable,
         has_fault_item);
 }
 
@@ -114,19 +116,21 @@ inline void reach_update(const ModernState& s, const JavaEvent& update, const mo
                          core::Millis now) {
   const std::vector<core::Queue>& queues = s.topic.message_queue_list;
   const auto own_queues = std::ranges::count(queues, update.broker, &core::Queue::broker);
-  // Such a broker is never eligible, however long it is isolated.
+  // A broker without queues is never chosen, and the last broker is never eligible. So the length
+  // of their isolation does not matter.
   if (own_queues == 0 || update.broker == s.request.last) return;
 
   // The time from which the broker is available.
   const core::Millis end = std::max(s.items[update.broker].until, now);
   const PastIsolation before = past_isolation(old, now);
   const bool extends_isolation = end > std::max(old.until, now);
-  const core::Millis latency = update.time;
+  const core::Millis latency = update.time;  // the time that the attempt has taken
   const bool is_faster_than_before = latency < old.latency;
   const bool is_slower_than_before = latency > old.latency;
   constexpr core::Millis kShortestIsolatingLatency = 550;  // of Java's table
   const bool is_too_fast_to_isolate = latency < kShortestIsolatingLatency;
-  const std::size_t latency_table_size = s.config.latency_max.size();  // tells the tables apart
+  // The fuzzer uses either Java's latency table or a shorter one of its own.
+  const std::size_t latency_table_size = s.config.latency_max.size();
 
   // All values together would have too many combinations, so they are recorded in four groups.
   enum Group : std::uint8_t { exact_latency, change_of_item, broker_id, update_count };
@@ -152,8 +156,9 @@ inline void reach_update(const ModernState& s, const JavaEvent& update, const mo
 /// Records the state just before the fault item of `broker` is removed.
 ///
 /// A wrong removal may leave the broker isolated, or may remove the item of another broker, most
-/// likely that of a neighbour in the table or the first one. Either shows only if that broker is
-/// isolated, so this records which of them are.
+/// likely that of a neighbour in the table or the first one. A missing or a surplus removal shows
+/// only at a broker that is isolated, so this records which of these brokers are. A removal also
+/// clears the flag `reachable`, which a selection reads only if no queue is eligible.
 inline void reach_removal(const ModernState& s, core::BrokerId broker, core::Millis now) {
   // An id outside the table counts as not isolated. That includes the one before 0, which wraps.
   const auto is_isolated = [&](std::size_t other) {
