@@ -93,7 +93,7 @@ std::ostream& operator<<(std::ostream& out, const Round& round) {
 }
 
 Options random_options(Random& random, bool is_modern) {
-  return {.timeout = random.of<Millis>({3000, 1000}),
+  return {.timeout = random.of<Millis>({3000, 1000, 10000}),
           .attempt_timeout = is_modern ? random.of<Millis>({0, 1000}) : 0,
           .retries = random.of({2, 0, 4}),
           .retries_if_not_ok = one_in(random, 2),
