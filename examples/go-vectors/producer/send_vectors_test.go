@@ -19,7 +19,7 @@ import (
 func TestSendVectors(t *testing.T) {
 	vectors.Run(t, "classic_send.json", checkSendVector, "4.2.0",
 		"Interruption", "NamedQueue", "RetryNotStoreOK", // the client lacks these
-		"InvalidResponseEscapes") // a defect of Java
+		"InvalidResponseEscapes") // Java's unchecked exception
 }
 
 type sendVector struct {

@@ -113,7 +113,8 @@ struct ItemUpdate {
   return table;
 }
 
-/// [FT-9] Defect: an unreachable broker is available again as soon as its isolation ends.
+/// [FT-9] Even an unreachable broker is available once its isolation ends. That is how it recovers,
+/// because only another attempt can mark it as reachable.
 [[nodiscard]] inline bool is_available(const FaultTable& table, BrokerId broker, Millis now) {
   return !table[broker].present || now >= table[broker].start_timestamp;
 }
@@ -187,7 +188,7 @@ struct Pass {
     const bool passes = pass.filter == QueueFilter::available
                             ? is_available(table, broker, pass.now)
                             : is_reachable(table, broker);
-    // Defect: only the last broker is left out, so a third attempt may return to the first one.
+    // Java remembers only the last broker, so a third attempt may return to the first one.
     if (passes && broker != pass.last_broker) return probe;
     send_which_queue = probe.send_which_queue;
   }
@@ -214,14 +215,15 @@ struct SelectRequest {
   if (!config.send_latency_fault_enable)
     return select_one_message_queue(tp_info, send_which_queue, request.last_broker);
 
-  // [SE-20] Defect: the broker after the last one in the list gets the last one's retries, too.
+  // [SE-20] From a random start, the broker after the last one gets the last one's share, too.
   if (request.reset_index) send_which_queue = reset(request.random_number);
 
   const Selection available = select_one_message_queue(
       table, tp_info, send_which_queue, {QueueFilter::available, request.last_broker, request.now});
   if (available.position != kNoQueue) return available;
 
-  // Defect: an isolated broker is preferred to the last broker, even if the last one is available.
+  // An isolated broker is preferred to the last one, even if that is available: not every failure
+  // isolates its broker, and a retry there would probably fail again.
   const Selection reachable =
       select_one_message_queue(table, tp_info, available.send_which_queue,
                                {QueueFilter::reachable, request.last_broker, request.now});

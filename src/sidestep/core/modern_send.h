@@ -50,7 +50,8 @@ struct AttemptStart {
       select_one_message_queue(config, table, tp_info, send.send_which_queue, request);
   send.send_which_queue = selected.send_which_queue;
 
-  // [SL-21] Defect: an attempt gets all the remaining time, so a hung broker leaves none to retry.
+  // [SL-21] An attempt gets all the remaining time, so that a slow broker can still succeed. The
+  // cost is that a hung broker leaves none for a retry, unless the user sets the cap below.
   Millis limit = send.progress.timeout - (start.now - send.progress.begin_timestamp_first);
   // [SL-22] Defect: with 0 ms left the attempt is made, and its timeout isolates the next broker.
   if (limit < 0) {
@@ -77,7 +78,8 @@ struct AttemptStart {
       .broker = send.progress.mq.broker,
       .current_latency = now - send.progress.begin_timestamp_prev,
       .isolation = java::is_failure(result.what) && !java::is_client_exception(result.what),
-      // Defect: a broker that responds with an error is unreachable, but one that is down is not.
+      // A broker that responds with an error is unreachable, but one that is down is not: Java
+      // marks that one only if its detector runs. Swapping the two only moves the failures.
       .reachable = result.what != AttemptOutcome::broker_error};
   const bool retryable = is_retry_response_code(result.code);
   send.progress = end_attempt(send.progress, result.what, result.code, retryable);
