@@ -3,6 +3,7 @@
 python3 -m tests.cli.conform_test SIDESTEP
 """
 
+import json
 import os
 import pathlib
 import re
@@ -17,6 +18,7 @@ import xml.etree.ElementTree
 from .running import ROOT, SIDESTEP, Scratch, adapter, content, ended, eventually, long, run
 
 SAMPLE = pathlib.Path(ROOT, "examples/port")
+SAMPLE_SKIPS = {"CounterOverflow", "UnusedMethod"}
 CHANGED_FILES = "port adapter send send_test strategy_test validation route strict key"
 RESET = "topic.counter = random.randrange(len(topic.queues))"
 NEXT = "queue = self.queues[self.counter % len(self.queues)]"
@@ -246,12 +248,52 @@ STRICT_BUGS = {
     "a refresh resets the selection count": [(SETS_ROUTE, f"{SETS_ROUTE}; self.selections = 0")],
     "the log keeps three attempts": [("enumerate(self.attempts,", "enumerate(self.attempts[-3:],")],
 }
-# The flag of a defect -> its fix.
-FIXES = {
-    "AttemptWithoutTime": ("limit < 0", "limit <= 0"),
-    "ReachableInverted": ('kind != "error_code"', "kind not in TRANSPORT_ERRORS"),
-    "MessageErrorIsolates": ("start, failed,", "start, failed and code != 13,"),
-    "TransientCodeNotRetried": ("205,", "205, 215,"),
+# The table "What a port may correct" of spec/vectors/flags.md: the flag -> the correction.
+CORRECTIONS = {
+    "AttemptWithoutTime": [("limit < 0", "limit <= 0")],
+    "CounterOverflow": [],  # Python's numbers do not overflow
+    "HotQueueInRetries": [(RESET, "pass")],
+    "ReachableWithoutResponse": [
+        ('kind != "error_code"', 'kind not in ("error_code", "client_error")')
+    ],
+    "StoreStatusLost": [
+        ("return kind, code", 'return stored if stored and kind != "stored" else (kind, code)')
+    ],
+}
+
+
+def retry_prefers(condition):
+    """The first pass of a retry takes a broker `b` that meets the condition, if there is one."""
+    exists = f"any({FIRST_PASS} and {condition} for b, _ in topic.queues)"
+    return [(FIRST_PASS, f"{FIRST_PASS} and (not last or {condition} or not {exists})")]
+
+
+def after_an_isolation(statement):
+    """An update that isolates its broker also runs this statement."""
+    last_line = "self.reachable[broker] = reachable"
+    return last_line, f"{last_line}\n        if end > now: {statement}"
+
+
+# These ports are right in each state of a selection, but depend on how it came about.
+HISTORY_BUGS = {
+    "the table is ignored once the newest isolation has ended": [
+        ("self.enabled = send", "self.newest_end = 0; self.enabled = send"),
+        after_an_isolation("self.newest_end = self.isolated_until[broker]"),
+        (USABLE, f"(now >= self.newest_end or {USABLE})"),
+    ],
+    "a selection notices only the earliest end of an isolation": [
+        ("self.enabled = send", "self.ends = {}; self.enabled = send"),
+        after_an_isolation("self.ends[broker] = self.isolated_until[broker]"),
+        (
+            "is_off = not self.enabled",
+            """is_off = not self.enabled
+        ended = min([now, *self.ends.values()])
+        self.ends = {b: end for b, end in self.ends.items() if end > ended}""",
+        ),
+        (USABLE, "(is_off or b not in self.ends)"),
+    ],
+    "a retry prefers brokers with a fault item": retry_prefers("self.isolated_until[b] > 0"),
+    "a retry prefers brokers without one": retry_prefers("self.isolated_until[b] == 0"),
 }
 TYPO_IN_THE_TABLES = [("6000, 10000", "600, 10000")]
 CLASSIC = [
@@ -348,12 +390,6 @@ class SendVectors(Ports):
         for bug in LOOP_BUGS + LASTING_BUGS:
             self.assertFalse(self.passes_send_vectors(bug), bug)
 
-    def test_a_port_that_fixes_a_defect_skips_its_flag(self):
-        for flag, fix in FIXES.items():
-            with self.subTest(flag):
-                self.assertFalse(self.passes_send_vectors(fix))
-                self.assertTrue(self.passes([fix], "send_test.py", "modern_send.json", flag))
-
     def test_a_port_of_4_9_fails_if_it_ignores_its_deadline(self):
         port = [("1, 2, 14", "1, 14"), (", 1500}", "}")]
         port += [
@@ -373,7 +409,7 @@ class SendVectors(Ports):
 @long
 class ExactVectors(Ports):
     def passes_exact_vectors(self, changes, *skipped):
-        skipped += "CounterOverflow", "UnusedMethod"
+        skipped = SAMPLE_SKIPS.union(skipped)
         return self.passes(changes, "strategy_test.py", "modern_exact.json", *skipped)
 
     def test_the_sample_passes_and_other_safe_designs_fail(self):
@@ -396,6 +432,10 @@ class ExactVectors(Ports):
         for bug in RETRY_SKIPS_UNREACHABLE, WRONG_IN_ONE_STATE:
             self.assertFalse(self.passes_exact_vectors(bug), bug)
 
+    def test_a_choice_that_depends_on_the_history_fails(self):
+        for name, bug in HISTORY_BUGS.items():
+            self.assertFalse(self.passes_exact_vectors(bug), name)
+
     def test_a_port_with_another_queue_order_skips_one_flag(self):
         self.assertTrue(
             self.passes_exact_vectors(SOUND_DESIGNS["brokers take turns"], "QueueOrder")
@@ -404,6 +444,26 @@ class ExactVectors(Ports):
     def test_a_port_with_another_fallback_skips_one_flag(self):
         self.assertFalse(self.passes_exact_vectors(THREE_STEPS))
         self.assertTrue(self.passes_exact_vectors(THREE_STEPS, "Fallback"))
+
+
+@long
+class Corrections(Ports):
+    def passes_all_vectors(self, changes, skipped):
+        runners = {"exact": "strategy", "send": "send", "selection": "strategy"}
+        for kind, runner in runners.items():
+            file = f"modern_{kind}.json"
+            flags = json.loads(content(f"{ROOT}/spec/vectors/{file}"))["flags"]
+            if not self.passes(changes, f"{runner}_test.py", file, *skipped.intersection(flags)):
+                return False
+        return True
+
+    def test_each_one_passes_only_if_its_flag_is_skipped(self):
+        page = content(f"{ROOT}/spec/vectors/flags.md")
+        self.assertCountEqual(re.findall(r"^\| `(\w+)` \|", page, re.MULTILINE), CORRECTIONS)
+        for flag, changes in CORRECTIONS.items():
+            with self.subTest(flag):
+                self.assertFalse(self.passes_all_vectors(changes, SAMPLE_SKIPS - {flag}))
+                self.assertTrue(self.passes_all_vectors(changes, SAMPLE_SKIPS | {flag}))
 
 
 class Findings(Ports):

@@ -291,7 +291,9 @@ json::object selection_vectors(const std::string& rule_name) {
   for (const json::value& test : overflow_cases(rule)) cases.push_back(test);
   json::object notes{
       {"FaultTable", "The case turns sendLatencyFaultEnable on."},
-      {"JavaFails", "Some Java release with this latency table breaks a guarantee in this case."},
+      {"JavaFails",
+       "Some Java release with this latency table breaks a guarantee in this case. Skip this only "
+       "to copy such an old release, because it also hides your own bugs."},
       {"SetsCounter", "The case sets a topic's counter."}};
   if (!rule.is_modern) {
     notes["NegativeQueueId"] =

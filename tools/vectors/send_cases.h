@@ -27,7 +27,7 @@ struct SendCase {
   std::vector<std::string> requirements;
   std::vector<ScriptedSend> sends;
   model::SendParameters options{};  ///< but each send has its own `oneway` and `queue`
-  /// Some defects affect many cases: `reachable` in modern, and in classic the time limit and
+  /// Some flags affect many cases: `reachable` in modern, and in classic the time limit and
   /// `isolation` after a client error. Only these cases expect them, so that a port which fixes
   /// them has few cases to skip.
   bool expects_all_arguments = false;

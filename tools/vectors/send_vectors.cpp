@@ -17,13 +17,19 @@ const std::map<std::string, std::string> kFlagNotes{
      "The loop retries GO_AWAY, as in Java since 5.3.1. Skip it if your transport never passes "
      "this code on."},
     {"Interruption", "The sending thread is interrupted."},
-    {"InvalidResponseEscapes", "Java neither retries nor isolates after an invalid response."},
+    {"InvalidResponseEscapes",
+     "Java neither retries nor isolates after an invalid response. Do not retry: the broker has "
+     "the message, so each retry stores another copy."},
     {"LimitPerRequest", "The case sets sendMsgMaxTimeoutPerRequest."},
-    {"MessageErrorIsolates", "Java isolates a broker that rejects one invalid message."},
+    {"MessageErrorIsolates",
+     "Java isolates a broker that rejects one invalid message. Without that, a broker whose own "
+     "limits reject every message keeps its share, and those sends fail."},
     {"NamedQueue", "The user names the queue."},
     {"Oneway", "The send expects no response."},
     {"ReachableInverted",
-     "Java marks a broker unreachable if it responds with an error, but not if it is down."},
+     "Java marks a broker unreachable if it responds with an error, but not if it is down. "
+     "Swapping the two, or marking both, saves sends under some faults and fails more under "
+     "others."},
     {"ReachableWithoutResponse", "Java marks a broker reachable without having heard from it."},
     {"RetryNotStoreOK", "The case needs retryAnotherBrokerWhenNotStoreOK."},
     {"SelectsAfterTimeout",
@@ -35,7 +41,9 @@ const std::map<std::string, std::string> kFlagNotes{
     {"StoreStatusLost", "Java reports an error although it knows that a broker has the message."},
     {"SystemBusyRetried", "SYSTEM_BUSY is retried, as in Java since 5.3.0."},
     {"TimeoutPerAttempt", "Java gives each attempt the whole timeout, so a send can exceed it."},
-    {"TransientCodeNotRetried", "Java gives up although another broker could take the message."},
+    {"TransientCodeNotRetried",
+     "Java gives up although another broker could take the message. Retrying FLOW_CONTROL triples "
+     "the requests if all brokers throttle."},
     {"ZeroLimit", "In Java, a limit per request of 0 ms is a limit, and does not mean none."}};
 
 json::object queue_of(const model::Queue& queue) {
@@ -119,7 +127,7 @@ class RecordedSend {
     json::object call{
         {"call", "send"}, {"broker", attempt.queue.broker}, {"queueId", attempt.queue.id}};
     const bool exceeds_timeout = attempt.start + attempt.timeout > test_.options.timeout;
-    if (!exceeds_timeout || expects_defect("TimeoutPerAttempt"))
+    if (!exceeds_timeout || expects_flagged("TimeoutPerAttempt"))
       call["timeLimitMs"] = attempt.timeout;
     if (attempt.start >= test_.options.timeout)
       flags_.insert(attempt.timeout == 0 ? "AttemptWithoutTime" : "TimeoutPerAttempt");
@@ -139,10 +147,10 @@ class RecordedSend {
 
   void record_update(const std::string& name, Millis latency, bool isolation, bool reachable) {
     json::object call{{"call", "update"}, {"broker", name}, {"latencyMs", latency}};
-    if (!isolation || outcome_.kind != "client_error" || expects_defect("ClientErrorIsolates"))
+    if (!isolation || outcome_.kind != "client_error" || expects_flagged("ClientErrorIsolates"))
       call["isolation"] = isolation;
-    const char* const defect = isolation ? "ReachableInverted" : "ReachableWithoutResponse";
-    if (is_modern_ && (outcome_.kind == "stored" || expects_defect(defect)))
+    const char* const flag = isolation ? "ReachableInverted" : "ReachableWithoutResponse";
+    if (is_modern_ && (outcome_.kind == "stored" || expects_flagged(flag)))
       call["reachable"] = reachable;
     if (outcome_.code == core::kMessageIllegal) flags_.insert("MessageErrorIsolates");
     call["atMs"] = strategy_.now;
@@ -166,8 +174,8 @@ class RecordedSend {
     if (gives_up && !script_.queue) flags_.insert("TransientCodeNotRetried");
   }
 
-  /// Whether the case expects an argument that depends on this defect. If so, it gets the flag.
-  bool expects_defect(const char* flag) {
+  /// Whether the case expects an argument that this flag describes. If so, it gets the flag.
+  bool expects_flagged(const char* flag) {
     if (test_.expects_all_arguments) flags_.insert(flag);
     return test_.expects_all_arguments;
   }

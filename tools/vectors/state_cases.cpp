@@ -48,7 +48,7 @@ bool fallback_decides(model::Behaviour rule, const SelectionState& state) {
   return std::ranges::all_of(state.others, &BrokerKind::is_isolated);
 }
 
-/// The defects and features on which the result of a case depends. It ends in this state.
+/// The behaviours and features on which the result of a case depends. It ends in this state.
 Names flags_of(model::Behaviour rule, const SelectionState& state, const json::value& test) {
   const auto fails_with = [&](model::Behaviour other) {
     return !model_passes(other, QueueOrder::sorted, test);
