@@ -26,7 +26,7 @@ if(SIDESTEP_PRODUCER)
   sidestep_install_pkg_config(sidestep "A producer for Apache RocketMQ" -lsidestep_producer "")
 endif()
 
-install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR})
+install(FILES LICENSE NOTICE DESTINATION ${CMAKE_INSTALL_DOCDIR})
 if(TARGET sidestep)
   sidestep_install_program(sidestep COMPONENT program)
 endif()

@@ -41,8 +41,13 @@ make_wheel() {
   mkdir -p "$info" "$wheel/sidestep-$version.data/scripts"
   cp "$1/bin/sidestep" "$wheel/sidestep-$version.data/scripts/"
   cp "$1/copyright" "$info/LICENSE"
-  printf 'Metadata-Version: 2.1\nName: sidestep\nVersion: %s\nLicense: Apache-2.0\n' "$version" \
-    >"$info/METADATA"
+  cp NOTICE "$info/"
+  cat >"$info/METADATA" <<TEXT
+Metadata-Version: 2.1
+Name: sidestep
+Version: $version
+License: Apache-2.0, with libraries under LGPL-2.1-or-later and other licences; see LICENSE
+TEXT
   sed -n 's/^CMAKE_PROJECT_DESCRIPTION:STATIC=/Summary: /p' "$1/CMakeCache.txt" >>"$info/METADATA"
   printf 'Wheel-Version: 1.0\nGenerator: sidestep\nRoot-Is-Purelib: false\n' >"$info/WHEEL"
   printf 'Tag: py3-none-%s\n' {manylinux2014,musllinux_1_1}_"$2" >>"$info/WHEEL"

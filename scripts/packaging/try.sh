@@ -60,6 +60,20 @@ try_in_debian() {
   [ $rc = 1 ] || die "sidestep exits with $rc instead of 1 for a wrong port in Debian $1"
 }
 
+# check_licences FILE: the licences of an installed package, which has NOTICE in the same folder.
+check_licences() {
+  local text licence title
+  text=$(<"$1")
+  for licence in /usr/share/common-licenses/{Apache-2.0,LGPL-2.1,GPL-3}; do
+    [[ $text == *"$(<"$licence")"* ]] || die "$1 lacks the text of ${licence##*/}"
+  done
+  # These come with Debian's notices, which may change.
+  for title in "Boost Software License - Version 1.0" "GCC RUNTIME LIBRARY EXCEPTION"; do
+    [[ $text == *"$title"* ]] || die "$1 lacks the $title"
+  done
+  cmp NOTICE "${1%/*}/NOTICE" || die "${1%/*} lacks our NOTICE"
+}
+
 # try_packages ARCHITECTURE DEBIAN_ARCHITECTURE [EMULATOR]
 try_packages() {
   local empty=$TRIALS/empty pip=$TRIALS/pip emulator=() release program
@@ -88,4 +102,7 @@ try_packages() {
   for program in "$pip/bin/sidestep" "$TRIALS"/{bookworm,trixie}/usr/bin/sidestep; do
     cmp "$empty/bin/sidestep" "$program" || die "$program is not the program of the tar.gz"
   done
+  check_licences "$empty/share/doc/sidestep/copyright"
+  check_licences "$TRIALS/bookworm/usr/share/doc/sidestep/copyright"
+  check_licences "$pip"/sidestep-*.dist-info/LICENSE
 }
