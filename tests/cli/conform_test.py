@@ -265,7 +265,7 @@ CORRECTIONS = {
 def retry_prefers(condition):
     """The first pass of a retry takes a broker `b` that meets the condition, if there is one."""
     exists = f"any({FIRST_PASS} and {condition} for b, _ in topic.queues)"
-    return [(FIRST_PASS, f"{FIRST_PASS} and (not last or {condition} or not {exists})")]
+    return [(FIRST_PASS, f"{FIRST_PASS} and (is_off or not last or {condition} or not {exists})")]
 
 
 def after_an_isolation(statement):
