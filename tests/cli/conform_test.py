@@ -252,10 +252,6 @@ STRICT_BUGS = {
 CORRECTIONS = {
     "AttemptWithoutTime": [("limit < 0", "limit <= 0")],
     "CounterOverflow": [],  # Python's numbers do not overflow
-    "HotQueueInRetries": [(RESET, "pass")],
-    "ReachableWithoutResponse": [
-        ('kind != "error_code"', 'kind not in ("error_code", "client_error")')
-    ],
     "StoreStatusLost": [
         ("return kind, code", 'return stored if stored and kind != "stored" else (kind, code)')
     ],
@@ -440,6 +436,9 @@ class ExactVectors(Ports):
         self.assertTrue(
             self.passes_exact_vectors(SOUND_DESIGNS["brokers take turns"], "QueueOrder")
         )
+
+    def test_a_port_without_the_reset_skips_one_flag(self):
+        self.assertTrue(self.passes_exact_vectors([(RESET, "pass")], "HotQueueInRetries"))
 
     def test_a_port_with_another_fallback_skips_one_flag(self):
         self.assertFalse(self.passes_exact_vectors(THREE_STEPS))

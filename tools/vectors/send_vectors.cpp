@@ -18,8 +18,8 @@ const std::map<std::string, std::string> kFlagNotes{
      "this code on."},
     {"Interruption", "The sending thread is interrupted."},
     {"InvalidResponseEscapes",
-     "Java neither retries nor isolates after an invalid response. Do not retry: the broker has "
-     "the message, so each retry stores another copy."},
+     "Java neither retries nor isolates after an invalid response. The broker has stored the "
+     "message, so a retry makes a duplicate, and an isolation avoids a broker that works."},
     {"LimitPerRequest", "The case sets sendMsgMaxTimeoutPerRequest."},
     {"MessageErrorIsolates",
      "Java isolates a broker that rejects one invalid message. Without that, a broker whose own "
@@ -30,7 +30,9 @@ const std::map<std::string, std::string> kFlagNotes{
      "Java marks a broker unreachable if it responds with an error, but not if it is down. "
      "Swapping the two, or marking both, saves sends under some faults and fails more under "
      "others."},
-    {"ReachableWithoutResponse", "Java marks a broker reachable without having heard from it."},
+    {"ReachableWithoutResponse",
+     "Java marks a broker reachable without having heard from it. Marking it unreachable can make "
+     "sends prefer brokers that are down."},
     {"RetryNotStoreOK", "The case needs retryAnotherBrokerWhenNotStoreOK."},
     {"SelectsAfterTimeout",
      "Java selects before it checks the timeout. If your port checks first, do not skip the case, "
