@@ -20,6 +20,7 @@ def drain(broker, admin, topic):
 
 def restart(broker, admin, topic):
     broker.terminate()
+    time.sleep(MARGIN)  # or the broker may be back in the route before the producer's next query
     broker.start()
     broker.wait_started()
     admin.wait_registered([broker])
