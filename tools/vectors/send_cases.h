@@ -27,9 +27,9 @@ struct SendCase {
   std::vector<std::string> requirements;
   std::vector<ScriptedSend> sends;
   model::SendParameters options{};  ///< but each send has its own `oneway` and `queue`
-  /// Some flags affect many cases: `reachable` in modern, and in classic the time limit and
-  /// `isolation` after a client error. Only these cases expect them, so that a port which fixes
-  /// them has few cases to skip.
+  /// Some flagged arguments occur in many cases: `reachable` in modern, and in classic the time
+  /// limit and `isolation` after a client error. Only these cases expect them, so that a port
+  /// which differs there has few cases to skip.
   bool expects_all_arguments = false;
   /// The selections take these in turn, and a send continues where the previous one has stopped.
   std::vector<model::Queue> queues{{"a", 3}, {"b", 0}, {"c", 5}, {"a", 1}, {"b", 7}, {"c", 2}};
