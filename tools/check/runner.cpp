@@ -81,6 +81,7 @@ class CaseRunner {
     if (record_.sends.empty()) begin_record();
     if (has_ended()) return;
     started_at_ = record_.now();
+    last_tick_ = started_at_;  // the wait for the lock does not make a tick late
     std::string addresses = text(cluster_.addresses.at(kNameServers[0]));
     if (start.name_servers == 2) {
       addresses += ";" + text(cluster_.addresses.at(kNameServers[1]));
@@ -257,12 +258,13 @@ class CaseRunner {
   }
 
   /// Runs the servers and reads the program. A tick that comes late shows that the machine is busy.
+  /// The time between two calls counts, too: writing a line may give the processor to the program.
   void run_until(Millis deadline, const auto& is_done) {
-    Millis now = record_.now();
-    while (now < deadline && !has_ended() && !is_done()) {
-      io_.run_one_for(std::chrono::milliseconds(std::min(deadline - now, kTick)));
+    while (last_tick_ < deadline && !has_ended() && !is_done()) {
+      io_.run_one_for(std::chrono::milliseconds(std::min(deadline - last_tick_, kTick)));
       if (program_) program_->inspect();
-      const Millis before = std::exchange(now, record_.now());
+      const Millis now = record_.now();
+      const Millis before = std::exchange(last_tick_, now);
       if (now - before > kLateTick) record_.held_up.push_back({before, now});
       if (startup_lock_ && (program_->has_result() || now - started_at_ > kMaxStartupTime))
         startup_lock_.reset();
@@ -303,6 +305,7 @@ class CaseRunner {
   std::shared_ptr<Program> program_;
   std::optional<StartupLock> startup_lock_;
   Millis started_at_ = 0;
+  Millis last_tick_ = 0;
   int processes_ = 0;
   std::size_t step_ = 0;
 };
