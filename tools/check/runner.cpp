@@ -221,6 +221,7 @@ class CaseRunner {
   void begin_record() {
     record_.origin = std::chrono::steady_clock::now();
     for (StateChange& change : record_.changes) change.at = 0;
+    record_.held_up.clear();
   }
 
   void write(SendRecord send) {
