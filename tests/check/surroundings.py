@@ -11,7 +11,6 @@ import signal
 import socket
 import struct
 import sys
-import threading
 import time
 
 from bugs import Accident
@@ -112,11 +111,16 @@ class StopsTheCheck(Accident):
     """The servers stand still for longer than an attempt waits. So the client stores a duplicate,
     although no broker is unhealthy."""
 
+    ROUTE_AGE = 3600  # or a route query could time out in place of the attempt
+
     def accident(self, send):
         os.kill(os.getppid(), signal.SIGSTOP)
         time.sleep(1)  # on a busy machine, some threads run on for a while
-        threading.Timer(self.TIMEOUT + 0.5, os.kill, (os.getppid(), signal.SIGCONT)).start()
         super().accident(send)
+
+    def retries(self, send, error):
+        os.kill(os.getppid(), signal.SIGCONT)
+        return super().retries(send, error)
 
 
 def is_first(name):
