@@ -16,6 +16,9 @@ from .proxy_load import PROXY_VERSION, verify
 STOPS = 12
 PRODUCERS = 3
 BROKERS = 3
+# New servers can stall for seconds on a slow machine. The sends then use up their retries on
+# hedges, and have none left for a stop.
+WARM_UP = 15  # s
 
 
 def stop_in_turn(proxies):
@@ -46,6 +49,7 @@ def run_all(run):
         with proxy("first") as first, proxy("second") as second:
             both = f"{first.address};{second.address}"
             loads = [Load(run, both, topic, "quick") for topic in topics]
+            time.sleep(WARM_UP)
             stop_in_turn([first, second])
             delayed = sum(verify(run, admin, load, max_copies=3) for load in loads)
     if delayed == 0:
