@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "proptests/generators.h"
+#include "proptests/queue_list.h"
 #include "sidestep/core/classic_send.h"
 #include "sidestep/core/modern_send.h"
 
@@ -14,11 +14,12 @@ namespace classic = core::classic;
 namespace modern = core::modern;
 
 struct Broker {
-  int queues = 1;         ///< 0: the broker has only other topics
-  bool has_item = false;  ///< if false, the other members do not count
+  int queues = 1;         ///< in the route. 0 or -1: the broker has only other topics
+  bool has_item = false;  ///< if false, the next three members do not count
   Millis isolation_left = 0;
   Millis latency = 0;
-  bool unreachable = false;  ///< only `modern` knows this
+  bool unreachable = false;     ///< only `modern` knows this
+  std::vector<Block> blocks{};  ///< its queues in an unusual list
 
   bool is_isolated() const { return has_item && isolation_left > 0; }
   bool is_reachable() const { return !has_item || !unreachable; }
@@ -31,12 +32,7 @@ struct Cluster {
 
   BrokerId size() const { return static_cast<BrokerId>(brokers.size()); }
   const Broker& operator[](BrokerId broker) const { return brokers.at(broker); }
-  std::vector<Queue> queues() const {
-    std::vector<Queue> list;
-    for (BrokerId b = 0; b < size(); ++b)
-      for (int id = 0; id < brokers[b].queues; ++id) list.push_back({b, id});
-    return list;
-  }
+  std::vector<Queue> queues() const { return queue_list_of(brokers); }
 };
 
 inline std::ostream& operator<<(std::ostream& out, const Cluster& cluster) {
@@ -47,17 +43,19 @@ inline std::ostream& operator<<(std::ostream& out, const Cluster& cluster) {
     out << ", available in " << broker.isolation_left << " ms, latency " << broker.latency << " ms"
         << (broker.unreachable ? ", unreachable" : "");
   }
+  print_unusual_list(out, cluster.brokers);
   return out;
 }
 
 /// Up to about 16 brokers, with at least one queue.
 inline rc::Gen<Cluster> any_cluster(rc::Gen<std::int32_t> counter = any_index()) {
   const auto broker = rc::gen::construct<Broker>(
-      one_of<int>({1, 2, 3, 4, 0, 8, 64}), one_of<bool>({false, true, true, true}),
-      one_of<Millis>({0, 1, 2000, 30000, 600000, -1}), any_latency(), any_flag("unreachable"));
+      one_of<int>({1, 2, 3, 4, 0, 8, 64, -1}), one_of<bool>({false, true, true, true}),
+      one_of<Millis>({0, 1, 2000, 30000, 600000, -1, -1000}), any_latency(),
+      any_flag("unreachable"));
   const auto now = one_of<Millis>({1000, 1'800'000'000'000, core::kTimeEnd / 2});
   return rc::gen::suchThat(
-             rc::gen::construct<Cluster>(list_of(broker, 16), now, std::move(counter)),
+             rc::gen::construct<Cluster>(any_brokers(broker, 16), now, std::move(counter)),
              [](const Cluster& cluster) { return !cluster.queues().empty(); })
       .as("cluster");
 }
@@ -92,21 +90,24 @@ inline rc::Seq<Attempt> pairs_of_brokers(const Attempt& attempt) {
     for (Broker second : cluster.brokers) {
       first.queues = 1;
       second.queues = 1;
+      first.blocks.clear();
+      second.blocks.clear();
       pairs.push_back({{{first, second}, cluster.now}, {.now = cluster.now}});
     }
   }
   return rc::seq::fromContainer(std::move(pairs));
 }
 
-/// `number` generates the counter, and the random number of a reset.
-inline rc::Gen<Attempt> any_attempt(const rc::Gen<std::int32_t>& number = any_index()) {
+/// `number` generates the counter, and the random number of a reset. The last broker may be one
+/// beyond the table, which stands for a broker that has left.
+inline rc::Gen<Attempt> any_attempt(const rc::Gen<std::int32_t>& number = any_signed_index()) {
   const auto make = [](const Cluster& cluster, bool is_retry, BrokerId last, bool reset,
                        int random) {
-    return Attempt{cluster,
-                   {is_retry ? last % cluster.size() : kNoBroker, reset, random, cluster.now}};
+    last = is_retry ? last % (cluster.size() + 1) : kNoBroker;
+    return Attempt{cluster, {last, reset, random, cluster.now}};
   };
   const auto attempt = rc::gen::apply(make, any_cluster(number), any_flag("retry"),
-                                      between(0U, 15U), any_flag("reset"), number);
+                                      between(0U, 16U), any_flag("reset"), number);
   return rc::gen::shrink(attempt, &pairs_of_brokers).as("attempt");
 }
 
@@ -146,6 +147,7 @@ struct ClassicState {
       table.push_back(broker.has_item ? item : classic::FaultItem{});
       topic.write_queue_nums.push_back(broker.queues);
     }
+    if (topic.write_queue_nums.back() == -1) topic.write_queue_nums.pop_back();  // means the same
   }
 
   classic::Selection select(classic::SelectRequest request) {

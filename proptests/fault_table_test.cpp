@@ -5,11 +5,13 @@
 namespace sidestep::proptests {
 namespace {
 
-/// Custom latency tables. They may be empty, and their durations need not grow.
-rc::Gen<model::LatencyTable> any_latency_table() {
-  const auto duration = one_of<Millis>({0, 1, 2000, 30000});
-  return rc::gen::scale(0.08, rc::gen::container<model::LatencyTable>(any_latency(), duration))
-      .as("latency table");
+/// Each threshold of a latency table, with its duration.
+using Levels = std::vector<std::pair<Millis, Millis>>;
+
+/// Custom latency tables. They may be empty, and neither column need be sorted.
+rc::Gen<Levels> any_latency_table() {
+  const auto level = rc::gen::pair(any_latency(), one_of<Millis>({0, 1, 2000, 30000}));
+  return rc::gen::scale(0.08, rc::gen::container<Levels>(level)).as("latency table");
 }
 
 // [FT-1] [FT-2] [FT-3] [FT-4] [FT-9] The expected numbers come from the model, so that a wrong
@@ -23,7 +25,8 @@ BOTH_RULES_PROP(updates_isolate_as_the_tables_say) {
 
   auto [config, table, topic, counter] = State(cluster);
   const auto rule = std::same_as<State, ModernState> ? model::modern : model::classic;
-  model::LatencyTable levels = model::default_table(rule);
+  const model::LatencyTable defaults = model::default_table(rule);
+  Levels levels(defaults.begin(), defaults.end());
   if (*any_flag("custom table")) {
     levels = *any_latency_table();
     config.latency_max.clear();
@@ -33,12 +36,20 @@ BOTH_RULES_PROP(updates_isolate_as_the_tables_say) {
       config.not_available_duration.push_back(duration);
     }
   }
-  const auto above = levels.upper_bound(failed ? model::latency_of_a_failure(rule) : latency);
-  const Millis duration = above == levels.begin() ? 0 : std::prev(above)->second;
+  Millis duration = 0;
+  for (const auto& [threshold, its_duration] : levels)
+    if ((failed ? model::latency_of_a_failure(rule) : latency) >= threshold)
+      duration = its_duration;
 
   table = update_fault_item(config, table, {broker, latency, failed}, cluster.now);
   if (duration > 0) RC_ASSERT_FALSE(is_available(table, broker, cluster.now + duration - 1));
   RC_ASSERT(is_available(table, broker, cluster.now + duration));
+
+  // [FT-6] [FT-7] If the clock goes back, only `modern` tells a duration of 0 from an isolation.
+  const Millis back = std::min(*one_of<Millis>({1, 1000, 1LL << 32}).as("set back"), cluster.now);
+  const bool was_available = !cluster[broker].has_item || cluster[broker].isolation_left <= -back;
+  RC_ASSERT(is_available(table, broker, cluster.now - back) ==
+            (rule == model::modern && duration == 0 && was_available));
 }
 
 // [FT-2] [FT-3] With Java's tables.
@@ -102,11 +113,12 @@ RC_GTEST_PROP(Classic, selections_only_remove_items, ()) {
   const auto [cluster, attempt] = *any_attempt(any_int());
   const classic::SelectRequest request{attempt.last_broker, cluster.now};
 
-  const auto [config, table, topic, counters] = ClassicState(cluster);
+  auto [config, table, topic, counters] = ClassicState(cluster);
+  config.send_latency_fault_enable = *any_flag("isolation is on");
   const auto after =
       table_after(table, select_one_message_queue(config, table, topic, counters, request));
   for (BrokerId b = 0; b < cluster.size(); ++b)
-    RC_ASSERT(after[b] == table[b] || (!after[b].present && cluster[b].queues == 0));
+    RC_ASSERT(after[b] == table[b] || (!after[b].present && cluster[b].queues <= 0));
 }
 
 // ---- pickOneAtLeast ----

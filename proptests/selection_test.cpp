@@ -5,7 +5,7 @@
 namespace sidestep::proptests {
 namespace {
 
-constexpr Broker kHealthy{}, kIsolated{.has_item = true, .isolation_left = 1};
+const Broker kHealthy{}, kIsolated{.has_item = true, .isolation_left = 1};
 
 /// How many of a series of first attempts each position of the list gets.
 std::vector<int> shares_of(auto state, std::size_t attempts, Millis now) {
@@ -63,26 +63,33 @@ BOTH_RULES_PROP(no_undefined_behaviour) {
   }
 }
 
+// [SE-12] The fallback of `classic` takes its queue from the route, and not from the list.
 BOTH_RULES_PROP(chosen_queue_exists) {
   const auto [cluster, request] = *any_attempt(any_int());
-  const BrokerId last = request.last_broker;
+  State state(cluster);
+  state.config.send_latency_fault_enable = *any_flag("isolation is on");
 
-  const Queue chosen = State(cluster).select({.last_broker = last, .now = cluster.now}).mq;
-  RC_ASSERT(std::ranges::count(cluster.queues(), chosen) == 1);
+  const auto chosen = state.select({.last_broker = request.last_broker, .now = cluster.now});
+  const auto position = static_cast<std::size_t>(chosen.position);
+  const bool is_in_route = chosen.mq.id >= 0 && chosen.mq.id < cluster[chosen.mq.broker].queues;
+  RC_ASSERT(chosen.mq == state.topic.message_queue_list.at(position));
+  RC_ASSERT(chosen.mq == cluster.queues()[position] ||
+            (std::same_as<State, ClassicState> && is_in_route));
 }
 
 // ---- [GU-4] moves-on ----
 
 RC_GTEST_PROP(Modern, retries_avoid_the_last_broker, ()) {
   const Attempt attempt = *any_attempt();
+  const bool isolates = *any_flag("isolation is on");
   RC_PRE(attempt.request.last_broker != kNoBroker);
   RC_PRE(std::ranges::any_of(attempt.cluster.queues(), [&](Queue queue) {
     return queue.broker != attempt.request.last_broker &&
-           !attempt.cluster[queue.broker].is_isolated();
+           !(isolates && attempt.cluster[queue.broker].is_isolated());
   }));
 
   auto [config, table, topic, counter] = ModernState(attempt.cluster);
-  config.send_latency_fault_enable = *any_flag("isolation is on");
+  config.send_latency_fault_enable = isolates;
   const Queue chosen = select_one_message_queue(config, table, topic, counter, attempt.request).mq;
   RC_ASSERT(chosen.broker != attempt.request.last_broker);
 }
@@ -103,7 +110,8 @@ RC_GTEST_PROP(Classic, retries_avoid_the_last_broker, ()) {
 RC_GTEST_PROP(Classic, retry_revisits_an_available_last_broker, ()) {
   const Cluster cluster = *any_cluster();
   const BrokerId last = *any_broker(cluster);
-  RC_PRE(cluster[last].queues > 0 && !cluster[last].is_isolated());
+  RC_PRE(std::ranges::count(cluster.queues(), last, &Queue::broker) > 0);
+  RC_PRE(!cluster[last].is_isolated());
 
   const Queue chosen = ClassicState(cluster).select({.last_broker = last, .now = cluster.now}).mq;
   RC_ASSERT(chosen.broker == last);

@@ -14,8 +14,9 @@ struct Script {
   int retries;
   bool oneway;
   bool retry_not_ok;
-  Millis limit_per_request;  ///< only `modern` has it
-  std::vector<Reply> replies;
+  Millis limit_per_request;    ///< only `modern` has it
+  bool isolates;               ///< sendLatencyFaultEnable
+  std::vector<Reply> replies;  ///< a negative latency sets the clock back
 
   Reply reply_to(const SendLoop& attempt) const {
     return replies[static_cast<std::size_t>(attempt.times - 1) % replies.size()];
@@ -26,7 +27,8 @@ struct Script {
 std::ostream& operator<<(std::ostream& out, const Script& script) {
   return out << "timeout " << script.timeout << " ms, per request " << script.limit_per_request
              << " ms, " << script.retries << " retries" << (script.oneway ? ", oneway" : "")
-             << (script.retry_not_ok ? ", retry_not_ok" : "") << "\n"
+             << (script.retry_not_ok ? ", retry_not_ok" : "")
+             << (script.isolates ? ", with" : ", without") << " isolation\n"
              << rc::toString(script.replies);
 }
 
@@ -41,11 +43,11 @@ rc::Gen<Script> any_script() {
                                 {broker_error, 2},
                                 {broker_error, 13},
                                 {broker_error, 14}},
-                               around({1, 100, 1000, 3000}));
+                               around({1, 100, 1000, 3000, -500}));
   return rc::gen::construct<Script>(one_of<Millis>({3000, 0, 1000, 60000}), between(0, 5),
                                     one_of<bool>({false, false, false, true}),
                                     any_flag("retry_not_ok"), one_of<Millis>({-1, 0, 1000}),
-                                    list_of(reply, 6))
+                                    any_flag("isolation is on"), list_of(reply, 6))
       .as("send");
 }
 
@@ -60,6 +62,7 @@ constexpr std::size_t kTooManyAttempts = 100;
 
 Trace run_send(ModernState state, const Script& script, Millis now) {
   auto& [config, table, topic, counter] = state;
+  config.send_latency_fault_enable = script.isolates;
   modern::Send send{script.start(now), counter, script.limit_per_request};
   std::vector<SendLoop> attempts;
   while (true) {
@@ -67,7 +70,7 @@ Trace run_send(ModernState state, const Script& script, Millis now) {
     if (!has_attempt(send)) break;
     RC_ASSERT(attempts.size() < kTooManyAttempts);
     const auto [what, code, latency] = script.reply_to(attempts.emplace_back(send.progress));
-    now += latency;
+    now = std::max<Millis>(now + latency, 0);
     std::tie(send, table) = report(config, send, table, {what, code}, now);
   }
   return {attempts, send.progress};
@@ -75,13 +78,14 @@ Trace run_send(ModernState state, const Script& script, Millis now) {
 
 Trace run_send(ClassicState state, const Script& script, Millis now) {
   auto& [config, table, topic, counters] = state;
+  config.send_latency_fault_enable = script.isolates;
   classic::Send send{script.start(now), counters};
   std::vector<SendLoop> attempts;
   while (!is_over(send.progress)) {
     RC_ASSERT(attempts.size() < kTooManyAttempts);
     std::tie(send, table, topic) = next_attempt(config, send, table, topic, now);
     const auto [what, code, latency] = script.reply_to(attempts.emplace_back(send.progress));
-    now += latency;
+    now = std::max<Millis>(now + latency, 0);
     std::tie(send, table) = report(config, send, table, {what, code}, now);
   }
   return {attempts, send.progress};
