@@ -8,6 +8,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <tuple>
 #include <vector>
@@ -56,13 +57,26 @@ using Counter = std::optional<std::int32_t>;
 
 /// Java's TopicPublishInfo. A changed route makes a new one.
 struct Topic {
-  explicit Topic(const std::map<std::string, std::int32_t>& write_queues) : route(write_queues) {
-    for (const auto& [broker, count] : route)
-      for (std::int32_t id = 0; id < count; ++id) queues.push_back({broker, id});
+  explicit Topic(const std::map<std::string, std::int32_t>& write_queues) {
+    for (const auto& [broker, count] : write_queues)
+      for (std::int32_t id = 0; id < count; ++id) add({broker, id});
   }
 
-  std::map<std::string, std::int32_t> route;
-  std::vector<Queue> queues;
+  /// Appends any queue to the list, even one that it already has.
+  void add(const Queue& queue) {
+    route.push_back(queue);
+    queues.push_back(queue);
+  }
+  /// [SE-21] The distinct ids of the broker's queues in the route.
+  std::set<std::int32_t> ids_of(const std::string& broker) const {
+    std::set<std::int32_t> ids;
+    for (const Queue& queue : route)
+      if (queue.broker == broker) ids.insert(queue.id);
+    return ids;
+  }
+
+  std::vector<Queue> route;
+  std::vector<Queue> queues;  ///< the same, until the fallback overwrites an entry
   std::map<Thread, Counter> send_which_queue;
 };
 
@@ -181,15 +195,15 @@ struct Strategy {
     const std::optional<std::string> picked = pick_one_at_least();
     // [SE-16] With an empty table, the next queue in turn is taken.
     if (!picked) return std::nullopt;
-    const std::int32_t write_queues = topic.route.contains(*picked) ? topic.route[*picked] : 0;
-    if (write_queues == 0) {
+    const std::set<std::int32_t> ids = topic.ids_of(*picked);
+    if (ids.empty()) {
       // [SE-15] The broker is not in this topic, and loses its item for all topics.
       items.erase(*picked);
       return std::nullopt;
     }
     Queue& entry = next_queue(topic);
-    const auto index = static_cast<std::int32_t>(step(topic.send_which_queue[thread]));
-    const Queue queue{*picked, index % write_queues};
+    const auto index = static_cast<std::ptrdiff_t>(step(topic.send_which_queue[thread]));
+    const Queue queue{*picked, *std::next(ids.begin(), index % std::ssize(ids))};
     // [SE-12] Java changes the list's own object, so the list loses a queue.
     if (behaviour != v4_9_8) entry = queue;
     return queue;

@@ -110,6 +110,7 @@ struct Classes {
                                   .tie_breaker = tie_breaker_of}};
   LatencyFaultTolerance<Rule>& table = strategy.latency_fault_tolerance();
   std::vector<TopicPublishInfo<Rule>> topics;
+  std::array<QueueList, kTopics> lists{};  ///< by topic: the caller's own copy
   std::array<Thread, kThreads> threads;
   Time now{};
 };

@@ -56,6 +56,7 @@ struct ModelProducer {
   model::Strategy strategy;
   std::vector<model::Topic> versions;          ///< each publish info that a topic has had
   std::array<std::size_t, kTopics> current{};  ///< by topic: its version
+  std::array<QueueList, kTopics> lists{};      ///< by topic: what that version was made from
   std::map<std::size_t, OpenSend> sends;       ///< by thread
 
  private:
