@@ -1,7 +1,8 @@
 // [GU-3] After any history, a first attempt of `classic` avoids the isolated brokers while an
 // alternative exists. Selections may remove fault items [SE-15] and overwrite queues [SE-12], so
 // the current table says who is isolated, and the current list has the alternatives. This is weaker
-// than the central invariant (spec/invariant.md). reach() only shows states to the fuzzer.
+// than the central invariant (spec/invariant.md). [GU-4] With isolation off, a retry avoids the
+// last broker. reach() only shows states to the fuzzer.
 #include "fuzz/support/java_events.h"
 #include "fuzz/support/states.h"
 #include "sidestep/core/classic.h"
@@ -17,6 +18,7 @@ const Config kConfig{.send_latency_fault_enable = true};
 struct ClassicState {
   FaultTable table = FaultTable(1);
   TopicPublishInfo topic{{Queue{0, 0}}, {1}};
+  TopicPublishInfo other_topic = topic;  ///< it shares the table
   Counters counters;
   Millis now = 0;
 };
@@ -35,6 +37,8 @@ void check_first_attempts(const ClassicState& s, Millis now) {
   for (std::int32_t counter = first; counter < first + 2 * size;) {
     const Selection chosen = select_one_message_queue(
         kConfig, s.table, s.topic, {{counter}, s.counters.which_item_worst}, {.now = now});
+    require(chosen.mq == queues.at(static_cast<std::size_t>(chosen.position)),
+            "queue_is_at_position");
     if (!is_eligible(chosen.mq)) {
       fail("isolated_broker_is_never_chosen_on_first_attempts is violated. At ", now,
            " ms, broker ", chosen.mq.broker, " is chosen, which is isolated until ",
@@ -54,6 +58,22 @@ void check_first_attempts(const ClassicState& s, Millis now) {
   reach("isolated", scale(size - eligible), scale(s.table.size()));
   reach("counter", scale(first), eligible == 1);
   reach("time", scale(now) / 2);
+  reach("shape", shape_of(queues), scale(size) / 2, eligible == 1);
+}
+
+/// With isolation off, a retry from any position of the list.
+void check_retries(const ClassicState& s, BrokerId last) {
+  const std::vector<Queue>& queues = s.topic.message_queue_list;
+  const auto others = std::ssize(queues) - std::ranges::count(queues, last, &Queue::broker);
+  if (others == 0 || others == std::ssize(queues)) return;
+
+  for (std::int32_t counter = 0; counter < java_size(queues); ++counter) {
+    const Selection chosen = select_one_message_queue({}, s.table, s.topic, {{counter}}, {last});
+    if (chosen.mq.broker == last)
+      fail("retries_avoid_the_last_broker is violated with isolation off and the counter ",
+           counter);
+  }
+  reach("retry", shape_of(queues), scale(queues.size()) / 2, others == 1);
 }
 
 void apply(ClassicState& s, const JavaEvent& event) {
@@ -64,15 +84,23 @@ void apply(ClassicState& s, const JavaEvent& event) {
   switch (event.kind) {
     case JavaEvent::join:
       add_queues(s.topic.message_queue_list, s.table.size(), event);
+      s.topic.write_queue_nums.resize(s.table.size(), -1);  // brokers of the other topic
       s.table.resize(s.table.size() + event.brokers);
       s.topic.write_queue_nums.resize(s.table.size(), event.queues);
       break;
+    case JavaEvent::insert:
+    case JavaEvent::erase:
+    case JavaEvent::rotate:
+    case JavaEvent::interleave: rearrange(s.topic.message_queue_list, event); break;
+    case JavaEvent::other_topic: std::swap(s.topic, s.other_topic); break;
     case JavaEvent::pause: s.now += event.time; break;
+    case JavaEvent::set_back: s.now -= std::min(event.time, s.now); break;
     case JavaEvent::request: {
       s.counters.send_which_queue = {event.counter & kIntMax};
       trace(
           "the counter is ", s.counters.send_which_queue.value, ", and a queue is selected",
           event.last == kNoBroker ? "" : " for a retry after broker " + std::to_string(event.last));
+      check_retries(s, event.last);
       const Selection chosen =
           select_one_message_queue(kConfig, s.table, s.topic, s.counters, {event.last, s.now});
       reach("fallback", event.last == kNoBroker, chosen.overwrites, chosen.removed == kNoBroker);
@@ -100,9 +128,12 @@ void apply(ClassicState& s, const JavaEvent& event) {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   ClassicState s;
-  trace("broker 0 has 1 queue");
-  for (InputReader input(data, size); !input.ended();) {
-    apply(s, java_event_of(input.next(), s.table.size(), s.topic.message_queue_list.size()));
+  InputReader input(data, size);
+  const InputRecord start = input.next();
+  trace("broker 0 has 1 queue in each of two topics");
+  while (!input.ended()) {
+    apply(s, java_event_of(input.next(), is_unusual(start), s.table.size(),
+                           s.topic.message_queue_list.size()));
     check_first_attempts(s, s.now);
   }
   return 0;

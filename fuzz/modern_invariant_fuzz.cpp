@@ -22,6 +22,8 @@ void check_selections(const ModernState& s, Millis now) {
   for (std::ptrdiff_t probes = 0; probes < 2 * std::ssize(queues);) {
     const SelectRequest request{s.request.last, s.request.resets, counter.value, now};
     const Selection chosen = select_one_message_queue(s.config, s.table, s.topic, counter, request);
+    require(chosen.mq == queues.at(static_cast<std::size_t>(chosen.position)),
+            "queue_is_at_position");
     if (alternative != queues.end() && !is_eligible(chosen.mq)) {
       const Millis until = s.items[chosen.mq.broker].until;
       fail("isolated_broker_is_never_chosen is violated. At ", now, " ms, ",
@@ -45,6 +47,7 @@ void update(ModernState& s, model::Strategy& oracle, BrokerId broker, const Java
   oracle.update(std::to_string(broker), event.time, event.failed, event.reachable);
   s.items[broker] = oracle.items[std::to_string(broker)];
   ++s.updates[broker];
+  s.updated_at[broker] = oracle.now;
 }
 
 void apply(ModernState& s, model::Strategy& oracle, const JavaEvent& event) {
@@ -54,8 +57,15 @@ void apply(ModernState& s, model::Strategy& oracle, const JavaEvent& event) {
       s.table.resize(s.table.size() + event.brokers);
       s.items.resize(s.table.size());
       s.updates.resize(s.table.size());
+      s.updated_at.resize(s.table.size());
       break;
+    case JavaEvent::insert:
+    case JavaEvent::erase:
+    case JavaEvent::rotate:
+    case JavaEvent::interleave: rearrange(s.topic.message_queue_list, event); break;
+    case JavaEvent::other_topic: std::swap(s.topic, s.other_topic); break;
     case JavaEvent::pause: oracle.now += event.time; break;
+    case JavaEvent::set_back: oracle.now -= std::min(event.time, oracle.now); break;
     case JavaEvent::request:
       s.request = event;
       trace("from now on, the counter ", event.resets ? "is reset to " : "starts at ",
@@ -90,7 +100,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   InputReader input(data, size);
   ModernState s;
   model::Strategy oracle{.behaviour = model::modern, .send_latency_fault_enable = true};
-  if (const int settings = input.next().kind % 8; settings == 6) {
+  const InputRecord start = input.next();
+  if (const int settings = start.kind % 8; settings == 6) {
     trace("sendLatencyFaultEnable is off");
     s.config.send_latency_fault_enable = oracle.send_latency_fault_enable = false;
   } else if (settings == 7) {
@@ -98,11 +109,13 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     s.config = {true, {50, 550, 5000}, {1, 1LL << 32, 700}};
     oracle.table = {{50, 1}, {550, 1LL << 32}, {5000, 700}};
   }
-  trace("broker 0 has 1 queue");
+  trace("broker 0 has 1 queue in each of two topics");
   while (!input.ended()) {
     apply(s, oracle,
-          java_event_of(input.next(), s.table.size(), s.topic.message_queue_list.size()));
+          java_event_of(input.next(), is_unusual(start), s.table.size(),
+                        s.topic.message_queue_list.size()));
     check_selections(s, oracle.now);
+    if (is_unusual(start)) reach_unusual(s, oracle.now);
   }
   return 0;
 }

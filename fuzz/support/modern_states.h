@@ -29,6 +29,7 @@ struct ModernState {
   core::modern::Config config{.send_latency_fault_enable = true};
   core::modern::FaultTable table = core::modern::FaultTable(1);
   core::modern::TopicPublishInfo topic{{core::Queue{0, 0}}};
+  core::modern::TopicPublishInfo other_topic = topic;  ///< it shares the table
   /// The latest event of the kind `request`. It gives the next selections their last broker and
   /// the start of their counter, and says whether they reset that counter.
   JavaEvent request{};
@@ -38,6 +39,8 @@ struct ModernState {
   std::vector<model::FaultItem> items = std::vector<model::FaultItem>(1);
   /// How many updates each broker has had.
   std::vector<int> updates = std::vector<int>(1);
+  /// The time at which each broker has had its latest update.
+  std::vector<core::Millis> updated_at = std::vector<core::Millis>(1);
 };
 
 /// The number of queues whose broker is eligible at this time.
@@ -96,6 +99,24 @@ inline void reach_cluster(const ModernState& s, core::Millis now) {
   reach("counter", scale(counter_without_sign), is_counter_negative, has_one_right_choice,
         request.resets);
   reach("time", pairs_of_time_bits, has_isolation);
+}
+
+/// Records in which ways the list is unusual, and whether the clock is behind a broker's update.
+inline void reach_unusual(const ModernState& s, core::Millis now) {
+  const std::vector<core::Queue>& queues = s.topic.message_queue_list;
+  const std::ptrdiff_t eligible = eligible_queues(s, now);
+  if (eligible == 0 || eligible == std::ssize(queues)) return;
+
+  const bool is_first_attempt = s.request.last == core::kNoBroker;
+  const bool has_one_right_choice = eligible == 1;
+  reach("shape", shape_of(queues), scale(queues.size()) / 2, has_one_right_choice, is_first_attempt,
+        s.config.send_latency_fault_enable);
+  for (const core::Queue queue : queues) {
+    const model::FaultItem& item = s.items[queue.broker];
+    if (now >= s.updated_at[queue.broker]) continue;
+    reach("set back", scale(s.updated_at[queue.broker] - now) / 4, now < item.until,
+          item.latency < 0, has_one_right_choice, is_first_attempt);
+  }
 }
 
 /// Whether a broker was isolated before an update. The numbers are values for reach().

@@ -5,6 +5,8 @@
 #include <array>
 #include <bit>
 #include <cstdint>
+#include <map>
+#include <set>
 #include <string_view>
 
 namespace sidestep::fuzz {
@@ -29,6 +31,21 @@ void reach(std::string_view subject, auto... numbers) {
 /// The number of bits, which makes a large number small and tells the usual limits apart.
 int scale(auto number) {
   return static_cast<int>(std::bit_width(static_cast<std::uint64_t>(number)));
+}
+
+/// One bit for each way in which a queue list can be unusual.
+int shape_of(const auto& queues) {
+  std::map<decltype(queues[0].broker), std::set<std::int32_t>> ids;
+  bool splits_a_broker = false, repeats_a_queue = false, omits_an_id = false;
+  for (std::size_t i = 0; i < queues.size(); ++i) {
+    const auto& [broker, id] = queues[i];
+    if (ids.contains(broker) && queues[i - 1].broker != broker) splits_a_broker = true;
+    if (!ids[broker].insert(id).second) repeats_a_queue = true;
+  }
+  for (const auto& [broker, own] : ids)
+    if (*own.begin() != 0 || *own.rbegin() != std::ssize(own) - 1) omits_an_id = true;
+  const bool ends_as_it_begins = splits_a_broker && queues.front().broker == queues.back().broker;
+  return splits_a_broker | repeats_a_queue << 1 | omits_an_id << 2 | ends_as_it_begins << 3;
 }
 
 }  // namespace sidestep::fuzz
