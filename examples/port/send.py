@@ -15,6 +15,7 @@ def send(strategy, topic, transport, clock, options, oneway=False):
     producer share its `strategy` and its `options`."""
     retries = 0 if oneway else options["retryTimesWhenSendFailed"]
     deadline = clock() + options["sendMsgTimeout"]
+    per_request = options.get("sendMsgMaxTimeoutPerRequest", -1)  # negative: no limit
     last = stored = error = None
     for attempt in range(1 + retries):
         queue = strategy.select_one_message_queue(topic, last, attempt > 0, clock())
@@ -22,8 +23,8 @@ def send(strategy, topic, transport, clock, options, oneway=False):
         limit = deadline - start
         if limit < 0:
             return stored or CALL_TIMEOUT
-        if attempt < retries:
-            limit = min(limit, options.get("sendMsgMaxTimeoutPerRequest", limit))
+        if per_request >= 0 and attempt < retries:
+            limit = min(limit, per_request)
 
         kind, code = transport(queue, limit)
         if kind != "invalid_response":

@@ -138,9 +138,9 @@ LOOP_BUGS = [
     ("last, attempt > 0", "None, attempt > 0"),
     ("attempt > 0", "True"),
     *DEADLINE_BUGS,
-    ('PerRequest", limit)', 'PerRequest") or limit'),
+    ("per_request >= 0", "per_request > 0"),
     ("clock() - start", 'clock() - deadline + options["sendMsgTimeout"]'),
-    ("if attempt < retries", "if True"),
+    (" and attempt < retries", ""),
     ("204, 205", "204"),
     ("if limit < 0:", "if limit < 0 and not (stored := None):"),
     ("in RETRIED_CODES:", "in RETRIED_CODES and not (stored := None):"),
@@ -385,6 +385,10 @@ class SendVectors(Ports):
         self.assertTrue(self.passes_send_vectors())
         for bug in LOOP_BUGS + LASTING_BUGS:
             self.assertFalse(self.passes_send_vectors(bug), bug)
+
+    def test_the_sample_takes_minus_one_as_no_limit_per_request(self):
+        with_default = '{"sendMsgMaxTimeoutPerRequest": -1} | case["options"]'
+        self.assertTrue(self.passes_send_vectors(('case["options"]', with_default)))
 
     def test_a_port_of_4_9_fails_if_it_ignores_its_deadline(self):
         port = [("1, 2, 14", "1, 14"), (", 1500}", "}")]
