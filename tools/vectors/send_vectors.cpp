@@ -36,7 +36,8 @@ const std::map<std::string, std::string> kFlagNotes{
     {"RetryNotStoreOK", "The case needs retryAnotherBrokerWhenNotStoreOK."},
     {"SelectsAfterTimeout",
      "Java selects before it checks the timeout. If your port checks first, do not skip the case, "
-     "but drop each selection that is the last expected call of its send."},
+     "but drop each selection that is the last expected call of its send. With isolation off, "
+     "such a port can fail several times as many sends while a broker hangs."},
     {"SharedTimeout",
      "The attempts share one timeout, as in Java since 4.3.0. Replaces TimeoutPerAttempt: if you "
      "skip both, nothing tests the time limit of a retry."},

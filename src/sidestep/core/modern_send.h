@@ -79,7 +79,7 @@ struct AttemptStart {
       .current_latency = now - send.progress.begin_timestamp_prev,
       .isolation = java::is_failure(result.what) && !java::is_client_exception(result.what),
       // A broker that responds with an error is unreachable, but one that is down is not: Java
-      // marks that one only if its detector runs. Swapping the two only moves the failures.
+      // marks that one only if its detector runs. A swap fails more sends under some faults.
       .reachable = result.what != AttemptOutcome::broker_error};
   const bool retryable = is_retry_response_code(result.code);
   send.progress = end_attempt(send.progress, result.what, result.code, retryable);
