@@ -16,20 +16,22 @@ local_apt() {
     -o Dir::Etc::SourceParts=/dev/null -o "Dir::State::Lists=$PWD/lists" "$@"
 }
 
-# Unpacks Debian's libraries for arm64. They are not installed, so the machine's own packages stay
-# as they are.
+# Unpacks the latest libraries for arm64, from the suites of Debian that the machine uses, which
+# include the security updates. They are not installed, so the machine's own packages stay as they
+# are.
 fetch_arm64_libraries() (
-  [ ! -e "$ARM64/complete" ] || return 0
   say "fetching the libraries for arm64"
+  rm -rf "$ARM64"
   mkdir -p "$ARM64/lists/partial"
   cd "$ARM64" || exit
-  echo "deb [arch=arm64] $(debian_uri) bookworm main" >sources.list
+  apt-get indextargets --format 'deb [arch=arm64] $(REPO_URI) $(RELEASE) main' \
+    'Created-By: Packages' 'Origin: Debian' 'Component: main' | sort -u >sources.list
   apt=(local_apt -o APT::Architecture=arm64 -o APT::Architectures::=arm64)
   "${apt[@]}" update
-  "${apt[@]}" download lib{boost,boost-json,boost-container,boost-system}1.81-dev \
+  boost=$(sed -n 's/^#define BOOST_LIB_VERSION "\(.*\)"/\1/p' /usr/include/boost/version.hpp)
+  "${apt[@]}" download lib{boost,boost-json,boost-container,boost-system}"${boost/_/.}"-dev \
     libpugixml{-dev,1v5} libnghttp2-dev libprotozero-dev libssl-dev zlib1g-dev libcli11-dev
   for package in *.deb; do dpkg-deb -x "$package" .; done
-  touch complete
 )
 
 # make_wheel FOLDER ARCHITECTURE: packs the program of this build for pip.
@@ -49,6 +51,9 @@ Version: $version
 License: Apache-2.0, with libraries under LGPL-2.1-or-later and other licences; see LICENSE
 TEXT
   sed -n 's/^CMAKE_PROJECT_DESCRIPTION:STATIC=/Summary: /p' "$1/CMakeCache.txt" >>"$info/METADATA"
+  # The page on PyPI. The empty line ends the header.
+  printf 'Description-Content-Type: text/markdown\n\n' >>"$info/METADATA"
+  cat scripts/packaging/wheel_description.txt >>"$info/METADATA"
   printf 'Wheel-Version: 1.0\nGenerator: sidestep\nRoot-Is-Purelib: false\n' >"$info/WHEEL"
   printf 'Tag: py3-none-%s\n' {manylinux2014,musllinux_1_1}_"$2" >>"$info/WHEEL"
   /usr/bin/python3 -m wheel pack --dest-dir "$PACKAGES" "$wheel" >&2
@@ -56,6 +61,8 @@ TEXT
 
 # pack PRESET ARCHITECTURE
 pack() {
+  # A library keeps the date of its Debian package, so an incremental build can miss its update.
+  rm -rf "build/$1"
   build "$1" sidestep
   (cd "build/$1" && cpack -B "$OLDPWD/$PACKAGES") >&2
   rm -rf "$PACKAGES/_CPack_Packages"
@@ -76,6 +83,7 @@ cmd_package() {
     fetch_arm64_libraries
     pack static-arm64 aarch64
     try_packages aarch64 arm64 /usr/bin/qemu-aarch64-static
+    check_same_openssl
   fi
   (cd "$PACKAGES" && sha256sum sidestep* >SHA256SUMS)  # download.sh verifies a program with it
   (cd "$PACKAGES" && du --apparent-size -h -- *)
