@@ -81,9 +81,9 @@ cmd_package() {
   if [ -z "${1:-}" ]; then
     need arm64
     fetch_arm64_libraries
+    check_same_openssl
     pack static-arm64 aarch64
     try_packages aarch64 arm64 /usr/bin/qemu-aarch64-static
-    check_same_openssl
   fi
   (cd "$PACKAGES" && sha256sum sidestep* >SHA256SUMS)  # download.sh verifies a program with it
   (cd "$PACKAGES" && du --apparent-size -h -- *)

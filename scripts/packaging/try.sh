@@ -74,16 +74,14 @@ check_licences() {
   cmp NOTICE "${1%/*}/NOTICE" || die "${1%/*} lacks our NOTICE"
 }
 
-# openssl_of PRESET: the version of OpenSSL in the program of this build.
-openssl_of() { grep -aoE 'OpenSSL [0-9]+\.[0-9]+\.[0-9]+' "build/$1/bin/sidestep" | sort -u; }
-
-# Neither program may lack a security update of the other. Debian's own revision counts, too.
+# Neither program may lack a security update of the other. Each is built from scratch, and so
+# contains the OpenSSL of the package that is compared here.
 check_same_openssl() {
   local x86_64 arm64
-  x86_64="$(openssl_of static) ($(dpkg-query -W -f '${Version}' libssl-dev:amd64))"
-  arm64="$(openssl_of static-arm64) ($(dpkg-deb -f "$ARM64"/libssl-dev_*.deb Version))"
-  [ "$x86_64" = "$arm64" ] || die "the program for x86-64 has $x86_64, but that for arm64 has" \
-    "$arm64. Run apt-get update and apt-get upgrade, and then ./dev package again"
+  x86_64=$(dpkg-query -W -f '${Version}' libssl-dev:amd64)
+  arm64=$(dpkg-deb -f "$ARM64"/libssl-dev_*.deb Version)
+  [ "$x86_64" = "$arm64" ] || die "OpenSSL is $x86_64 for x86-64, but $arm64 for arm64." \
+    "Run apt-get update and apt-get upgrade, and then ./dev package again"
 }
 
 # try_packages ARCHITECTURE DEBIAN_ARCHITECTURE [EMULATOR]
