@@ -97,7 +97,7 @@ RC_GTEST_PROP(Modern, retries_avoid_the_last_broker, ()) {
 // [SE-5] Only with sendLatencyFaultEnable off.
 RC_GTEST_PROP(Classic, retries_avoid_the_last_broker, ()) {
   const Cluster cluster = *any_cluster();
-  const BrokerId last = *any_broker(cluster);
+  const BrokerId last = *between<BrokerId>(0, cluster.size()).as("last broker");
   RC_PRE(std::ranges::any_of(cluster.queues(), [&](Queue queue) { return queue.broker != last; }));
 
   auto [config, table, topic, counters] = ClassicState(cluster);
@@ -140,7 +140,7 @@ RC_GTEST_PROP(Modern, last_resort_is_reachable, ()) {
 // ---- [GU-6] returns ----
 
 RC_GTEST_PROP(Modern, available_queues_get_messages, ()) {
-  const Cluster cluster = *any_cluster();
+  const Cluster cluster = *any_cluster(any_signed_index());
   const std::vector<Queue> queues = cluster.queues();
   const auto position = *between<std::size_t>(0, queues.size() - 1).as("position");
   RC_PRE(!cluster[queues[position].broker].is_isolated());
@@ -158,7 +158,7 @@ TEST(Classic, breaks_returns) {
 // ---- [GU-7] shares ----
 
 RC_GTEST_PROP(Modern, equal_shares_during_an_isolation, ()) {
-  const Cluster cluster = *any_cluster();
+  const Cluster cluster = *any_cluster(any_signed_index());
   const std::vector<Queue> queues = cluster.queues();
   const auto attempts = *between<std::size_t>(1, 3 * queues.size()).as("attempts");
   const auto any_position = between<std::size_t>(0, queues.size() - 1).as("position");
