@@ -31,8 +31,8 @@ QueueList random_list(Random& random) {
   if (!is_static) list.queues.push_back(random.of(list.queues));
   random.shuffle(list.queues);
   list.brokers.pop_back();
-  // A user's own list may have any ids.
-  if (random.percent(30)) list.queues.front().queue_id = random.int32_edge();
+  // A user's own list may have any ids. But a static queue has one owner, so its id stays unique.
+  if (!is_static && random.percent(30)) list.queues.front().queue_id = random.int32_edge();
   return list;
 }
 
