@@ -9,6 +9,7 @@ import socket
 import sys
 import threading
 import time
+import types
 import zlib
 
 from client import BUSY, NO_TOPIC, SUCCESS, Async, Client, Failed
@@ -339,6 +340,83 @@ class OnlyNewBrokersCountAsAChange(Client):
             if {queue.broker for queue in old} == {queue.broker for queue in new}
             else sorted(new)
         )
+
+
+class OverlooksAChange(Client):
+    """Keeps its cached route if the new one differs from it only by the change OVERLOOKED."""
+
+    OVERLOOKED = None
+    cached = {}  # topic -> route data
+
+    def route_data(self, name_server, topic):
+        new = super().route_data(name_server, topic)
+        if topic not in self.cached or self.has_changed(topic, new):
+            self.cached[topic] = new
+        return self.cached[topic]
+
+    def has_changed(self, topic, new):
+        return set(self.changes(self.cached[topic], new)) != {self.OVERLOOKED}
+
+    def changes(self, old_route, new_route):
+        old, new = self.brokers_of(old_route), self.brokers_of(new_route)
+        for name in old.keys() ^ new.keys():
+            yield "broker joins" if name in new else "broker leaves"
+        for name in old.keys() & new.keys():
+            before, after = old[name], new[name]
+            if before.master and after.master != before.master:
+                yield "master moves" if after.master else "master leaves"
+            if after.master and not before.master:
+                yield "master returns"
+            if after.queues != before.queues:
+                yield "more queues" if after.queues > before.queues else "fewer queues"
+            if after.is_writable != before.is_writable:
+                yield "writable" if after.is_writable else "read-only"
+
+    def brokers_of(self, route):
+        addresses = {data["brokerName"]: data["brokerAddrs"] for data in route["brokerDatas"]}
+        return {
+            data["brokerName"]: types.SimpleNamespace(
+                master=self.master(addresses[data["brokerName"]]),
+                queues=self.queue_count(data),
+                is_writable=self.is_writable(data),
+            )
+            for data in route["queueDatas"]
+        }
+
+
+class OverlooksThatABrokerJoins(OverlooksAChange):
+    OVERLOOKED = "broker joins"
+
+
+class OverlooksThatABrokerLeaves(OverlooksAChange):
+    OVERLOOKED = "broker leaves"
+
+
+class OverlooksThatAMasterReturns(OverlooksAChange):
+    OVERLOOKED = "master returns"
+
+
+class OverlooksThatAMasterLeaves(OverlooksAChange):
+    OVERLOOKED = "master leaves"
+
+
+class OverlooksMoreQueues(OverlooksAChange):
+    OVERLOOKED = "more queues"
+
+
+class OverlooksFewerQueues(OverlooksAChange):
+    OVERLOOKED = "fewer queues"
+
+
+class OverlooksThatABrokerIsWritable(OverlooksAChange):
+    OVERLOOKED = "writable"
+
+
+class ComparesWithTheFirstRoute(OverlooksAChange):
+    first = {}  # topic -> route data
+
+    def has_changed(self, topic, new):
+        return new != self.first.setdefault(topic, self.cached[topic])
 
 
 class RemembersThatATopicHadNoQueue(Client):

@@ -43,6 +43,14 @@ REST = {"do": "wait", "ms": 2000}  # the start of a process may have waited for 
 # The bugs that take longest come first. Those with a star show within seconds.
 BUGS = r"""
 # [DL-5, DL-6, DL-7, DL-17, DL-18, DL-24, DL-28, DL-29] Routes, name servers and recovery
+overlooks-that-a-broker-joins | broker-returns | DL-7 weak | broker b gets nothing
+overlooks-that-a-master-returns | master-returns | DL-7 weak | broker a gets nothing
+overlooks-more-queues | queues-return | DL-7 weak | a new queue gets nothing
+overlooks-that-a-broker-is-writable | writable-again | DL-7 weak | broker b gets nothing
+compares-with-the-first-route | broker-returns | DL-7 weak | broker b gets nothing
+overlooks-that-a-broker-leaves | broker-returns | DL-7 broken | still use the old route
+overlooks-that-a-master-leaves | master-returns | DL-7 broken | still use the old route
+overlooks-fewer-queues | queues-return | DL-7 broken | still use the old route
 stops-refreshing-an-idle-topic | name-server-down | DL-7 broken | to IdleTopic still use the old
 drops-an-idle-topic-for-ever | turns-read-only | DL-29 broken | to IdleTopic still fail
 refreshes-only-the-first-topic | new-broker | DL-7 broken | broker c gets nothing
@@ -576,6 +584,13 @@ class NoFalseAlarms(Checking):
             "all-down-one-back",
         )
         self.check(0, "--fail-on", "broken", *cases, *client(design))
+
+    @long
+    def test_each_design_follows_a_route_that_returns(self):
+        """[DL-7] Even if it stays at a queue, or prefers the broker that has never left."""
+        cases = only("broker-returns", "master-returns", "queues-return", "writable-again")
+        for design in "sticky", "two-choices", "outlier-ejection":
+            self.expect_good(*cases, *client(design))
 
     @long
     def test_a_sticky_queue_is_not_broken(self):

@@ -182,9 +182,12 @@ class Client:
                 return self.ask_for_route(name_server, topic)
         return self.ask_for_route(last, topic)
 
-    def ask_for_route(self, name_server, topic):
+    def route_data(self, name_server, topic):
         fields = {"topic": topic, "acceptStandardJsonOnly": "true"}
-        route = json.loads(self.request(name_server, GET_ROUTE, fields))
+        return json.loads(self.request(name_server, GET_ROUTE, fields))
+
+    def ask_for_route(self, name_server, topic):
+        route = self.route_data(name_server, topic)
         addresses = {
             data["brokerName"]: self.master(data["brokerAddrs"]) for data in route["brokerDatas"]
         }

@@ -63,8 +63,12 @@ class CaseRunner {
   CaseRunner& operator=(const CaseRunner&) = delete;
 
   Record run() {
-    for (; step_ < case_.steps.size() && !has_ended(); ++step_)
+    for (; step_ < case_.steps.size() && !has_ended(); ++step_) {
       std::visit([this](const auto& step) { perform(step); }, case_.steps[step_]);
+      // [DL-7] A later step may restore the old route, which would hide that the client never
+      // follows this one. The recovery phase finds that out.
+      if (has_missed_the_route()) break;
+    }
     if (!has_ended() && program_ && !record_.steps.empty()) run_recovery();
     wait(kSettleTime);
     stop_program();
@@ -170,6 +174,14 @@ class CaseRunner {
                             .new_connections = after.new_connections - before.new_connections,
                             .refused_connects = after.refused_connects - before.refused_connects,
                             .left_open = after.left_open};
+  }
+
+  /// Whether the current step expects the current route, and one of its sends has used an old one.
+  bool has_missed_the_route() const {
+    return expects_current_route(case_.steps[step_]) &&
+           std::ranges::any_of(record_.sends, [this](const SendRecord& send) {
+             return send.step == step_ && uses_old_route(send);
+           });
   }
 
   /// [DL-29] Ends when each topic works, or with a failed or stale send after the deadline.

@@ -99,7 +99,7 @@ def maven(client, program, out):
         "-cp",
         out / "jars/*",
     ]
-    # A check starts about 50 processes. They start faster from an archive of the classes that one
+    # A check starts about 60 processes. They start faster from an archive of the classes that one
     # case has loaded.
     check_command = [
         SIDESTEP,

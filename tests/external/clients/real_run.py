@@ -105,6 +105,7 @@ class Run:
         self.process = None
         self.process_count = 0
         self.failure = None
+        self.has_missed_the_route = False  # then only the recovery phase is left
         self.resumed_at = 0
         self.stopped_at = 0
         self.sends = {}  # by name
@@ -120,6 +121,8 @@ class Run:
         self.resumed_at = time.monotonic()
         try:
             for index, step in self.steps:
+                if self.has_missed_the_route and step["do"] != "recover":
+                    continue
                 if self.process or step["do"] == "start":
                     for topic, queues in self.cluster.routes.items():
                         self.offered[topic].update(queues)
@@ -184,11 +187,16 @@ class Run:
         self.wait_for_results()
         if "one_copy" in step.get("expect", []):
             time.sleep(LATE_COPY_TIME)
+        if "current_route" in step.get("expect", []):
+            self.has_missed_the_route = any(map(self.uses_old_route, sends))
         self.usable[index] = [
             (broker, queue)
             for broker, queue in sends[0].route
             if self.cluster.states[broker] in ("healthy", "moved")
         ]
+
+    def uses_old_route(self, send):
+        return not all(attempt["is_in_route"] for attempt in self.attempts_of(send))
 
     def is_done(self, step, sends, elapsed):
         if "seconds" in step:
@@ -221,7 +229,7 @@ class Run:
         while successes:
             for topic in list(successes):
                 send = self.send_one(topic, "recovery", "key" if topic == KEY_TOPIC else "")
-                if send.is_ok and all(each["is_in_route"] for each in self.attempts_of(send)):
+                if send.is_ok and not self.uses_old_route(send):
                     successes[topic] += 1
                 elif send.began > deadline:
                     return
