@@ -54,10 +54,11 @@ struct ModelProducer {
 
   Caller caller;
   model::Strategy strategy;
-  std::vector<model::Topic> versions;          ///< each publish info that a topic has had
-  std::array<std::size_t, kTopics> current{};  ///< by topic: its version
-  std::array<QueueList, kTopics> lists{};      ///< by topic: what that version was made from
-  std::map<std::size_t, OpenSend> sends;       ///< by thread
+  std::vector<model::Topic> versions;                ///< each publish info that a topic has had
+  std::array<std::size_t, kTopics> current{};        ///< by topic: its version
+  std::array<QueueList, kTopics> lists{};            ///< by topic: what that version was made from
+  std::array<std::vector<Route>, kTopics> routes{};  ///< by topic: all so far, the latest last
+  std::map<std::size_t, OpenSend> sends;             ///< by thread
 
  private:
   Step next_step();

@@ -32,11 +32,15 @@ target_compile_definitions(sidestep_mutants
   PRIVATE MUTANTS="${CMAKE_CURRENT_SOURCE_DIR}/mutants.json")
 add_test(NAME mutants.strict_scenarios COMMAND sidestep_mutants)
 
-# The short properties once more, with the copy. They fail early, so optimizing would not pay.
+# The short properties and the state machine of Java's rules once more, with the copy. They fail
+# early, so optimizing would not pay.
 sidestep_optimize_for_tests(0)
 get_target_property(properties sidestep_core_proptests SOURCES)
 list(TRANSFORM properties PREPEND ../)
-add_executable(sidestep_mutant_proptests ${properties})
+set(state_machine ../model/model_producer.cpp ../model/state_machine_test.cpp)
+# In one file with the properties, the names of `strict` would hide those of the public classes.
+set_source_files_properties(${state_machine} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+add_executable(sidestep_mutant_proptests ${properties} ${state_machine})
 sidestep_only_for_long_tests(sidestep_mutant_proptests)
 add_dependencies(sidestep_mutant_proptests sidestep_mutated_source)
 target_include_directories(sidestep_mutant_proptests
