@@ -10,6 +10,9 @@
 // 0 ms left [SL-62]. Spec: spec/send.md.
 //
 // Errors: an invalid argument throws FaultStrategyError and leaves the state unchanged.
+// After an exception from an allocation or from one of your functions, all objects can still be
+// used and destroyed. But a Send may then count an attempt that it has not returned to you, so
+// destroy a Send whose call has thrown.
 // Thread safety: use a Send from one thread at a time.
 #pragma once
 
@@ -82,7 +85,8 @@ class Send {
   /// [SL-25] Reports the attempt as `timed_out` once its deadline is reached. Safe to call earlier.
   Step timer(Time now) {
     if (checked_time(now) < deadline_ || end_) return current_step();
-    if (query_ != Query::none) return finish(SendOutcome::call_timeout, 0);
+    // Without an attempt, the send waits for a route, or an exception has kept it from making one.
+    if (attempts() == 0) return finish(SendOutcome::call_timeout, 0);
     const std::int32_t abandoned = attempts();
     Step step = report(abandoned, AttemptOutcome::timed_out, 0, now);
     step.abandoned = abandoned;

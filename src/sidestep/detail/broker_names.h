@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,10 +23,11 @@ class BrokerNames {
     return id;
   }
   /// True if that was the last hold. The name is then forgotten, and its number is free.
+  /// Destructors call this, so it must not allocate.
   bool release(BrokerId id) {
     if (--holds_[id] > 0) return false;
     ids_.erase(names_[id]);
-    free_.insert(id);
+    if (id < first_candidate_) first_candidate_ = id;
     return true;
   }
 
@@ -44,20 +44,20 @@ class BrokerNames {
   /// The number of a name. A new name gets the smallest free number.
   BrokerId id(std::string_view name) {
     if (const std::optional<BrokerId> known = find(name)) return *known;
-    const BrokerId id = *free_.begin();
+    while (first_candidate_ < holds_.size() && holds_[first_candidate_] > 0) ++first_candidate_;
+    const BrokerId id = first_candidate_;
+    // If one of these allocations fails, the number has no hold, and so is still free.
     holds_.resize(std::max<std::size_t>(holds_.size(), id + 1));
     names_.resize(holds_.size());
-    free_.insert(static_cast<BrokerId>(names_.size()));
     names_[id] = name;
     ids_.emplace(name, id);
-    free_.erase(id);  // last, so that a failed allocation leaves the number free
     return id;
   }
 
   std::map<std::string, BrokerId, std::less<>> ids_;
   std::vector<std::string> names_;   ///< by number; a free number may have an old name
-  std::vector<std::int64_t> holds_;  ///< by number
-  std::set<BrokerId> free_{0};       ///< the free numbers, and the first one after all others
+  std::vector<std::int64_t> holds_;  ///< by number; a number without holds is free
+  BrokerId first_candidate_ = 0;     ///< no smaller number is free
 };
 
 }  // namespace sidestep::detail
