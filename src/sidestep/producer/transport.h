@@ -15,8 +15,9 @@ namespace sidestep::producer {
 
 /// A call has ended without a response. Java: RemotingException.
 struct TransportError : std::runtime_error {
-  /// `how` is neither `response` nor `broker_error` nor `written`. The producer puts the server's
-  /// address before `reason`.
+  /// `how` is neither `response` nor `broker_error` nor `written`; if an attempt ends with one of
+  /// these, its send throws std::invalid_argument. The producer puts the server's address before
+  /// `reason`.
   TransportError(AttemptOutcome how, const std::string& reason)
       : std::runtime_error(reason), outcome(how) {}
 
