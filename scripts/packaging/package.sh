@@ -75,13 +75,16 @@ cmd_package() {
     *) die "package has no option $1" ;;
   esac
   need build grpc package
-  rm -rf "$PACKAGES" && mkdir -p "$PACKAGES"
-  pack static x86_64
-  try_packages x86_64 amd64
+  check_current_openssl
   if [ -z "${1:-}" ]; then
     need arm64
     fetch_arm64_libraries
     check_same_openssl
+  fi
+  rm -rf "$PACKAGES" && mkdir -p "$PACKAGES"
+  pack static x86_64
+  try_packages x86_64 amd64
+  if [ -z "${1:-}" ]; then
     pack static-arm64 aarch64
     try_packages aarch64 arm64 /usr/bin/qemu-aarch64-static
   fi

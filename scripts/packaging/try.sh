@@ -74,6 +74,16 @@ check_licences() {
   cmp NOTICE "${1%/*}/NOTICE" || die "${1%/*} lacks our NOTICE"
 }
 
+# The program for x86-64 contains the machine's own OpenSSL.
+check_current_openssl() {
+  local installed latest
+  apt_get update
+  installed=$(dpkg-query -W -f '${Version}' libssl-dev:amd64)
+  latest=$(LC_ALL=C apt-cache policy libssl-dev:amd64 | awk '$1 == "Candidate:" { print $2 }')
+  [ "$installed" = "$latest" ] || die "OpenSSL is $installed, but Debian has $latest." \
+    "Run apt-get upgrade, and then ./dev package again"
+}
+
 # Neither program may lack a security update of the other. Each is built from scratch, and so
 # contains the OpenSSL of the package that is compared here.
 check_same_openssl() {
