@@ -1,5 +1,7 @@
 """The send loop of `modern` (spec/send.md). An outcome is a pair of a kind and a code, with the
-names of spec/vectors/README.md. A send returns the outcome that decides it. Times are in ms."""
+names of spec/vectors/README.md. A send returns the outcome that decides it. Times are in ms.
+
+It copies Java, and makes none of the loop's safe corrections in spec/vectors/flags.md."""
 
 RETRIED_CODES = {1, 2, 14, 16, 17, 204, 205, 1500}
 TRANSPORT_ERRORS = {"connect_failed", "timed_out", "request_failed"}

@@ -78,7 +78,8 @@ using Route = std::map<std::string, std::int32_t>;
 /// queues of a static topic. No broker name may be empty.
 struct QueueList {
   std::vector<MessageQueue> queues{};  ///< at most 65536
-  /// [QL-16] For a static topic, the broker that has each queue. Otherwise empty.
+  /// [QL-16] For a static topic, the broker that has each queue. Otherwise empty. A queue that
+  /// the list repeats must have the same owner each time.
   std::vector<std::string> owners{};
   /// [ST-6] The brokers of the route. Those with a queue in the list may be left out.
   std::vector<std::string> brokers{};

@@ -518,8 +518,8 @@ class Cluster:
         )
 
     def set_route(self, entries, topics):
-        """A broker that leaves the route of the usual topics loses the name server, but still
-        stores what it gets."""
+        """A broker or a master that leaves the route of the usual topics loses the name server, but
+        still stores what it gets."""
         wanted = [listing_of(entry) for entry in entries]
         if topics == TOPICS:
             letters = [each.letter for each in wanted]
@@ -545,7 +545,7 @@ class Cluster:
                 self.register(self.slave)
                 for topic in topics:
                     self.slave.set_topic(topic)
-                self.set_state([entry["broker"]], "killed")
+                self.unregister(self.brokers[entry["broker"]])
         self.routes |= dict.fromkeys(topics, writable_queues(entries))
         time.sleep(PROXY_CACHE_TIME)
 
