@@ -9,6 +9,9 @@
 
 namespace sidestep::proptests {
 
+/// The largest time and the longest duration that the public classes accept, in ms.
+inline constexpr core::Millis kLatestTime = std::chrono::years(100) / std::chrono::milliseconds(1);
+
 /// Thrown when the public classes do not behave as expected.
 struct Mismatch : std::logic_error {
   using std::logic_error::logic_error;

@@ -9,8 +9,6 @@ using namespace events;
 using model::strict::Producer;
 using support::Random;
 
-constexpr Millis kLatestTime = std::chrono::years(100) / std::chrono::milliseconds(1);
-
 const std::vector<std::string> kBrokerNames = {"a", "b", "B", "a10", "a2"};
 
 std::string random_topic(Random& random) { return random.percent(80) ? "T" : "U"; }

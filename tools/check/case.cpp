@@ -402,20 +402,11 @@ std::string describe(const Step& step) {
   return std::visit([](const auto& one) { return to_text(one); }, step);
 }
 
-bool expects_current_route(const Step& step) {
-  const auto* send = std::get_if<SendMessages>(&step);
-  return send != nullptr && std::ranges::count(send->expect, Expect::current_route) > 0;
-}
-
 std::string steps_of(const Case& c) {
   std::string text;
   if (c.host_names) text = "All servers have the host name localhost.\n";
   if (c.ipv6) text = "All servers have the address [::1].\n";
-  for (const Step& step : c.steps) {
-    text += describe(step) + "\n";
-    if (expects_current_route(step) && &step != &c.steps.back())
-      text += "If one of these sends uses the old route, the case skips its remaining steps.\n";
-  }
+  for (const Step& step : c.steps) text += describe(step) + "\n";
   if (is_a<Stop>(c.steps.back())) return text;
   return text + "All faults end, and the program sends to each of its topics.\n";
 }

@@ -128,9 +128,6 @@ bool is_a(const Step& step) {
   return std::holds_alternative<Kind>(step);
 }
 
-/// If the client misses the route in such a step, the later steps are skipped.
-bool expects_current_route(const Step& step);
-
 /// [DL-29] After the last step all faults end, and the program sends to each of its topics, unless
 /// it has stopped.
 struct Case {
