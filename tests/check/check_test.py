@@ -43,12 +43,12 @@ REST = {"do": "wait", "ms": 2000}  # the start of a process may have waited for 
 # The bugs that take longest come first. Those with a star show within seconds.
 BUGS = r"""
 # [DL-5, DL-6, DL-7, DL-17, DL-18, DL-24, DL-28, DL-29] Routes, name servers and recovery
+overlooks-that-a-broker-joins | broker-joins | DL-7 weak | broker c gets nothing
 overlooks-that-a-broker-joins | broker-returns | DL-7 weak | broker b gets nothing
 overlooks-that-a-master-returns | master-returns | DL-7 weak | broker a gets nothing
 overlooks-more-queues | queues-return | DL-7 weak | a new queue gets nothing
 overlooks-that-a-broker-is-writable | writable-again | DL-7 weak | broker b gets nothing
 compares-with-the-first-route | broker-returns | DL-7 weak | broker b gets nothing
-overlooks-that-a-broker-leaves | broker-returns | DL-7 broken | still use the old route
 overlooks-that-a-master-leaves | master-returns | DL-7 broken | still use the old route
 overlooks-fewer-queues | queues-return | DL-7 broken | still use the old route
 stops-refreshing-an-idle-topic | name-server-down | DL-7 broken | to IdleTopic still use the old
@@ -394,6 +394,12 @@ class Bugs(Checking):
         ]:
             self.expect_caught(grpc_client(bug), "telemetry-fails", "DL-33 weak", words)
 
+    @long
+    def test_the_report_omits_the_steps_after_a_missed_route(self):
+        program = client("overlooks-that-a-broker-leaves")
+        self.expect_caught(program, "broker-returns", "DL-7 broken", "still use the old route")
+        self.assertIn("The program sends 1000 messages.\n  All faults end", self.out)
+
     def test_no_retry_is_advised_while_no_broker_is_down(self):
         for bug, case, violation in [
             ("fails-after-the-warm-up", "shutdown", "DL-21 weak"),
@@ -586,9 +592,11 @@ class NoFalseAlarms(Checking):
         self.check(0, "--fail-on", "broken", *cases, *client(design))
 
     @long
-    def test_each_design_follows_a_route_that_returns(self):
+    def test_each_design_follows_a_single_change_of_the_route(self):
         """[DL-7] Even if it stays at a queue, or prefers the broker that has never left."""
-        cases = only("broker-returns", "master-returns", "queues-return", "writable-again")
+        cases = only(
+            "broker-joins", "broker-returns", "master-returns", "queues-return", "writable-again"
+        )
         for design in "sticky", "two-choices", "outlier-ejection":
             self.expect_good(*cases, *client(design))
 

@@ -402,12 +402,12 @@ std::string describe(const Step& step) {
   return std::visit([](const auto& one) { return to_text(one); }, step);
 }
 
-std::string steps_of(const Case& c) {
+std::string steps_of(const Case& c, std::size_t skipped) {
   std::string text;
   if (c.host_names) text = "All servers have the host name localhost.\n";
   if (c.ipv6) text = "All servers have the address [::1].\n";
-  for (const Step& step : c.steps) text += describe(step) + "\n";
-  if (is_a<Stop>(c.steps.back())) return text;
+  for (std::size_t i = 0; i < c.steps.size() - skipped; ++i) text += describe(c.steps[i]) + "\n";
+  if (skipped == 0 && is_a<Stop>(c.steps.back())) return text;
   return text + "All faults end, and the program sends to each of its topics.\n";
 }
 

@@ -170,7 +170,8 @@ struct Record {
   /// The different routes that the client has read: their writable queues, in the route's order.
   std::vector<std::vector<MessageQueue>> routes;
   std::map<std::size_t, StepCounts> steps;  ///< by the index of the step
-  std::vector<Span> held_up;                ///< the program or the servers waited for a processor
+  std::size_t skipped_steps = 0;  ///< the last ones, because the client has missed a route
+  std::vector<Span> held_up;      ///< the program or the servers waited for a processor
   std::optional<ProgramFailure> failure;
   std::optional<std::string> unsupported;  ///< the program or the check lacks a feature: why
   /// Those that the servers do not implement, such as "206 to the name server".

@@ -23,7 +23,7 @@ std::string explanation_of(const Report& report, const Occurrence& occurrence) {
 }
 
 std::string explanation_of(const Report& report, const Verdict& failure) {
-  std::string text = steps_of(failure.definition);
+  std::string text = steps_of(failure.definition, failure.record.skipped_steps);
   for (const Violation& violation : failure.judgement.violations)
     text += explanation_of(report, Occurrence{&failure, &violation});
   return text;
@@ -31,7 +31,9 @@ std::string explanation_of(const Report& report, const Verdict& failure) {
 
 /// One example, and the names of the other cases.
 std::string explanation_of(const Report& report, const Problem& problem) {
-  std::string text = steps_of(problem[0].verdict->definition) + explanation_of(report, problem[0]);
+  const Verdict& example = *problem[0].verdict;
+  std::string text = steps_of(example.definition, example.record.skipped_steps) +
+                     explanation_of(report, problem[0]);
   for (const Grade grade : {Grade::broken, Grade::weak}) {
     std::vector<std::string> ids;
     for (const Occurrence& other : std::span(problem).subspan(1))

@@ -216,7 +216,7 @@ void add_case(pugi::xml_node body, const Report& report, const Verdict& verdict,
   for (const Verdict& run : verdict.forgiven)
     add_text(summary, "span", "forgiven: " + describe_forgiven(run));
   if (!verdict.record.sends.empty()) TimeLine(details, verdict);
-  add_text(details, "pre", steps_of(verdict.definition));
+  add_text(details, "pre", steps_of(verdict.definition, verdict.record.skipped_steps));
   for (const Violation& violation : judgement.violations) {
     add_text(details, "pre", evidence_of(violation, verdict.record));
     add_text(details, "p",

@@ -67,7 +67,10 @@ class CaseRunner {
       std::visit([this](const auto& step) { perform(step); }, case_.steps[step_]);
       // [DL-7] A later step may restore the old route, which would hide that the client never
       // follows this one. The recovery phase finds that out.
-      if (has_missed_the_route()) break;
+      if (has_missed_the_route()) {
+        record_.skipped_steps = case_.steps.size() - step_ - 1;
+        break;
+      }
     }
     if (!has_ended() && program_ && !record_.steps.empty()) run_recovery();
     wait(kSettleTime);
@@ -178,10 +181,12 @@ class CaseRunner {
 
   /// Whether the current step expects the current route, and one of its sends has used an old one.
   bool has_missed_the_route() const {
-    return expects_current_route(case_.steps[step_]) &&
-           std::ranges::any_of(record_.sends, [this](const SendRecord& send) {
-             return send.step == step_ && uses_old_route(send);
-           });
+    const auto* step = std::get_if<SendMessages>(&case_.steps[step_]);
+    if (step == nullptr || std::ranges::count(step->expect, Expect::current_route) == 0)
+      return false;
+    return std::ranges::any_of(record_.sends, [this](const SendRecord& send) {
+      return send.step == step_ && uses_old_route(send);
+    });
   }
 
   /// [DL-29] Ends when each topic works, or with a failed or stale send after the deadline.
