@@ -11,8 +11,8 @@
 //
 // Errors: an invalid argument throws FaultStrategyError and leaves the state unchanged.
 // After an exception from an allocation or from one of your functions, all objects can still be
-// used and destroyed. But a Send may then count an attempt that it has not returned to you, so
-// destroy a Send whose call has thrown.
+// used and destroyed. But a Send whose call has thrown such an exception may count an attempt that
+// it has not returned to you, so destroy it.
 // Thread safety: use a Send from one thread at a time.
 #pragma once
 
