@@ -77,7 +77,7 @@ check_licences() {
 # The program for x86-64 contains the machine's own OpenSSL.
 check_current_openssl() {
   local installed latest
-  apt_get update
+  apt_get update --error-on=any  # by default, it silently keeps an old list
   installed=$(dpkg-query -W -f '${Version}' libssl-dev:amd64)
   latest=$(LC_ALL=C apt-cache policy libssl-dev:amd64 | awk '$1 == "Candidate:" { print $2 }')
   [ "$installed" = "$latest" ] || die "OpenSSL is $installed, but Debian has $latest." \
