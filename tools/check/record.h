@@ -13,6 +13,9 @@
 
 namespace sidestep::check {
 
+/// What a user gives a message besides its body. The key is one for searching, not for the order.
+enum class Label : std::uint8_t { tag, key, property };
+
 /// A message has arrived at a broker. An attempt whose connection is refused, frozen or dropped
 /// does not arrive.
 struct Attempt {
@@ -176,6 +179,9 @@ struct Record {
   std::optional<std::string> unsupported;  ///< the program or the check lacks a feature: why
   /// Those that the servers do not implement, such as "206 to the name server".
   std::set<std::string> unknown_requests;
+  /// Why servers have refused requests or could not read them, such as "extFields.g: is missing".
+  std::set<std::string> refusals;
+  std::set<Label> labels;  ///< those that at least one message had
   std::vector<LogPart> log;
   Millis end = 0;
 };
