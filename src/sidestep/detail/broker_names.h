@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "../core/common/types.h"
@@ -58,6 +59,30 @@ class BrokerNames {
   std::vector<std::string> names_;   ///< by number; a free number may have an old name
   std::vector<std::int64_t> holds_;  ///< by number; a number without holds is free
   BrokerId first_candidate_ = 0;     ///< no smaller number is free
+};
+
+/// One hold on a broker's number, which ends with this object, and so also after an exception.
+/// `Owner` has hold() and release(). Its mutex must be locked whenever a hold begins or ends.
+template <class Owner>
+class BrokerHold {
+ public:
+  BrokerHold(Owner& owner, std::string_view name) : owner_(&owner), id_(owner.hold(name)) {}
+  BrokerHold(BrokerHold&& other) noexcept
+      : owner_(std::exchange(other.owner_, nullptr)), id_(other.id_) {}
+  BrokerHold& operator=(BrokerHold other) noexcept {
+    std::swap(owner_, other.owner_);
+    std::swap(id_, other.id_);
+    return *this;
+  }
+  ~BrokerHold() {
+    if (owner_ != nullptr) owner_->release(id_);
+  }
+
+  core::BrokerId id() const { return id_; }
+
+ private:
+  Owner* owner_;
+  core::BrokerId id_;
 };
 
 }  // namespace sidestep::detail
