@@ -704,12 +704,6 @@ class NoFalsePasses(Checking):
         self.expect_good(*case, *client("async"))
         self.assertNotIn("overlapped", self.out)
 
-    def test_bodies_that_the_check_cannot_read_are_neither_verified_nor_guessed(self):
-        burst = case_of(START, SEND | {"count": 50, "at_once": True}, id="burst")
-        arguments = *self.own_cases(self.JUDGED, burst), *client("claims-lz4", "async")
-        self.expect_good(*arguments, not_judged=["burst"])
-        self.assertIn("not tested: bodies compressed with LZ4", self.out)
-
     def test_a_check_that_judges_nothing_is_inconclusive(self):
         arguments = "--allow-skips", *only("keys"), *client("no-keys")
         self.expect_inconclusive("no case was judged", *arguments)

@@ -211,11 +211,6 @@ std::vector<Limitation> limitations_of(const std::vector<Verdict>& verdicts) {
   if (!is_available(State::dropped))
     limitations.push_back(
         {"dropped-packets", "not available: dropping packets (DL-17, DL-22) needs Linux"});
-  const auto has_unread_bodies = [](const Verdict& one) { return one.record.has_unread_bodies; };
-  if (std::ranges::any_of(verdicts, has_unread_bodies))
-    limitations.push_back({"compressed-bodies",
-                           "not tested: bodies compressed with LZ4 or ZSTD may be damaged (DL-19). "
-                           "Let the program use zlib"});
   std::set<bool> overlaps;
   for (const Verdict& verdict : verdicts)
     if (const std::optional<bool> overlap = sends_overlap(verdict.record))

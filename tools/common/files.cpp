@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/locale/encoding_utf.hpp>
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
@@ -9,6 +10,9 @@
 #include <fstream>
 #include <iostream>
 #include <random>
+
+#include "sidestep/support/json/printable.h"
+#include "sidestep/support/text.h"
 
 namespace sidestep::common {
 
@@ -42,7 +46,16 @@ std::string read_file(const std::string& file) {
                          " MiB");
   }
   if (!in.eof() || in.bad()) throw InvalidInput(file + ": cannot be read");
+  text.erase(0, text.size() - support::without_byte_order_mark(text).size());
   return text;
+}
+
+InvalidInput invalid_file(const TextFile& file, const std::string& mistake) {
+  // The conversion leaves out invalid bytes. No text has a zero byte, but UTF-16 has many.
+  const bool is_utf8 = boost::locale::conv::utf_to_utf<char>(file.text) == file.text &&
+                       file.text.find('\0') == std::string::npos;
+  const std::string cause = is_utf8 ? "" : "is not UTF-8, so save it in that encoding: ";
+  return InvalidInput{file.name + ": " + cause + printable_line(mistake)};
 }
 
 std::vector<TextFile> read_json_files(const std::vector<std::string>& paths) {

@@ -15,8 +15,11 @@ struct TextFile {
   std::string name, text;
 };
 
-/// The text of a regular file of at most 1 GiB.
+/// The text of a regular file of at most 1 GiB, without a byte order mark.
 std::string read_file(const std::string& file);
+/// The error for a file whose text has a mistake, on one line. If the text is not UTF-8, the error
+/// says that first, because it is the likely cause.
+InvalidInput invalid_file(const TextFile& file, const std::string& mistake);
 /// The files of a folder with this extension, such as ".json", sorted. A folder
 /// that does not exist has none.
 std::vector<std::string> files_in(const std::string& folder, const std::string& extension);

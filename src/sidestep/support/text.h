@@ -17,6 +17,12 @@ inline std::string join(const std::vector<std::string>& parts, std::string_view 
   return all;
 }
 
+/// Programs on Windows begin a text in UTF-8 with this mark.
+inline std::string_view without_byte_order_mark(std::string_view text) {
+  constexpr std::string_view kMark = "\xEF\xBB\xBF";
+  return text.starts_with(kMark) ? text.substr(kMark.size()) : text;
+}
+
 /// "1 case", "2 cases".
 inline std::string counted(std::size_t n, const std::string& noun) {
   return std::to_string(n) + " " + noun + (n == 1 ? "" : "s");
