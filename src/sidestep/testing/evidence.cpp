@@ -141,8 +141,12 @@ void remove_chunks(Scenario& scenario, std::size_t min_size, std::size_t max_scr
 /// becomes single steps, so that the earlier turns can lose their selections.
 Scenario up_to_call(const Scenario& scenario, std::size_t call) {
   Scenario prefix{scenario.send_latency_fault_enable, {}};
+  bool has_single_calls = true;
   for (const Step& step : scenario.steps) {
     prefix.steps.push_back(step);
+    // A saved scenario has thousands of such steps, too many to make the script of each prefix.
+    has_single_calls &= std::holds_alternative<Call>(step);
+    if (has_single_calls && prefix.steps.size() <= call) continue;
     const std::optional<Script> script = script_of(prefix);
     if (!script || script->calls.size() <= call) continue;
     if (const auto* repeat = std::get_if<Repeat>(&step)) {
@@ -183,16 +187,18 @@ Evidence Search::shrink(Scenario scenario, Evidence evidence, std::size_t max_sc
   remove_chunks(scenario, kMinChunkOfSteps, std::min(max_scenarios, kMaxShorterScripts),
                 fails_once);
 
-  std::vector<Scenario> variants = simpler_scenarios(scenario);
+  std::vector<Simplification> changes = simplifications_of(scenario);
   // After a success the search resumes at the same index, since the earlier variants mostly fail
   // again.
-  for (std::size_t next = 0, in_vain = 0; in_vain < variants.size() && max_scenarios > 0;) {
-    const Scenario& variant = variants[next %= variants.size()];
+  for (std::size_t next = 0, in_vain = 0; in_vain < changes.size() && max_scenarios > 0;) {
+    next %= changes.size();
+    Scenario variant = scenario;
+    changes[next](variant);
     const std::optional<Script> script = script_of(variant);
     if (script) --max_scenarios;
     if (script && fails_once(*script)) {
-      scenario = variant;
-      variants = simpler_scenarios(scenario);
+      scenario = std::move(variant);
+      changes = simplifications_of(scenario);
       in_vain = 0;
     } else {
       ++next;

@@ -34,63 +34,72 @@ bool is_routed(const Routes& routes, const std::string& broker) {
   });
 }
 
-bool is_a_last_broker(const Scenario& scenario, const std::string& broker) {
-  return std::ranges::any_of(scenario.steps, [&](const Step& step) {
-    if (const auto* rounds = std::get_if<Rounds>(&step)) return rounds->last == broker;
-    const auto* select = std::get_if<Select>(std::get_if<Call>(&step));
-    return select != nullptr && select->last == broker;
-  });
+/// A retry after a broker that is in no route would make a strange scenario, so these stay.
+std::set<std::string> last_brokers(const Scenario& scenario) {
+  std::set<std::string> brokers;
+  for (const Step& step : scenario.steps) {
+    if (const auto* rounds = std::get_if<Rounds>(&step)) brokers.insert(rounds->last);
+    if (const auto* select = std::get_if<Select>(std::get_if<Call>(&step)))
+      brokers.insert(select->last);
+  }
+  return brokers;
 }
 
-std::vector<Step> simpler_routes(const Scenario& scenario, const SetRoute& route) {
-  std::vector<Step> steps;
-  for (std::size_t i = 0; i < route.brokers.size() && route.brokers.size() > 1; ++i) {
-    // A retry after a broker that is in no route would make a strange scenario.
-    if (is_a_last_broker(scenario, route.brokers[i].name)) continue;
-    SetRoute fewer = route;
-    fewer.brokers.erase(fewer.brokers.begin() + static_cast<std::ptrdiff_t>(i));
-    steps.emplace_back(fewer);
+std::vector<Broker>& brokers_at(Scenario& scenario, std::size_t step) {
+  return std::get<SetRoute>(std::get<Call>(scenario.steps[step])).brokers;
+}
+
+/// For the route in the step with this index.
+void add_simpler_routes(std::vector<Simplification>& all, std::size_t step,
+                        const std::vector<Broker>& brokers, const std::set<std::string>& staying) {
+  for (std::size_t i = 0; i < brokers.size() && brokers.size() > 1; ++i) {
+    if (staying.contains(brokers[i].name)) continue;
+    all.emplace_back([step, i](Scenario& scenario) {
+      std::vector<Broker>& own = brokers_at(scenario, step);
+      own.erase(own.begin() + static_cast<std::ptrdiff_t>(i));
+    });
   }
-  for (std::size_t i = 0; i < route.brokers.size(); ++i) {
-    const std::int32_t queues = route.brokers[i].queues;
+  for (std::size_t i = 0; i < brokers.size(); ++i) {
+    const std::int32_t queues = brokers[i].queues;
     for (const std::int32_t smaller : std::set{1, 2, 3, queues / 2, queues - 1}) {
       if (smaller < 1 || smaller >= queues) continue;
-      SetRoute fewer = route;
-      fewer.brokers[i].queues = smaller;
-      steps.emplace_back(fewer);
+      all.emplace_back([=](Scenario& scenario) { brokers_at(scenario, step)[i].queues = smaller; });
     }
   }
-  return steps;
 }
 
-/// Applies a change to the brokers of each route. A bug may need two routes that resemble each
-/// other, and is then lost if only one of them gets simpler.
-void add_with_all_routes_changed(std::vector<Scenario>& scenarios, const Scenario& scenario,
-                                 const std::function<void(std::vector<Broker>&)>& change) {
-  Scenario changed = scenario;
-  for (Step& step : changed.steps)
-    if (auto* route = std::get_if<SetRoute>(std::get_if<Call>(&step))) change(route->brokers);
-  // simpler_routes() has already made the variants in which only one route loses a broker.
-  if (changed.steps != scenario.steps &&
-      std::ranges::count(scenarios, changed.steps, &Scenario::steps) == 0)
-    scenarios.push_back(std::move(changed));
+Simplification in_all_routes(const std::function<void(std::vector<Broker>&)>& change) {
+  return [change](Scenario& scenario) {
+    for (Step& step : scenario.steps)
+      if (auto* route = std::get_if<SetRoute>(std::get_if<Call>(&step))) change(route->brokers);
+  };
 }
 
-void add_with_simpler_brokers(std::vector<Scenario>& scenarios, const Scenario& scenario) {
-  add_with_all_routes_changed(scenarios, scenario, [](std::vector<Broker>& brokers) {
-    for (Broker& broker : brokers) broker.queues = 1;
-  });
-  std::set<std::string> names;
+/// A bug may need two routes that resemble each other, and is then lost if only one of them gets
+/// simpler. add_simpler_routes() has the changes that concern only one broker of one route.
+void add_simpler_brokers(std::vector<Simplification>& all, const Scenario& scenario,
+                         const std::set<std::string>& staying) {
+  int with_several_queues = 0;
+  std::map<std::string, int> routes_to_leave;  // by broker
   for (const Step& step : scenario.steps) {
-    if (const auto* route = std::get_if<SetRoute>(std::get_if<Call>(&step)))
-      for (const Broker& broker : route->brokers) names.insert(broker.name);
+    const auto* route = std::get_if<SetRoute>(std::get_if<Call>(&step));
+    if (route == nullptr) continue;
+    for (const Broker& broker : route->brokers) {
+      if (broker.queues > 1) ++with_several_queues;
+      if (route->brokers.size() > 1) ++routes_to_leave[broker.name];
+    }
   }
-  for (const std::string& name : names) {
-    if (is_a_last_broker(scenario, name)) continue;
-    add_with_all_routes_changed(scenarios, scenario, [&](std::vector<Broker>& brokers) {
+  if (with_several_queues > 1) {
+    all.push_back(in_all_routes([](std::vector<Broker>& brokers) {
+      for (Broker& broker : brokers) broker.queues = 1;
+    }));
+  }
+  for (const auto& [broker, routes] : routes_to_leave) {
+    if (routes == 1 || staying.contains(broker)) continue;
+    all.push_back(in_all_routes([name = broker](std::vector<Broker>& brokers) {
       if (brokers.size() > 1)
-        std::erase_if(brokers, [&](const Broker& broker) { return broker.name == name; });
-    });
+        std::erase_if(brokers, [&](const Broker& each) { return each.name == name; });
+    }));
   }
 }
 
@@ -106,7 +115,8 @@ std::vector<Step> simpler_repeats(const Repeat& repeat) {
   return steps;
 }
 
-std::vector<Step> simpler_steps(const Scenario& scenario, const Step& step) {
+/// Nothing for a route, whose copies would be large.
+std::vector<Step> simpler_steps(const Step& step) {
   if (const auto* repeat = std::get_if<Repeat>(&step)) return simpler_repeats(*repeat);
   if (const auto* rounds = std::get_if<Rounds>(&step)) {
     return {Rounds{{rounds->topics.front()}, rounds->last, rounds->responding},
@@ -114,7 +124,6 @@ std::vector<Step> simpler_steps(const Scenario& scenario, const Step& step) {
             Rounds{rounds->topics, "", rounds->responding}, Rounds{rounds->topics, rounds->last}};
   }
   const Call& call = std::get<Call>(step);
-  if (const auto* route = std::get_if<SetRoute>(&call)) return simpler_routes(scenario, *route);
   if (const auto* select = std::get_if<Select>(&call)) return {Select{select->topic}};
   if (const auto* update = std::get_if<Update>(&call)) {
     return {Update{update->broker, kFast, update->failed, update->reachable},
@@ -179,19 +188,24 @@ Scenario scenario_of(const Script& script) {
   return scenario;
 }
 
-std::vector<Scenario> simpler_scenarios(const Scenario& scenario) {
-  std::vector<Scenario> scenarios;
+std::vector<Simplification> simplifications_of(const Scenario& scenario) {
+  std::vector<Simplification> all;
   // From the end, because the steps after a violation can always go.
   for (std::size_t i = scenario.steps.size(); i-- > 0;) {
-    std::vector<Step>& fewer = scenarios.emplace_back(scenario).steps;
-    fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(i));
+    all.emplace_back([i](Scenario& variant) {
+      variant.steps.erase(variant.steps.begin() + static_cast<std::ptrdiff_t>(i));
+    });
   }
+  const std::set<std::string> staying = last_brokers(scenario);
   for (std::size_t i = scenario.steps.size(); i-- > 0;) {
-    for (const Step& simpler : simpler_steps(scenario, scenario.steps[i]))
-      if (simpler != scenario.steps[i]) scenarios.emplace_back(scenario).steps[i] = simpler;
+    const Step& step = scenario.steps[i];
+    if (const auto* route = std::get_if<SetRoute>(std::get_if<Call>(&step)))
+      add_simpler_routes(all, i, route->brokers, staying);
+    for (const Step& simpler : simpler_steps(step))
+      if (simpler != step) all.emplace_back([=](Scenario& variant) { variant.steps[i] = simpler; });
   }
-  add_with_simpler_brokers(scenarios, scenario);
-  return scenarios;
+  add_simpler_brokers(all, scenario, staying);
+  return all;
 }
 
 }  // namespace sidestep::testing

@@ -83,8 +83,11 @@ Scenario scenario_of(support::InputReader bytes, const IsolationRule& rule, bool
 /// The scenario of random bytes. They choose up to about a dozen steps.
 Scenario random_scenario(support::Random& random, const IsolationRule& rule, bool has_clock);
 
-/// Each variant of the scenario in which one step is simpler or is left out, or in which all routes
-/// are simpler. Some have no script.
-std::vector<Scenario> simpler_scenarios(const Scenario& scenario);
+/// Changes a copy of the scenario for which it was made. The result may have no script.
+using Simplification = std::function<void(Scenario&)>;
+
+/// Each one makes one step simpler, leaves it out, or makes all routes simpler. A list of the
+/// simpler scenarios themselves would grow with the square of the length.
+std::vector<Simplification> simplifications_of(const Scenario& scenario);
 
 }  // namespace sidestep::testing
