@@ -1,5 +1,6 @@
 #include "tools/cli/terminal.h"
 
+#include <boost/algorithm/string/replace.hpp>
 #include <csignal>
 #include <iostream>
 
@@ -20,6 +21,24 @@ extern "C" void note_once(int) {
   for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, SIG_DFL);
 }
 
+/// GitHub's runner obeys a line that begins with `::`, even after blanks, and `##[` anywhere. So
+/// their first character becomes an escape. `text` begins a line.
+std::string without_workflow_commands(std::string text) {
+  boost::replace_all(text, "##[", "\\x23#[");
+  std::string safe;
+  bool begins_line = true;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    if (begins_line && text.compare(i, 2, "::") == 0)
+      safe += "\\x3a";
+    else
+      safe += text[i];
+    // Any character outside of ASCII may be a blank.
+    const bool is_visible = text[i] > ' ' && text[i] <= '~';
+    begins_line = text[i] == '\n' || (begins_line && !is_visible);
+  }
+  return safe;
+}
+
 }  // namespace
 
 void catch_interrupts(SecondInterrupt second) {
@@ -37,7 +56,8 @@ void Progress::print(const std::function<std::string()>& words) {
 }
 
 void PrintableStream::write_through(std::size_t size) {
-  const std::string text = printable(std::string_view(pending_).substr(0, size));
+  const std::string text =
+      without_workflow_commands(printable(std::string_view(pending_).substr(0, size)));
   pending_.erase(0, size);
   if (original_->sputn(text.data(), static_cast<std::streamsize>(text.size())) !=
       static_cast<std::streamsize>(text.size()))

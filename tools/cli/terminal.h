@@ -28,7 +28,8 @@ bool interrupted();
 /// How often a waiting command should call interrupted().
 inline constexpr std::chrono::milliseconds kInterruptPoll{50};
 
-/// Escapes control characters and broken UTF-8, so that they do not reach the terminal.
+/// Escapes control characters and broken UTF-8, so that they do not reach the terminal, and the
+/// commands that GitHub Actions would obey.
 /// Replaces the buffer of a stream during its lifetime. Writes whole lines at once, and the rest in
 /// finish().
 class PrintableStream : public std::streambuf {

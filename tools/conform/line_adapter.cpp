@@ -61,9 +61,10 @@ std::string with_short_stack_traces(const std::string& text) {
 
 std::string quoted_output(const std::string& stream, const std::string& text) {
   if (text.empty()) return "";
-  std::string lines = common::last_lines(with_short_stack_traces(text), kShownLines);
-  if (lines.ends_with('\n')) lines.pop_back();
-  return "\nlast lines of " + stream + ":\n" + lines;
+  std::string quoted = "\nlast lines of " + stream + ":";
+  std::istringstream lines(common::last_lines(with_short_stack_traces(text), kShownLines));
+  for (std::string line; std::getline(lines, line);) quoted += "\n> " + line;
+  return quoted;
 }
 
 }  // namespace

@@ -71,16 +71,16 @@ class ConformanceRun {
  private:
   std::vector<NamedScenario> saved_scenarios() {
     std::vector<NamedScenario> scenarios;
-    for (const auto& [file, text] : options_.saved) {
+    for (const common::TextFile& file : options_.saved) {
       try {
-        const Script script = script_of(text);
+        const Script script = script_of(file.text);
         const auto is_wait = [](const Call& call) { return std::holds_alternative<Wait>(call); };
         if (!options_.has_clock && std::ranges::any_of(script.calls, is_wait))
           ++verdict_.need_a_clock;
         else
-          scenarios.push_back({file, scenario_of(script)});
+          scenarios.push_back({file.name, scenario_of(script)});
       } catch (const InputError& error) {
-        throw InvalidInput(file + ": " + error.what());
+        throw common::invalid_file(file, error.what());
       }
     }
     return scenarios;
