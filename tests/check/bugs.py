@@ -160,6 +160,22 @@ class NoRetryAfterBusy(Client):
         return getattr(error, "code", None) != self.FINAL_CODE and super().retries(send, error)
 
 
+class PausesAfterBusy(NoRetryAfterBusy):
+    """One busy broker stops the whole producer for a while."""
+
+    resumes_at = 0
+
+    def retries(self, send, error):
+        if getattr(error, "code", None) == BUSY:
+            self.resumes_at = time.monotonic() + 5
+        return super().retries(send, error)
+
+    def require_queues(self, send):
+        if time.monotonic() < self.resumes_at:
+            raise Failed("the producer is throttled")
+        super().require_queues(send)
+
+
 class NoRetryAfterASystemError(NoRetryAfterBusy):
     FINAL_CODE = 1
 

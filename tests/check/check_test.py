@@ -9,6 +9,7 @@ star, run only if the variable SIDESTEP_LONG_TESTS is set.
 
 import concurrent.futures
 import glob
+import itertools
 import json
 import os
 import py_compile
@@ -98,12 +99,13 @@ retry-takes-the-next-queue | one-killed | DL-4 broken | of (24|120) sends fail
 avoids-queues-instead-of-brokers | down-at-start | DL-4 broken | of 120 sends fail
 retry-prefers-the-failed-broker | one-killed | DL-4 broken | of 24 sends fail
 never-retries always-the-first-queue never-avoids-a-broker | down-at-start | DL-4 broken | first 6
-never-retries always-the-first-queue never-avoids-a-broker | fair-shares | DL-4 weak | 20 of 20
+never-retries always-the-first-queue never-avoids-a-broker | fair-shares | DL-4 broken | 20 of 20
 third-attempt-revisits-the-first-broker | two-killed | DL-2 weak | of 120 sends fail
 *one-attempt-too-few | two-killed | DL-2 weak | of 120 sends fail
 *retry-avoids-only-the-last-broker async | two-killed | DL-2 weak | of 240 sends fail
 *no-retry-with-one-broker | only-broker-blips | DL-3 weak | 1 of 1 sends fail
 no-retry-after-busy | one-busy | DL-3 weak | of 120 sends fail
+*pauses-after-busy | one-busy | DL-4 broken | of 120 sends fail, although two brokers are healthy
 no-retry-after-a-system-error | one-errs | DL-3 weak | of 48 sends fail
 no-retry-after-no-permission | one-forbids | DL-3 weak | of 48 sends fail
 no-retry-after-no-topic | one-lacks-topic | DL-3 weak | of 48 sends fail
@@ -235,7 +237,9 @@ def violations_of(verdict):
 
 
 def entries_in(file):
-    return [line for line in content(file).splitlines() if not line.startswith("#")]
+    """Those of the cases, with N for a number of failed sends other than 0 and 1."""
+    lines = re.sub(r"failed=(?![01]\b)\d+", "failed=N", content(file)).splitlines()
+    return [line for line in lines if not line.startswith(("#", "labels:"))]
 
 
 class Checking(Scratch):
@@ -558,7 +562,7 @@ class NoFalseAlarms(Checking):
         self.expect_in_all_reports("a run was weak: 1 of 6 sends fail")
         self.assertIn("bad luck", content(self.path("saved/own.forgiven-1.log")))
         self.assertIn('"id":"own"', content(self.path("saved/own.json")))
-        self.assertEqual(entries_in(self.path("known")), ["own weak"])
+        self.assertEqual(entries_in(self.path("known")), ["own weak failed=1"])
 
     def test_a_first_start_that_fails_is_repeated(self):
         self.expect_good(*only("shutdown"), *client("fails-its-first-start"))
@@ -704,6 +708,27 @@ class NoFalsePasses(Checking):
         self.expect_good(*case, *client("async"))
         self.assertNotIn("overlapped", self.out)
 
+    def test_a_colon_or_a_tab_after_the_body_hides_no_leak(self):
+        for slip in "colon-after-the-body", "tabs-between-the-words":
+            program = client("leaks-failed-connections", slip)
+            self.expect_caught(program, "one-resets", "DL-20 broken", "48 sends leave connections")
+
+    def test_a_second_result_in_another_format_is_not_overlooked(self):
+        program = client("two-results", "full-stop-after-ok")
+        self.expect_inconclusive("a result cannot be read", *self.own_case(START, SEND), *program)
+        self.assertIn("such as: ok msg-3.\n", self.out)
+
+    @long
+    def test_errors_in_another_format_are_not_judged(self):
+        for slip, line in [
+            ("comma-after-a-failed-body", r"error msg-\d+, "),
+            ("colon-after-error", r"Error: msg-\d+ "),
+        ]:
+            arguments = "--timeout=15000", *only("one-resets")
+            program = client("leaks-failed-connections", slip)
+            self.expect_inconclusive("a result cannot be read", *arguments, *program)
+            self.assertRegex(self.out, line)
+
     def test_a_check_that_judges_nothing_is_inconclusive(self):
         arguments = "--allow-skips", *only("keys"), *client("no-keys")
         self.expect_inconclusive("no case was judged", *arguments)
@@ -737,7 +762,7 @@ class KnownFailures(Checking):
         cases = [*self.BLIP, *only("one-killed", "no-queue")]
         self.check(1, *cases, "--write-known-failures", self.path("new"), *client("never-retries"))
         entries = entries_in(self.path("new"))
-        self.assertEqual(entries, ["one-killed broken", "only-broker-blips weak"])
+        self.assertEqual(entries, ["one-killed broken failed=N", "only-broker-blips weak failed=1"])
         known = "--known-failures", self.path("new")
         self.check(0, *cases, *known, *self.all_reports(), *client("never-retries"))
         self.assertIn("weak (known): only-broker-blips", self.out)
@@ -758,8 +783,85 @@ class KnownFailures(Checking):
             write = "--write-known-failures", self.path("new")
             known = self.known(f"only-broker-blips broken {other}")
             self.check(1, *self.BLIP, *known, *write, *client(*bugs))
-            self.assertEqual(entries_in(self.path("new")), [f"only-broker-blips broken {word}"])
+            self.assertEqual(
+                entries_in(self.path("new")), [f"only-broker-blips broken {word} failed=0"]
+            )
             self.check(0, *self.BLIP, "--known-failures", self.path("new"), *client(*bugs))
+
+    def test_a_written_entry_accepts_no_clear_rise_of_failed_sends(self):
+        for case, bugs, regression in [
+            ("one-busy", ["no-retry-after-busy"], "never-avoids-a-broker"),
+            ("two-killed", ["async", "retry-avoids-only-the-last-broker"], "one-attempt-too-few"),
+        ]:
+            self.check(0, *only(case), "--write-known-failures", self.path(case), *client(*bugs))
+            gate = *only(case), "--known-failures", self.path(case), *self.all_reports()
+            self.check(0, *gate, *client(*bugs))
+            self.check(1, *gate, *client(*bugs, regression))
+            self.expect_in_all_reports(f"worse than its entry: {case} weak failed=")
+
+    def test_the_margin_is_a_half_and_eight_sends(self):
+        """A third of the 120 sends fail."""
+        program = client("no-retry-after-busy", "never-avoids-a-broker")
+        for figure, code in ("failed=21", 1), ("", 0), ("failed=22", 0):
+            known = self.known(f"one-busy weak {figure}")
+            verdicts = self.check(code, *only("one-busy"), *known, *self.all_reports(), *program)
+        words = "within its entry: one-busy weak failed=40 (listed as: one-busy weak failed=22)"
+        for report in self.out, *(content(self.path(k)) for k in ("junit", "markdown", "html")):
+            self.assertIn(words, report)
+        self.assertEqual(verdicts["one-busy"]["failed_sends"], 40)
+        self.assertEqual(verdicts["one-busy"]["entry"], "one-busy weak failed=22")
+
+    def test_a_crash_does_not_lower_the_number_of_failed_sends(self):
+        known = self.known("one-killed broken failed=40")
+        self.check(1, *only("one-killed"), *known, *client("crashes"))
+        self.assertIn("worse than its entry: one-killed broken failed=14", self.out)
+
+    def test_an_unsupported_case_needs_an_entry(self):
+        arguments = *only("rare-keys", "pieces"), *self.all_reports(), *client("no-keys")
+        self.check(1, *self.known("rare-keys broken"), *arguments)
+        write = "--write-known-failures", self.path("known")
+        self.check(1, *self.known(""), *write, *arguments)
+        self.expect_in_all_reports("not in the list: rare-keys unsupported")
+        self.assertEqual(entries_in(self.path("known")), ["rare-keys unsupported"])
+        known = "--known-failures", self.path("known")
+        self.check(0, *known, *arguments)
+        self.check(0, *known, *only("rare-keys"), *client())
+        self.assertIn("better than its entry: rare-keys good", self.out)
+        self.check(1, *known, *only("rare-keys"), *client("keys-throw"))
+
+    def test_a_program_must_go_on_sending_its_labels(self):
+        """[DL-19]"""
+        self.check(0, *self.BLIP, "--write-known-failures", self.path("new"), *client())
+        self.assertIn("labels: tag key property\n", content(self.path("new")))
+        self.assertNotIn("no message had", self.out)
+        arguments = *self.BLIP, *self.all_reports(), *client("no-labels")
+        self.check(1, "--known-failures", self.path("new"), *arguments)
+        self.expect_in_all_reports("no message has a tag or key or property any more")
+        self.check(0, *self.known(""), *arguments)
+        self.expect_in_all_reports("not tested: no message had a tag or key or property")
+
+    def test_a_partial_run_keeps_the_other_entries_and_all_comments(self):
+        old = "# ours\nkeys  broken # later\nonly-broker-blips weak failed=9  # why\n\n# end\n"
+        write = "--write-known-failures", self.write("list", old)
+        self.check(0, *self.BLIP, *write, *client("never-retries", "no-labels"))
+        self.assertEqual(content(self.path("list")), old.replace("failed=9", "failed=1"))
+
+    def test_files_and_output_from_windows(self):
+        case = self.write("own.json", "\ufeff" + json.dumps([case_of(START, SEND)]))
+        known = self.known("\ufeffown weak failed=2\r\n")
+        with open(self.path("known"), "ab") as stream:
+            stream.write("# déjà vu\r\n".encode("cp1252"))
+        self.check(0, "--cases", case, *known, *client("begins-with-a-byte-order-mark"))
+        self.assertIn("(listed as: own weak failed=2)", self.out)
+        for option, text in [
+            ("--known-failures", "keys weak\n"),
+            ("--write-known-failures", "keys weak\n"),
+            ("--cases", "[]"),
+        ]:
+            for encoding in "utf-16", "utf-16-be":
+                with open(self.path("wide"), "w", encoding=encoding) as stream:
+                    stream.write(text)
+                self.expect_refused("wide: is not UTF-8", option, self.path("wide"), *client())
 
     def test_a_case_that_is_better_than_its_entry_fails_nothing(self):
         known = self.known("only-broker-blips weak\nkeys broken  # why")
@@ -847,6 +949,22 @@ class Command(Checking):
             "".join(row for row in content(self.path("md")).splitlines() if row.startswith("|")),
         )
 
+    def test_no_text_of_a_case_is_a_command_for_github(self):
+        send = SEND | {"grade": "broken"}
+        case = self.own_case(START, send, title="first\n::error::second ##[error]third")
+        for arguments in ["--list"], client("fails-after-the-warm-up"):
+            self.once(*case, *arguments)
+            self.assertIn(r"first\x0a::error::second \x23#[error]third", self.out)
+
+    def test_the_time_line_hides_no_failure_and_each_step_has_its_count(self):
+        program = client("async", "never-retries", "never-avoids-a-broker")
+        self.check(1, *only("one-killed"), *self.all_reports(), *program)
+        for name in "junit", "markdown", "html":
+            self.assertRegex(content(self.path(name)), r"sends 24 .* \(\d+ of 24 sends fail\)")
+            self.assertRegex(content(self.path(name)), r"sends 120 .* \(40 of 120 sends fail\)")
+        marks = re.findall(r"<title>msg-[^<]*; (ok|error) after", content(self.path("html")))
+        self.assertEqual([word for word, _ in itertools.groupby(marks)], ["ok", "error"])
+
     def test_a_crash_costs_only_its_own_case(self):
         verdicts = self.check(
             1, *only("no-queue", "one-killed"), *client("empty-list-ends-the-process")
@@ -870,7 +988,9 @@ class Command(Checking):
     def test_by_default_only_a_broken_case_fails(self):
         self.fail_on = ()
         self.check(0, "--only", "one-busy", *client("never-retries"))
-        self.check(1, "--only", "one-killed", *client("never-retries"))
+        self.assertRegex(self.out.splitlines()[-2], "despite the weak cases.*--fail-on weak")
+        self.check(1, *only("one-busy", "one-killed"), *client("never-retries"))
+        self.assertNotIn("despite", self.out)
 
     def test_list(self):
         self.assertEqual(self.once("--list"), 0)
@@ -968,6 +1088,8 @@ class Command(Checking):
             ("weak or broken must follow", "--known-failures", self.write("bare", "keys")),
             ("only false-ok and damaged", "--known-failures", self.write("word", "keys broken x")),
             ("must be broken", "--known-failures", self.write("weak", "keys weak damaged")),
+            ("needs a number", "--known-failures", self.write("count", "keys weak failed=-1")),
+            ("labels are tag,", "--known-failures", self.write("label", "labels: tags")),
             ("another entry", "--known-failures", self.write("twice", "keys weak\nkeys broken")),
             ("gone", "--write-known-failures", self.path("gone/known")),
             ("--routes", "--routes", "3.x"),

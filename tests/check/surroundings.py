@@ -237,4 +237,39 @@ class NeedsTheListOfTopics(Client):
         super().run()
 
 
+class Reformats(Client):
+    """Changes each result with a regular expression."""
+
+    CHANGE = "", ""
+
+    def say(self, line):
+        super().say(re.sub(*self.CHANGE, line, count=1))
+
+
+class ColonAfterTheBody(Reformats):
+    CHANGE = r"msg-\w+", r"\g<0>:"
+
+
+class TabsBetweenTheWords(Reformats):
+    CHANGE = r" (msg-\w+) ?", r"\t\1\t"
+
+
+class CommaAfterAFailedBody(Reformats):
+    CHANGE = r"error msg-\w+", r"\g<0>,"
+
+
+class FullStopAfterOk(Reformats):
+    CHANGE = r"ok msg-\w+", r"\g<0>."
+
+
+class ColonAfterError(Reformats):
+    CHANGE = "^error", "Error:"
+
+
+class BeginsWithAByteOrderMark(Client):
+    def run(self):
+        os.write(1, "\ufeff".encode())
+        super().run()
+
+
 main()

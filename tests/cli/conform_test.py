@@ -738,6 +738,13 @@ class Findings(Ports):
         code, out = self.conform(port, "--clock", f"--known-failures={file}")
         self.assertEqual(code, 0, out)
 
+    def test_a_list_that_a_partial_run_writes_keeps_its_other_entries(self):
+        file = pathlib.Path(self.folder, "written.txt")
+        old = "# ours\r\nreturns  refresh  # why\r\n"
+        file.write_bytes(old.encode("utf-8-sig"))
+        self.conform(BUGS["moves-on"], "--part=vectors", f"--write-known-failures={file}")
+        self.assertRegex(file.read_bytes().decode(), f"^{old}(moves-on .*\r\n)+$")
+
     @long
     def test_a_known_failure_hides_no_other_bug(self):
         known = self.known_failures("returns unreachable")
@@ -816,6 +823,35 @@ class Options(Ports):
         code, out = self.conform([], "--known-failures=missing.txt", cases=1)
         self.assertEqual(code, 0)
         self.assertIn("missing.txt does not exist yet", out)
+
+    def replay(self, changes, text, encoding="utf-8", limits=()):
+        saved = pathlib.Path(self.folder, "saved")
+        saved.mkdir(exist_ok=True)
+        (saved / "own.txt").write_text(text, encoding=encoding)
+        return self.conform(changes, "--part=saved", f"--out={saved}", limits=limits)
+
+    def test_a_saved_scenario_from_windows(self):
+        text = "case on\r\nroute T a 1\r\nselect T -\r\n"
+        code, out = self.replay([], text, "utf-8-sig")
+        self.assertEqual(code, 0, out)
+        code, out = self.replay([], text, "utf-16")
+        self.assertEqual(code, 2, out)
+        self.assertIn("own.txt: is not UTF-8", out)
+
+    def test_a_long_scenario_is_shrunk_in_little_memory(self):
+        """No line can go, because the port counts its updates."""
+        bug = counting_bug("end = now if n == 6000 else end")
+        text = "case on\nroute T a 1 b 1\n" + "update a 5 1 1\n" * 5999
+        text += "wait 60000\nupdate a 5 1 1\n" + "select T -\n" * 2
+        code, out = self.replay(bug, text, limits=[(resource.RLIMIT_DATA, 200 * 2**20)])
+        self.assertEqual((code, findings(out)), (1, ["avoids"]), out)
+
+    def test_no_text_of_the_user_is_a_command_for_github(self):
+        _, _, err = run("conform", "--rule=modern", "--", "sh", "-c", "echo ::error::x >&2")
+        self.assertIn("\n> ::error::x\n", err)
+        text = "case on\nroute T ::error::x 1 b 1\nupdate ::error::x 5 1 1\n" + "select T -\n" * 4
+        _, out = self.replay([("[broker], end)", "[broker], end * (broker[0] != ':'))")], text)
+        self.assertIn(r"    \x3a:error::x fails after", out)
 
 
 class Adapters(Ports):

@@ -402,15 +402,6 @@ std::string describe(const Step& step) {
   return std::visit([](const auto& one) { return to_text(one); }, step);
 }
 
-std::string steps_of(const Case& c, std::size_t skipped) {
-  std::string text;
-  if (c.host_names) text = "All servers have the host name localhost.\n";
-  if (c.ipv6) text = "All servers have the address [::1].\n";
-  for (std::size_t i = 0; i < c.steps.size() - skipped; ++i) text += describe(c.steps[i]) + "\n";
-  if (skipped == 0 && is_a<Stop>(c.steps.back())) return text;
-  return text + "All faults end, and the program sends to each of its topics.\n";
-}
-
 std::string in_seconds(Millis time) {
   const Millis tenths = (time + 50) / 100;
   return std::to_string(tenths / 10) + "." + std::to_string(tenths % 10) + " s";

@@ -166,8 +166,6 @@ std::string enum_name(Grade grade);
 std::string describe(State state);
 std::string describe(const RouteEntry& entry);
 std::string describe(const Step& step);
-/// What happens in a case, a line for each step but the last `skipped` ones.
-std::string steps_of(const Case& c, std::size_t skipped);
 /// "3.0 s"
 std::string in_seconds(Millis time);
 

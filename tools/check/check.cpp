@@ -96,8 +96,9 @@ bool is_good(const Verdict& run) { return !run.has_failed() && !run.judgement.di
 /// The mildest of the runs that have failed. Like a grade, a suspicion needs both runs.
 Verdict confirmed(std::vector<Verdict> runs) {
   std::erase_if(runs, std::not_fn(&Verdict::has_failed));
-  Verdict mildest =
-      std::ranges::min(runs, {}, [](const Verdict& run) { return run.judgement.grade; });
+  Verdict mildest = std::ranges::min(runs, {}, [](const Verdict& run) {
+    return std::pair(run.judgement.grade, run.judgement.failed_sends);
+  });
   mildest.judgement.suspected = worst_grade(std::ranges::min(runs, {}, worst_grade));
   return mildest;
 }
@@ -109,11 +110,13 @@ Verdict undecided(const std::vector<Verdict>& runs) {
   };
   const Discard reason =
       std::ranges::any_of(runs, is_torn) ? Discard::torn_result : Discard::too_busy;
+  const auto failed_sends = [](const Verdict& run) { return run.judgement.failed_sends; };
   Verdict verdict = runs.back();
   verdict.judgement = {.grade = Grade::not_judged,
                        .figures = describe(reason),
                        .discard = reason,
-                       .suspected = worst_grade(std::ranges::max(runs, {}, worst_grade))};
+                       .suspected = worst_grade(std::ranges::max(runs, {}, worst_grade)),
+                       .failed_sends = failed_sends(std::ranges::max(runs, {}, failed_sends))};
   return verdict;
 }
 
@@ -133,6 +136,8 @@ Verdict with_forgiven(Verdict verdict, const std::vector<Verdict>& runs) {
   for (const Verdict& run : runs) {
     const Grade grade = run.judgement.discard ? run.judgement.suspected : run.judgement.grade;
     if (grade >= Grade::weak && grade > verdict.judgement.grade) verdict.forgiven.push_back(run);
+    if (run.has_failed())
+      verdict.most_failed_sends = std::max(verdict.most_failed_sends, run.judgement.failed_sends);
   }
   return verdict;
 }
@@ -181,10 +186,11 @@ std::string describe_failed_probes(const std::vector<Record>& probes) {
             in_seconds(total) + " in all.\n";
   }
   if (probe.route_queries.empty()) text += "It looked up no route at NAMESRV_ADDR.\n";
-  if (!probe.route_queries.empty() && last.attempts.empty() && !probe.is_grpc)
+  const bool is_refused = !probe.refusals.empty();
+  if (!probe.route_queries.empty() && last.attempts.empty() && !probe.is_grpc && !is_refused)
     text += "If the client cannot read the routes of servers 5.x, pass --routes 4.x.\n";
-  text += describe_unknown_requests(probe);
-  if (last.results == 0 && probe.unknown_requests.empty())
+  text += describe_refusals(probe) + describe_unknown_requests(probe);
+  if (last.results == 0 && probe.unknown_requests.empty() && !is_refused)
     text +=
         "It must read lines `TOPIC BODY [KEY]`, print `ok BODY` or `error BODY TEXT` with one "
         "write, and flush its output.\n";
@@ -195,14 +201,24 @@ std::string describe_failed_probes(const std::vector<Record>& probes) {
 
 }  // namespace
 
-Severity Verdict::worst() const {
-  Severity severity = severity_of(judgement);
-  for (const Verdict& run : forgiven)
-    if (run.has_failed()) severity.grade = std::max(severity.grade, run.judgement.grade);
-  return severity;
+Severity Verdict::severity() const {
+  Severity own = severity_of(judgement);
+  if (has_failed()) own.failed_sends = judgement.failed_sends;
+  return own;
 }
 
-std::vector<Limitation> limitations_of(const std::vector<Verdict>& verdicts) {
+Severity Verdict::worst() const {
+  Severity own = severity();
+  if (own.is_unsupported) return own;
+  for (const Verdict& run : forgiven)
+    if (run.has_failed()) own.grade = std::max(own.grade, run.judgement.grade);
+  if (own.grade >= Grade::weak)
+    own.failed_sends = std::max(own.failed_sends.value_or(0), most_failed_sends);
+  return own;
+}
+
+std::vector<Limitation> limitations_of(const std::vector<Verdict>& verdicts,
+                                       const std::set<Label>& labels) {
   std::vector<Limitation> limitations;
   if (!can_count_refusals())
     limitations.push_back(
@@ -211,6 +227,10 @@ std::vector<Limitation> limitations_of(const std::vector<Verdict>& verdicts) {
   if (!is_available(State::dropped))
     limitations.push_back(
         {"dropped-packets", "not available: dropping packets (DL-17, DL-22) needs Linux"});
+  if (const std::string missing = missing_labels(kAllLabels, labels); !missing.empty())
+    limitations.push_back({"labels", "not tested: no message had a " + missing +
+                                         " for a retry to keep (DL-19). Give each message a tag, a "
+                                         "key and a property"});
   std::set<bool> overlaps;
   for (const Verdict& verdict : verdicts)
     if (const std::optional<bool> overlap = sends_overlap(verdict.record))
@@ -227,6 +247,19 @@ Check::Check(CheckOptions options) : options_(std::move(options)) {
   const std::vector<Record> probes = run_probes(options_);
   if (!has_worked(probes.back())) throw ProgramError(describe_failed_probes(probes));
   is_grpc_ = probes.back().is_grpc;
+  first_labels_ = probes.back().labels;
+}
+
+SentLabels Check::labels_of(const std::vector<Verdict>& verdicts) const {
+  SentLabels sent{first_labels_, first_labels_};
+  for (const Verdict& verdict : verdicts) {
+    const std::set<Label>& labels = verdict.record.labels;
+    sent.anywhere.insert(labels.begin(), labels.end());
+    if (std::ranges::all_of(verdict.record.sends,
+                            [](const SendRecord& send) { return send.key.empty(); }))
+      sent.without_keys.insert(labels.begin(), labels.end());
+  }
+  return sent;
 }
 
 Verdict Check::decide(const Case& c) const {

@@ -18,8 +18,11 @@ struct Verdict {
   Judgement judgement{};
   /// The other runs that were worse than this one, or were discarded and may have been.
   std::vector<Verdict> forgiven{};
+  std::size_t most_failed_sends = 0;  ///< in any of its runs that has failed
 
   bool has_failed() const { return judgement.grade >= Grade::weak; }
+  /// That of the run that shows the result.
+  Severity severity() const;
   /// That of the worst run, even a forgiven one. A discarded run does not count.
   Severity worst() const;
 };
@@ -29,8 +32,17 @@ struct Limitation {
   std::string id, text;
 };
 
-/// Those of this machine, and those of the program that has got these verdicts.
-std::vector<Limitation> limitations_of(const std::vector<Verdict>& verdicts);
+/// Those of this machine, and those of the program that has got these verdicts and sent these
+/// labels.
+std::vector<Limitation> limitations_of(const std::vector<Verdict>& verdicts,
+                                       const std::set<Label>& labels);
+
+/// The labels that a program has given to its messages.
+struct SentLabels {
+  std::set<Label> anywhere{};
+  /// In the runs without a KEY. A check of any other cases will see these, too.
+  std::set<Label> without_keys{};
+};
 
 struct CheckOptions {
   ProgramOptions program;
@@ -59,6 +71,8 @@ class Check {
   void in_parallel(const std::function<bool(std::size_t)>& work) const;
   /// Repeats the case until its verdict is certain.
   Verdict decide(const Case& c) const;
+  /// In the runs of these verdicts, and in the first message.
+  SentLabels labels_of(const std::vector<Verdict>& verdicts) const;
 
  private:
   /// The same after these earlier runs, which count, too. Appends the new ones.
@@ -68,6 +82,7 @@ class Check {
 
   CheckOptions options_;
   bool is_grpc_ = false;
+  std::set<Label> first_labels_;
 };
 
 struct RandomOptions {

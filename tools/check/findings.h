@@ -60,6 +60,10 @@ inline SendList all_sends(const Record& record) {
   return sends;
 }
 
+inline SendList sends_of_step(const Record& record, std::size_t index) {
+  return filter(all_sends(record), [index](const SendRecord& send) { return send.step == index; });
+}
+
 /// [DL-8] An empty text or a runtime error does not tell the user why the send failed.
 bool has_unclear_error(const SendRecord& send);
 

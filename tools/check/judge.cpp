@@ -118,6 +118,26 @@ bool arrives_during(const SendRecord& send, const SendRecord& other) {
   });
 }
 
+/// See Judgement::failed_sends.
+std::size_t failed_sends_of(const Case& c, const Record& record) {
+  const auto fails_in_burst = [](const SendRecord& send) {
+    return send.phase == Phase::burst && !send.is_ok;
+  };
+  std::size_t failed = filter(all_sends(record), fails_in_burst).size();
+  for (std::size_t index = 0; index < c.steps.size() - record.skipped_steps; ++index) {
+    const auto* step = std::get_if<SendMessages>(&c.steps[index]);
+    if (step == nullptr) continue;
+    const SendList sends = sends_of_step(record, index);
+    const std::size_t successes = filter(sends, &SendRecord::is_ok).size();
+    const auto counts = record.steps.find(index);
+    if (counts == record.steps.end())  // the run has ended early
+      failed += std::max(sends.size(), static_cast<std::size_t>(step->count)) - successes;
+    else if (!counts->second.usable.empty() || std::ranges::count(step->expect, Expect::stored) > 0)
+      failed += sends.size() - successes;
+  }
+  return failed;
+}
+
 /// `findings` has the worst first.
 Judgement judgement_of(const std::vector<Finding>& findings, const Record& record) {
   Judgement judgement;
@@ -159,30 +179,38 @@ Judgement judgement_of(const std::vector<Finding>& findings, const Record& recor
 
 std::string describe(Discard discard) {
   return discard == Discard::too_busy ? "the machine was too busy to judge"
-                                      : "other output has torn a result";
+                                      : "a result cannot be read";
 }
 
 Judgement judge(const Case& c, const Record& record) {
   if (record.unsupported) {
     const Judgement lost = judge_data_loss(record);
     if (lost.grade != Grade::good) return lost;
-    return {Grade::not_judged, "unsupported: " + *record.unsupported};
+    return {.grade = Grade::not_judged,
+            .figures = "unsupported: " + *record.unsupported,
+            .is_unsupported = true};
   }
   if (record.sends.empty()) {
     const std::string figure = "the program " + record.failure.value().words;
     return {.grade = c.at_most,
             .figures = figure,
-            .violations = {{.requirement = "DL-16", .grade = c.at_most, .figure = figure}}};
+            .violations = {{.requirement = "DL-16", .grade = c.at_most, .figure = figure}},
+            .failed_sends = failed_sends_of(c, record)};
   }
   Judgement judgement = judgement_of(findings_of(c, record), record);
+  judgement.failed_sends = failed_sends_of(c, record);
   if (!has_torn_result(record)) return judgement;
   judgement.suspected = std::max(judgement.suspected, c.at_most);  // the send may also hang
-  if (judgement.violations.empty()) {
-    judgement.grade = Grade::not_judged;
-    judgement.figures = "the program " + record.failure->words;
-    judgement.discard = Discard::torn_result;
+  const std::string figure = "the program " + record.failure->words;
+  if (judgement.grade == Grade::broken) {
+    judgement.figures += "; " + figure;
+    return judgement;
   }
-  return judgement;
+  // The rest of the run might have been worse.
+  return {.grade = Grade::not_judged,
+          .figures = figure,
+          .discard = Discard::torn_result,
+          .suspected = judgement.suspected};
 }
 
 Judgement judge_data_loss(const Record& record) {
@@ -216,7 +244,7 @@ std::string describe(const Record& record, const SendRecord& send) {
     attempts.push_back(attempt.queue.broker_name +
                        (record.is_grpc ? "" : "/" + std::to_string(attempt.queue.queue_id)) +
                        annotation_of(attempt) + (attempt.is_in_route ? "" : " (not in the route)") +
-                       (attempt.topic == send.topic ? "" : " in " + attempt.topic) +
+                       (attempt.topic == send.topic ? "" : " in " + printable_line(attempt.topic)) +
                        (attempt.is_intact ? "" : " with another body"));
   if (attempts.size() > kShown) {
     attempts[kShown - 1] = std::to_string(attempts.size() - kShown + 1) + " more";
@@ -237,6 +265,13 @@ std::string describe_unknown_requests(const Record& record) {
   const std::vector requests(record.unknown_requests.begin(), record.unknown_requests.end());
   return "The cause may be a request that sidestep does not implement: " +
          printable_line(support::join(requests, ", "), /*max_bytes=*/300) + ".\n";
+}
+
+std::string describe_refusals(const Record& record) {
+  std::string text;
+  for (const std::string& reason : record.refusals)
+    text += "A server has refused a request: " + reason + ".\n";
+  return text;
 }
 
 /// A stack trace has its cause at the beginning in some languages, and at the end in others.

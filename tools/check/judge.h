@@ -18,7 +18,7 @@ struct Violation {
 /// Why a run with a failure does not count.
 enum class Discard : std::uint8_t {
   too_busy,    ///< the machine may have caused the failure
-  torn_result  ///< the program may have printed a result that other output has made unreadable
+  torn_result  ///< the program has printed what may be a result, but cannot be read
 };
 
 struct Judgement {
@@ -29,6 +29,10 @@ struct Judgement {
   std::optional<Discard> discard{};  ///< with the grade `not_judged`
   /// The worst grade of the failures that do not count, for a reason in Discard.
   Grade suspected = Grade::good;
+  /// Of those that could have succeeded. If the program has crashed or hung, the sends that it has
+  /// not made count, too.
+  std::size_t failed_sends = 0;
+  bool is_unsupported = false;  ///< with the grade `not_judged`: the program lacks a feature
 
   /// That of the worst violation; empty if there is none.
   std::string requirement() const { return violations.empty() ? "" : violations[0].requirement; }
@@ -48,11 +52,14 @@ std::optional<bool> sends_overlap(const Record& record);
 /// Whether the program or the servers waited for a processor during a quarter of the send.
 bool was_cpu_starved(const Record& record, const SendRecord& send);
 
-/// "msg-17: a/2 (busy), b/0; ok after 0.1 s"
+/// On one line: "msg-17: a/2 (busy), b/0; ok after 0.1 s"
 std::string describe(const Record& record, const SendRecord& send);
 
 /// A line that names the requests which the servers do not implement; empty if there was none.
 std::string describe_unknown_requests(const Record& record);
+
+/// A line for each reason why a server has refused a request.
+std::string describe_refusals(const Record& record);
 
 /// The lines that the program has logged within this time. Of many lines, the first and the last
 /// ones.

@@ -1,42 +1,127 @@
 #include "tools/check/known_failures.h"
 
+#include <iterator>
+#include <span>
 #include <sstream>
+
+#include "sidestep/support/json/printable.h"
+#include "sidestep/support/text.h"
 
 namespace sidestep::check {
 namespace {
 
+constexpr std::string_view kLabelsWord = "labels:";  ///< no id of a case has a colon
+constexpr std::string_view kUnsupportedWord = "unsupported";
+constexpr std::string_view kFailedPrefix = "failed=";
+
+/// Small numbers vary by a few sends between the runs of one client, and large ones by a share.
+std::size_t most_accepted(std::size_t failed_sends) {
+  constexpr std::size_t kFewSends = 8;
+  return failed_sends + failed_sends / 2 + kFewSends;
+}
+
 std::string word_of(DataLoss loss) { return loss == DataLoss::false_ok ? "false-ok" : "damaged"; }
+
+std::string word_of(Label label) {
+  if (label == Label::tag) return "tag";
+  return label == Label::key ? "key" : "property";
+}
+
+std::set<Label> labels_in(std::span<const std::string> words) {
+  std::set<Label> labels;
+  for (const std::string& word : words) {
+    const auto label =
+        std::ranges::find(kAllLabels, word, [](Label each) { return word_of(each); });
+    if (label == kAllLabels.end()) throw InvalidInput("the labels are tag, key and property");
+    labels.insert(*label);
+  }
+  return labels;
+}
+
+std::size_t failed_sends_in(std::string_view word) {
+  const char* const end = word.data() + word.size();
+  std::uint32_t number = 0;
+  const std::from_chars_result parsed =
+      std::from_chars(word.data() + kFailedPrefix.size(), end, number);
+  if (parsed.ec != std::errc() || parsed.ptr != end)
+    throw InvalidInput("failed= needs a number of sends, as in failed=3");
+  return number;
+}
+
+/// `words` follow the id of a case.
+Severity severity_in(std::span<const std::string> words) {
+  const std::string grade = words.empty() ? "" : words.front();
+  if (grade == kUnsupportedWord && words.size() == 1) return {.is_unsupported = true};
+  if (grade != enum_name(Grade::weak) && grade != enum_name(Grade::broken))
+    throw InvalidInput("weak or broken must follow the case, or else only unsupported");
+  Severity severity{grade == enum_name(Grade::weak) ? Grade::weak : Grade::broken};
+  for (const std::string& word : words.subspan(1)) {
+    if (word.starts_with(kFailedPrefix)) {
+      if (severity.failed_sends) throw InvalidInput("has failed= twice");
+      severity.failed_sends = failed_sends_in(word);
+      continue;
+    }
+    const DataLoss loss =
+        word == word_of(DataLoss::false_ok) ? DataLoss::false_ok : DataLoss::damaged;
+    if (word != word_of(loss) || severity.grade != Grade::broken)
+      throw InvalidInput(
+          "besides failed=N, only false-ok and damaged may follow a grade, which must be broken");
+    severity.data_loss.insert(loss);
+  }
+  return severity;
+}
 
 }  // namespace
 
-KnownFailures read_known_failures(const std::set<std::string>& entries) {
-  KnownFailures known;
+bool Severity::is_within(const Severity& limit) const {
+  if (is_unsupported) return limit.is_unsupported;
+  if (failed_sends && limit.failed_sends && *failed_sends > most_accepted(*limit.failed_sends))
+    return false;
+  return grade <= limit.grade && std::ranges::includes(limit.data_loss, data_loss);
+}
+
+FailureList read_failure_list(const std::set<std::string>& entries) {
+  FailureList list;
   for (const std::string& entry : entries) {
-    const auto invalid = [&entry](const std::string& why) {
-      return InvalidInput("\"" + entry + "\": " + why);
-    };
-    std::istringstream words(entry);
-    std::string id, grade;
-    words >> id >> grade;
-    if (grade != enum_name(Grade::weak) && grade != enum_name(Grade::broken))
-      throw invalid("weak or broken must follow the case. --write-known-failures writes the list");
-    Severity severity{grade == enum_name(Grade::weak) ? Grade::weak : Grade::broken};
-    for (std::string word; words >> word;) {
-      const DataLoss loss =
-          word == word_of(DataLoss::false_ok) ? DataLoss::false_ok : DataLoss::damaged;
-      if (word != word_of(loss) || severity.grade != Grade::broken)
-        throw invalid("only false-ok and damaged may follow a grade, which must be broken");
-      severity.data_loss.insert(loss);
+    std::istringstream stream(entry);
+    std::string subject;
+    stream >> subject;
+    const std::vector<std::string> words{std::istream_iterator<std::string>(stream), {}};
+    try {
+      if (subject == kLabelsWord)
+        list.labels.merge(labels_in(words));
+      else if (!list.cases.emplace(subject, severity_in(words)).second)
+        throw InvalidInput("another entry has this case");
+    } catch (const InvalidInput& error) {
+      throw InvalidInput("\"" + printable_line(entry, /*max_bytes=*/200) + "\": " + error.what());
     }
-    if (!known.emplace(id, severity).second) throw invalid("another entry has this case");
   }
-  return known;
+  return list;
+}
+
+std::set<std::string> entries_of(const FailureList& list) {
+  std::set<std::string> entries;
+  for (const auto& [id, severity] : list.cases) entries.insert(entry_of(id, severity));
+  std::string labels(kLabelsWord);
+  for (const Label label : list.labels) labels += " " + word_of(label);
+  if (!list.labels.empty()) entries.insert(labels);
+  return entries;
 }
 
 std::string entry_of(const std::string& id, const Severity& severity) {
+  if (severity.is_unsupported) return id + " " + std::string(kUnsupportedWord);
   std::string entry = id + " " + enum_name(severity.grade);
   for (const DataLoss loss : severity.data_loss) entry += " " + word_of(loss);
+  if (severity.failed_sends)
+    entry += " " + std::string(kFailedPrefix) + std::to_string(*severity.failed_sends);
   return entry;
+}
+
+std::string missing_labels(const std::set<Label>& wanted, const std::set<Label>& sent) {
+  std::vector<std::string> words;
+  for (const Label label : wanted)
+    if (!sent.contains(label)) words.push_back(word_of(label));
+  return support::join(words, " or ");
 }
 
 }  // namespace sidestep::check

@@ -1,6 +1,6 @@
 // The failures that a user accepts for now. Spec: spec/check.md, "Known failures".
 //
-// An entry has no counts and no requirement, because these vary between runs of the same client.
+// An entry has no requirement, because that varies between runs of the same client.
 #pragma once
 
 #include "tools/check/judge.h"
@@ -11,23 +11,37 @@ namespace sidestep::check {
 struct Severity {
   Grade grade = Grade::good;
   std::set<DataLoss> data_loss{};
+  std::optional<std::size_t> failed_sends{};  ///< absent: their number is not compared
+  bool is_unsupported = false;                ///< with the grade `good`
 
-  bool is_within(const Severity& limit) const {
-    return grade <= limit.grade && std::ranges::includes(limit.data_loss, data_loss);
-  }
+  /// Whether it is no worse than the limit. A few more failed sends are not worse.
+  bool is_within(const Severity& limit) const;
 };
 
+/// Without the failed sends, so that runs of different cases can be compared.
 inline Severity severity_of(const Judgement& judgement) {
+  if (judgement.is_unsupported) return {.is_unsupported = true};
   return {judgement.grade, judgement.data_loss};
 }
 
 /// By the id of the case.
 using KnownFailures = std::map<std::string, Severity>;
 
-/// Each entry has the form `CASE GRADE [false-ok] [damaged]`. Throws InvalidInput that quotes an
-/// invalid one.
-KnownFailures read_known_failures(const std::set<std::string>& entries);
-/// "one-killed broken false-ok"
+/// What a list of known failures says.
+struct FailureList {
+  KnownFailures cases;
+  std::set<Label> labels;  ///< the program must go on sending them
+};
+
+/// Each entry has the form `CASE GRADE [false-ok] [damaged] [failed=N]`, `CASE unsupported` or
+/// `labels: [tag] [key] [property]`. Throws InvalidInput that quotes an invalid one.
+FailureList read_failure_list(const std::set<std::string>& entries);
+std::set<std::string> entries_of(const FailureList& list);
+/// "one-killed broken false-ok failed=3"
 std::string entry_of(const std::string& id, const Severity& severity);
+
+/// The labels that are not among those `sent`, as in "tag or key". Empty if there is none.
+std::string missing_labels(const std::set<Label>& wanted, const std::set<Label>& sent);
+inline const std::set<Label> kAllLabels{Label::tag, Label::key, Label::property};
 
 }  // namespace sidestep::check

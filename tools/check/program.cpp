@@ -1,9 +1,11 @@
 #include "tools/check/program.h"
 
+#include <boost/algorithm/string/predicate.hpp>
 #include <boost/algorithm/string/trim.hpp>
 #include <random>
 
 #include "sidestep/support/json/printable.h"
+#include "sidestep/support/text.h"
 #include "tools/common/harness/usage.h"
 
 namespace sidestep::check {
@@ -22,18 +24,27 @@ constexpr Millis kStderrGrace = 100, kExitGrace = 5000;
 /// this.
 constexpr Millis kTornErrorGrace = 5000;
 
+constexpr std::size_t kQuotedBytes = 200;  ///< of a line that cannot be read
+
 constexpr std::array<std::string_view, 3> kResultWords{"ok", "error", "unsupported"};
 
-/// Removes the first word from the line, and the space after it.
-std::string_view take_word(std::string_view& line) {
-  const std::string_view word = line.substr(0, line.find(' '));
-  line.remove_prefix(std::min(word.size() + 1, line.size()));
+/// Other output tears a result now and then. More guesses than these show a slip in the program's
+/// format, which could hide a failure: a guess is never a second result, and the wait for a whole
+/// error keeps the next sends from meeting the fault.
+constexpr int kMaxGuesses = 3;
+
+/// Removes the first word from the line, its end, which is one of `ends`, and the blanks after it.
+std::string_view take_word(std::string_view& line, std::string_view ends) {
+  const std::string_view word = line.substr(0, line.find_first_of(ends));
+  line.remove_prefix(std::min(line.find_first_not_of(" \t", word.size() + 1), line.size()));
   return word;
 }
 
 std::optional<ResultLine> parse_result(std::string_view line, const Record& record) {
-  line = line.substr(0, line.find_last_not_of(" \r\n") + 1);
-  const std::string_view word = take_word(line), body = take_word(line);
+  const std::string_view whole = line.substr(0, line.find_last_not_of(" \t\r\n") + 1);
+  line = whole;
+  const std::string_view word = take_word(line, " \t");
+  const std::string_view body = take_word(line, " \t:");
   if (std::ranges::count(kResultWords, word) == 0 || !body.starts_with(kBodyPrefix))
     return std::nullopt;
   const std::optional<std::size_t> send = send_named_in(body, record);
@@ -41,6 +52,7 @@ std::optional<ResultLine> parse_result(std::string_view line, const Record& reco
   return ResultLine{.word = std::string(word),
                     .send = *send,
                     .text = printable_line(line, /*max_bytes=*/300),
+                    .line = printable_line(whole, kQuotedBytes),
                     .at = record.now(),
                     .is_torn = body != name_of(*send) && body != record.body_of(*send)};
 }
@@ -99,8 +111,9 @@ void Program::take_lines(Output& output, std::size_t size) {
   for (auto end = unread.find('\n'); end != std::string_view::npos; end = unread.find('\n')) {
     output.rest += unread.substr(0, end + 1);
     unread.remove_prefix(end + 1);
-    const bool is_result = &output == &out_ && take_result(output.rest);
-    if (!is_result) record_.note(output.rest);
+    const std::string_view line = support::without_byte_order_mark(output.rest);
+    const bool is_result = &output == &out_ && take_result(line);
+    if (!is_result) record_.note(line);
     output.rest.clear();
   }
   output.rest += unread;
@@ -131,6 +144,11 @@ bool Program::take_result(std::string_view line) {
 
 void Program::record_result(const ResultLine& result) {
   has_result_ = true;
+  guesses_in_a_row_ = result.is_torn ? guesses_in_a_row_ + 1 : 0;
+  if (result.is_torn && result.word != "ok") ++guessed_errors_;
+  if (std::max(guesses_in_a_row_, guessed_errors_) > kMaxGuesses && !record_.failure)
+    record_.failure = {ProgramFailure::Kind::torn_result,
+                       "prints results in another format, such as: " + result.line};
   SendRecord& send = record_.sends[result.send];
   if (result.is_torn)
     guessed_.insert(result.send);
@@ -152,13 +170,15 @@ void Program::note_fragments(std::string_view line) {
     if (line.starts_with(word)) torn_word_ = word;
   const std::size_t at = line.find(kBodyPrefix);
   if (at == std::string_view::npos) return;
-  const std::string before = boost::trim_right_copy(std::string(line.substr(0, at)));
-  const auto precedes_name = [&](std::string_view word) { return before.ends_with(word); };
+  const std::string before =
+      boost::trim_right_copy_if(std::string(line.substr(0, at)), !boost::is_alnum());
+  const auto precedes_name = [&](std::string_view word) { return boost::iends_with(before, word); };
   if (!before.empty() && std::ranges::none_of(kResultWords, precedes_name)) return;
   // By the prefix, because the other output may begin with the digits of a date.
   for (std::size_t send = 0; send < record_.sends.size(); ++send)
     if (record_.sends[send].results == 0 && line.substr(at).starts_with(name_of(send)))
-      fragments_[send] = printable_line(line, /*max_bytes=*/200);
+      fragments_[send] =
+          printable_line(line.substr(0, line.find_last_not_of("\r\n") + 1), kQuotedBytes);
 }
 
 std::optional<std::string> Program::torn_result() const {

@@ -15,6 +15,7 @@ struct ResultLine {
   std::string word;  ///< "ok", "error" or "unsupported"
   std::size_t send = 0;
   std::string text;
+  std::string line;  ///< for a report to quote
   Millis at = 0;
   bool is_torn = false;  ///< other output is in the midst of it, so the reading is a guess
 };
@@ -72,7 +73,8 @@ class Program : public std::enable_shared_from_this<Program> {
   std::map<std::size_t, std::string> fragments_;  ///< by the number of the send that the line names
   std::deque<ResultLine> torn_errors_;            ///< that wait whether a whole result follows
   std::set<std::size_t> guessed_;                 ///< the sends whose result was torn
-  std::optional<Millis> closed_at_;               ///< stdout
+  int guesses_in_a_row_ = 0, guessed_errors_ = 0;
+  std::optional<Millis> closed_at_;  ///< stdout
   Millis inspected_at_;
   const Millis started_at_ = inspected_at_;
   std::vector<pid_t> processes_;

@@ -23,7 +23,7 @@ std::string explanation_of(const Report& report, const Occurrence& occurrence) {
 }
 
 std::string explanation_of(const Report& report, const Verdict& failure) {
-  std::string text = steps_of(failure.definition, failure.record.skipped_steps);
+  std::string text = steps_of(failure);
   for (const Violation& violation : failure.judgement.violations)
     text += explanation_of(report, Occurrence{&failure, &violation});
   return text;
@@ -32,8 +32,7 @@ std::string explanation_of(const Report& report, const Verdict& failure) {
 /// One example, and the names of the other cases.
 std::string explanation_of(const Report& report, const Problem& problem) {
   const Verdict& example = *problem[0].verdict;
-  std::string text = steps_of(example.definition, example.record.skipped_steps) +
-                     explanation_of(report, problem[0]);
+  std::string text = steps_of(example) + explanation_of(report, problem[0]);
   for (const Grade grade : {Grade::broken, Grade::weak}) {
     std::vector<std::string> ids;
     for (const Occurrence& other : std::span(problem).subspan(1))
@@ -56,6 +55,30 @@ std::string whole_log(const Record& record) {
   return text;
 }
 
+/// Whether the case has a result that a list can have.
+bool has_result(const Verdict& verdict) {
+  return verdict.judgement.grade != Grade::not_judged || verdict.judgement.is_unsupported;
+}
+
+std::string listed_as(const std::string& id, const Severity& entry) {
+  return " (listed as: " + entry_of(id, entry) + ")";
+}
+
+/// What the user can do about the exit code. Empty if it needs no comment.
+std::string note_on_exit_code(const Report& report) {
+  const auto is_unexpected = [&](const Verdict& one) { return report.is_unexpected(one); };
+  if (report.has_list) {
+    return std::ranges::none_of(report.verdicts, is_unexpected)
+               ? ""
+               : "To accept such a result, put its line into the list of known failures. "
+                 "--write-known-failures does that.";
+  }
+  const bool passes = !report.has_unexpected_result() && report.why_inconclusive().empty();
+  if (!passes || std::ranges::none_of(report.verdicts, &Verdict::has_failed)) return "";
+  return "The exit code is 0 despite the weak cases. To gate them, pass --fail-on weak, or a list "
+         "with --known-failures.";
+}
+
 /// The results that Report::problems() omits. Cases with the same result share a line.
 std::vector<std::string> other_results(const Report& report) {
   std::vector<std::string> lines;
@@ -63,8 +86,7 @@ std::vector<std::string> other_results(const Report& report) {
   for (const Verdict& verdict : report.verdicts) {
     for (const Verdict& run : verdict.forgiven)
       lines.push_back("forgiven: " + verdict.definition.id + ": " + describe_forgiven(run));
-    if (const std::string difference = report.difference_from_entry(verdict); !difference.empty())
-      lines.push_back(difference);
+    lines.push_back(report.comparison_with_entry(verdict));
     if (verdict.has_failed() && !report.is_known(verdict)) continue;
     const bool has_reason = verdict.judgement.grade == Grade::not_judged;
     const std::string reason = has_reason ? " (" + verdict.judgement.figures + ")" : "";
@@ -74,6 +96,9 @@ std::vector<std::string> other_results(const Report& report) {
   for (const Limitation& limitation : report.limitations) lines.push_back(limitation.text);
   if (const std::string why = report.why_inconclusive(); !why.empty())
     lines.push_back("No verdict: " + why);
+  lines.push_back(report.lost_labels());
+  lines.push_back(note_on_exit_code(report));
+  std::erase(lines, "");
   return lines;
 }
 
@@ -131,41 +156,61 @@ std::vector<Problem> Report::problems() const {
 }
 
 Severity Report::accepted(const Verdict& verdict) const {
-  const auto entry = known_failures.find(verdict.definition.id);
-  return entry == known_failures.end() ? Severity{} : entry->second;
+  const auto entry = known_failures.cases.find(verdict.definition.id);
+  return entry == known_failures.cases.end() ? Severity{} : entry->second;
 }
 
 bool Report::is_known(const Verdict& verdict) const {
-  return verdict.has_failed() && severity_of(verdict.judgement).is_within(accepted(verdict));
+  return (verdict.has_failed() || verdict.judgement.is_unsupported) &&
+         verdict.severity().is_within(accepted(verdict));
 }
 
 bool Report::is_unexpected(const Verdict& verdict) const {
-  return verdict.judgement.grade >= fail_on && !is_known(verdict);
+  const bool needs_entry =
+      verdict.judgement.grade >= fail_on || (has_list && verdict.judgement.is_unsupported);
+  return needs_entry && !is_known(verdict);
+}
+
+std::string Report::lost_labels() const {
+  const std::string missing = missing_labels(known_failures.labels, labels.anywhere);
+  if (missing.empty()) return "";
+  return "worse than the list: no message has a " + missing +
+         " any more. If that is intended, change its line `labels:`.";
 }
 
 bool Report::has_unexpected_result() const {
-  return std::ranges::any_of(verdicts, [this](const Verdict& one) { return is_unexpected(one); });
+  return !lost_labels().empty() ||
+         std::ranges::any_of(verdicts, [this](const Verdict& one) { return is_unexpected(one); });
 }
 
 std::string Report::difference_from_entry(const Verdict& verdict) const {
   const std::string& id = verdict.definition.id;
-  if (!known_failures.contains(id) || verdict.judgement.grade == Grade::not_judged) return "";
-  const std::string difference =
-      entry_of(id, verdict.worst()) + " (listed as: " + entry_of(id, accepted(verdict)) + ")";
+  if (!has_list || !has_result(verdict)) return "";
+  const std::string result = entry_of(id, verdict.worst());
+  if (!known_failures.cases.contains(id))
+    return is_unexpected(verdict) ? "not in the list: " + result : "";
+  const std::string difference = result + listed_as(id, accepted(verdict));
   if (is_unexpected(verdict)) return "worse than its entry: " + difference;
   return accepted(verdict).is_within(verdict.worst()) ? "" : "better than its entry: " + difference;
 }
 
-std::set<std::string> Report::new_known_failures() const {
-  KnownFailures known = known_failures;
+std::string Report::comparison_with_entry(const Verdict& verdict) const {
+  std::string difference = difference_from_entry(verdict);
+  if (!difference.empty() || !verdict.has_failed() || !is_known(verdict)) return difference;
+  const std::string& id = verdict.definition.id;
+  return "within its entry: " + entry_of(id, verdict.severity()) + listed_as(id, accepted(verdict));
+}
+
+FailureList Report::updated(FailureList list) const {
+  list.cases.insert(known_failures.cases.begin(), known_failures.cases.end());
   for (const Verdict& verdict : verdicts) {
     const std::string& id = verdict.definition.id;
-    if (verdict.judgement.grade != Grade::not_judged) known.erase(id);
-    if (verdict.worst().grade >= Grade::weak) known.emplace(id, verdict.worst());
+    if (has_result(verdict)) list.cases.erase(id);
+    const Severity worst = verdict.worst();
+    if (worst.grade >= Grade::weak || worst.is_unsupported) list.cases.emplace(id, worst);
   }
-  std::set<std::string> entries;
-  for (const auto& [id, severity] : known) entries.insert(entry_of(id, severity));
-  return entries;
+  list.labels = labels.without_keys;
+  return list;
 }
 
 std::string Report::why_inconclusive() const {
@@ -178,11 +223,13 @@ std::string Report::why_inconclusive() const {
     if (verdict.judgement.discard == Discard::too_busy) skipped.push_back(id);
     if (verdict.judgement.discard == Discard::torn_result) torn.push_back(id);
     const Grade suspected = verdict.judgement.suspected;
-    if (suspected >= fail_on && suspected > accepted(verdict).grade) in_doubt.push_back(id);
+    const Severity at_worst{.grade = suspected, .failed_sends = verdict.judgement.failed_sends};
+    if (suspected >= fail_on && !at_worst.is_within(accepted(verdict))) in_doubt.push_back(id);
   }
   if (!torn.empty())
     return describe(Discard::torn_result) + " in: " + support::join(torn, ", ") +
-           ". Print each result with one write, and logs to stderr.";
+           ". Print each result with one write, as `ok BODY` or `error BODY TEXT`, and logs to "
+           "stderr.";
   const std::string busy = "the machine was too busy for some cases";
   const std::string remedy = ". Stop other programs, or lower --jobs.";
   if (!in_doubt.empty())
@@ -226,10 +273,37 @@ std::string Report::advice(const std::string& id) const {
   return at == std::string::npos ? "" : paragraph.substr(at + kAdvice.size());
 }
 
+std::string steps_of(const Verdict& verdict) {
+  const Case& c = verdict.definition;
+  const Record& record = verdict.record;
+  const auto line = [](const std::string& words, const SendList& sends) {
+    const Finding failed = count_of(sends, &SendRecord::has_failed, "sends fail");
+    return words + (failed.witnesses.empty() ? "" : " (" + failed.figure + ")") + "\n";
+  };
+  std::string text;
+  if (c.host_names) text = "All servers have the host name localhost.\n";
+  if (c.ipv6) text = "All servers have the address [::1].\n";
+  int process = 0;
+  const auto is_of_start = [&process](const SendRecord& send) {
+    return send.process == process && send.phase < Phase::step;
+  };
+  for (std::size_t i = 0; i < c.steps.size() - record.skipped_steps; ++i) {
+    const bool is_start = is_a<Start>(c.steps[i]);
+    if (is_start) ++process;
+    text += line(describe(c.steps[i]),
+                 is_start ? filter(all_sends(record), is_of_start) : sends_of_step(record, i));
+  }
+  if (record.skipped_steps == 0 && is_a<Stop>(c.steps.back())) return text;
+  const auto is_of_recovery = [](const SendRecord& send) { return send.phase == Phase::recovery; };
+  return text + line("All faults end, and the program sends to each of its topics.",
+                     filter(all_sends(record), is_of_recovery));
+}
+
 std::string evidence_of(const Violation& violation, const Record& record) {
   constexpr Millis kLogGracePeriod = 100;  // stderr may be read after the result
-  const std::string figure =
-      "=> " + violation.figure + "\n" + (record.failure ? describe_unknown_requests(record) : "");
+  const std::string figure = "=> " + printable_line(violation.figure) + "\n" +
+                             describe_refusals(record) +
+                             (record.failure ? describe_unknown_requests(record) : "");
   if (violation.sends.empty())
     return figure + (record.failure ? log_excerpt(record, {0, record.end}) : "");
   const SendRecord& example = record.sends[violation.sends.front()];
@@ -250,8 +324,8 @@ std::string report_text(const Report& report) {
   std::string text;
   for (const Problem& problem : report.problems()) {
     const Case& example = problem[0].verdict->definition;
-    text +=
-        enum_name(problem[0].violation->grade) + ": " + example.title + " (" + example.id + ")\n";
+    text += enum_name(problem[0].violation->grade) + ": " + printable_line(example.title) + " (" +
+            example.id + ")\n";
     std::istringstream lines(explanation_of(report, problem));
     for (std::string line; std::getline(lines, line);) text += "  " + line + "\n";
     text += "\n";
@@ -268,11 +342,11 @@ void write_junit(const Report& report, const std::string& file) {
     const std::string result = report.grade_of(verdict) + ": " + verdict.judgement.figures;
     for (const Verdict& run : verdict.forgiven)
       test.properties.emplace_back("forgiven", describe_forgiven(run));
-    if (const std::string difference = report.difference_from_entry(verdict); !difference.empty())
-      test.properties.emplace_back("known failure", difference);
+    const std::string comparison = report.comparison_with_entry(verdict);
+    if (!comparison.empty()) test.properties.emplace_back("known failure", comparison);
     if (report.is_unexpected(verdict)) {
       test.failure = result;
-      test.details = explanation_of(report, verdict);
+      test.details = explanation_of(report, verdict) + comparison;
     } else if (grade != Grade::good) {
       test.skipped = result;
     }
@@ -282,6 +356,8 @@ void write_junit(const Report& report, const std::string& file) {
     tests.emplace_back(common::JUnitTest{"limitations", limitation.id}).skipped = limitation.text;
   if (const std::string why = report.why_inconclusive(); !why.empty())
     tests.emplace_back(common::JUnitTest{"check", "verdict"}).failure = "inconclusive: " + why;
+  if (const std::string lost = report.lost_labels(); !lost.empty())
+    tests.emplace_back(common::JUnitTest{"check", "labels"}).failure = lost;
   common::write_junit("sidestep check", tests, file);
 }
 
@@ -303,6 +379,10 @@ void write_json(const Report& report, const std::string& file) {
         {"title", printable(verdict.definition.title)},
         {"grade", enum_name(verdict.judgement.grade)},
         {"known", report.is_known(verdict)},
+        {"entry", report.known_failures.cases.contains(verdict.definition.id)
+                      ? entry_of(verdict.definition.id, report.accepted(verdict))
+                      : ""},
+        {"failed_sends", verdict.judgement.failed_sends},
         {"difference_from_entry", report.difference_from_entry(verdict)},
         {"figures", printable(verdict.judgement.figures)},
         {"violations", violations},
@@ -314,6 +394,7 @@ void write_json(const Report& report, const std::string& file) {
     limitations[limitation.id] = limitation.text;
   const boost::json::object all{{"protocol", report.is_grpc ? "gRPC" : "remoting"},
                                 {"limitations", limitations},
+                                {"lost_labels", report.lost_labels()},
                                 {"cases", cases}};
   common::write_file(file, boost::json::serialize(all) + "\n");
 }

@@ -18,7 +18,9 @@ struct Report {
   bool is_grpc = false;
   std::vector<Verdict> verdicts;
   std::vector<Limitation> limitations;
-  KnownFailures known_failures;
+  SentLabels labels{};
+  FailureList known_failures;
+  bool has_list = false;      ///< of known failures, even an empty one
   std::string specification;  ///< the pages of spec/, from which the reports quote
   Grade fail_on = Grade::broken;
   bool allows_skips = false;  ///< accepts a skipped case whose failure would not fail the check
@@ -29,15 +31,22 @@ struct Report {
   std::vector<Problem> problems() const;
   /// What the known failures accept for the case: its entry, or else only `good`.
   Severity accepted(const Verdict& verdict) const;
-  /// Whether the case has failed, but is no worse than its entry.
+  /// Whether the case has failed or is unsupported, but is no worse than its entry.
   bool is_known(const Verdict& verdict) const;
-  /// Whether the case has at least the grade `fail_on`, and is not known.
+  /// Whether the case is not known, and has at least the grade `fail_on` or needs an entry because
+  /// it is unsupported.
   bool is_unexpected(const Verdict& verdict) const;
+  /// The labels of the list that the program has not sent, and the remedy. Empty if it sent all.
+  std::string lost_labels() const;
+  /// Whether the check fails.
   bool has_unexpected_result() const;
-  /// How a listed case differs from its entry; empty if it does not, or was not judged.
+  /// How a case differs from its entry, or that it needs one. Empty if neither is so.
   std::string difference_from_entry(const Verdict& verdict) const;
-  /// The entries that accept each run of this check. A case that was not judged keeps its entry.
-  std::set<std::string> new_known_failures() const;
+  /// The same, or else a known result beside its entry.
+  std::string comparison_with_entry(const Verdict& verdict) const;
+  /// The list that accepts each run of this check. A case that was not judged keeps its entry in
+  /// `list`, or else that in the known failures.
+  FailureList updated(FailureList list) const;
   /// Why the check has judged too little to pass, and the remedy. Empty if it passes or fails.
   std::string why_inconclusive() const;
   /// "weak (known)"
@@ -51,6 +60,9 @@ struct Report {
   std::string demand(const std::string& id) const;
   std::string advice(const std::string& id) const;
 };
+
+/// What has happened in a case: a line for each step, with the number of its failed sends.
+std::string steps_of(const Verdict& verdict);
 
 /// The measurement behind a violation, a send that shows it if there is one, and what the program
 /// logged during that send.

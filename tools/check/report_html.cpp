@@ -73,12 +73,14 @@ class TimeLine {
     svg_.append_attribute("aria-label") = "time line";
     for (int lane = 0; lane < send_lane(); ++lane) draw_server(lane);
     for (const Millis at : record_.route_queries)
-      mark(/*lane=*/0, {at, at}, "good", "a route query");
+      marks_.push_back({.lane = 0, .span = {at, at}, .words = "a route query"});
     label(send_lane(), "sends");
-    for (const SendRecord& send : record_.sends) draw_send(send, /*decides=*/false);
-    for (const Violation& violation : verdict.judgement.violations)  // on top of the others
-      for (const std::size_t send : violation.sends)
-        draw_send(record_.sends[send], /*decides=*/true);
+    std::set<std::size_t> deciding;
+    for (const Violation& violation : verdict.judgement.violations)
+      deciding.insert(violation.sends.begin(), violation.sends.end());
+    for (const SendRecord& send : record_.sends)
+      add_send(send, deciding.contains(record_.number_of(send)));
+    draw_marks();
     label(send_lane() + 1, in_seconds(0));
     label(send_lane() + 1, in_seconds(record_.end / 2), "50%", "middle");
     label(send_lane() + 1, in_seconds(record_.end), "99%", "end");
@@ -89,6 +91,20 @@ class TimeLine {
   static constexpr int kTallMark = 18, kShortMark = 8;  ///< pixels
   static constexpr int kColumns = 400;                  ///< on the time axis
   static constexpr int kWidestMark = 3;                 ///< places for a moment
+
+  /// A route query, a send or an attempt.
+  struct Mark {
+    int lane = 0;
+    Span span;
+    std::string words;
+    bool has_failed = false;
+    bool decides = false;  ///< it shows a violation
+
+    const char* style() const {
+      if (decides) return "bad";
+      return has_failed ? "other" : "good";
+    }
+  };
 
   int send_lane() const { return static_cast<int>(servers_.size()); }
 
@@ -118,28 +134,37 @@ class TimeLine {
   }
 
   /// `decides`: the send is a witness of a violation.
-  void draw_send(const SendRecord& send, bool decides) {
+  void add_send(const SendRecord& send, bool decides) {
     const std::string words = describe(record_, send);
-    const auto style = [](bool is_bad, bool is_good) {
-      if (is_bad) return "bad";
-      return is_good ? "good" : "other";
-    };
-    mark(send_lane(), {send.began, send.ended}, style(decides, send.is_ok), words);
+    marks_.push_back({.lane = send_lane(),
+                      .span = {send.began, send.ended},
+                      .words = words,
+                      .has_failed = !send.is_ok,
+                      .decides = decides});
     for (const Attempt& attempt : send.attempts) {
       const auto server = std::ranges::find_if(servers_, [&](const std::string& name) {
         return attempt.queue.broker_name == name || attempt.queue.broker_name == slave_of(name);
       });
       const bool is_healthy = attempt.met == State::healthy && attempt.is_in_route;
-      mark(static_cast<int>(server - servers_.begin()), {attempt.at, attempt.at},
-           style(decides && !is_healthy, attempt.is_stored), words);
+      marks_.push_back({.lane = static_cast<int>(server - servers_.begin()),
+                        .span = {attempt.at, attempt.at},
+                        .words = words,
+                        .has_failed = !attempt.is_stored,
+                        .decides = decides && !is_healthy});
     }
   }
 
-  /// A red mark is taller, for readers who cannot tell the colours apart. Of equal marks at one
-  /// place, only the first is drawn.
-  void mark(int lane, const Span& span, const std::string& style, const std::string& words) {
-    if (marks_.emplace(lane, column_of(span.begin), column_of(span.end), style).second)
-      box(lane, span, style == "bad" ? kTallMark : kShortMark, style, words);
+  /// Failures lie on top of successes. A red mark is taller, for readers who cannot tell the
+  /// colours apart. Of equal marks at one place, only the first is drawn.
+  void draw_marks() {
+    const auto layer = [](const Mark& mark) { return std::pair(mark.has_failed, mark.decides); };
+    std::ranges::stable_sort(marks_, {}, layer);
+    std::set<std::tuple<int, int, int, std::pair<bool, bool>>> drawn;
+    for (const Mark& mark : marks_) {
+      const Span& span = mark.span;
+      if (drawn.emplace(mark.lane, column_of(span.begin), column_of(span.end), layer(mark)).second)
+        box(mark.lane, span, mark.decides ? kTallMark : kShortMark, mark.style(), mark.words);
+    }
   }
 
   void box(int lane, const Span& span, int height, const std::string& style,
@@ -174,7 +199,7 @@ class TimeLine {
   const Record& record_;
   pugi::xml_node svg_;
   std::vector<std::string> servers_{kNameServers[0]};
-  std::set<std::tuple<int, int, int, std::string>> marks_;
+  std::vector<Mark> marks_;
 };
 
 const char* style_of(Grade grade) {
@@ -211,12 +236,12 @@ void add_case(pugi::xml_node body, const Report& report, const Verdict& verdict,
                                     style_of(judgement.grade));
   summary.append_attribute("id") = verdict.definition.id.c_str();
   add_text(summary, "span", judgement.figures);
-  if (const std::string difference = report.difference_from_entry(verdict); !difference.empty())
-    add_text(summary, "span", difference);
+  if (const std::string comparison = report.comparison_with_entry(verdict); !comparison.empty())
+    add_text(summary, "span", comparison);
   for (const Verdict& run : verdict.forgiven)
     add_text(summary, "span", "forgiven: " + describe_forgiven(run));
   if (!verdict.record.sends.empty()) TimeLine(details, verdict);
-  add_text(details, "pre", steps_of(verdict.definition, verdict.record.skipped_steps));
+  add_text(details, "pre", steps_of(verdict));
   for (const Violation& violation : judgement.violations) {
     add_text(details, "pre", evidence_of(violation, verdict.record));
     add_text(details, "p",
@@ -233,7 +258,10 @@ void write_html(const Report& report, const std::string& file) {
   add_text(body, "pre", report.command + (report.is_grpc ? " (gRPC)" : " (remoting)"));
   add_text(body, "p",
            "Tall red marks are the sends that decide a grade. Green marks are other successes, and "
-           "grey ones other failures. An attempt that no broker reads leaves no mark at a broker.");
+           "grey ones other failures. An attempt that no broker reads leaves no mark at a broker. "
+           "A server's band is yellow during a fault, and grey while its route offers no queue.");
+  if (const std::string lost = report.lost_labels(); !lost.empty())
+    add_text(body, "p", lost, "bad");
   for (const Limitation& limitation : report.limitations)
     add_text(body, "p", limitation.text, "skipped");
   std::set<std::string> cited;

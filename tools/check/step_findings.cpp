@@ -139,15 +139,20 @@ Finding start_queues_differ(const Record& record) {
                    LoadTolerance::none));
 }
 
-/// Whether a broker fails messages when the step with this index begins, so that a retry is needed.
-bool has_failing_broker(const Case& c, std::size_t index) {
-  std::map<std::string, State> states;
+/// The states of the brokers when the step with this index begins.
+std::vector<State> broker_states(const Case& c, std::size_t index) {
+  std::map<std::string, State> by_server;
   for (const Step& step : std::span(c.steps).first(index))
     if (const auto* set = std::get_if<SetState>(&step))
-      for (const std::string& server : set->servers) states[server] = set->state;
-  const std::set confirming{State::healthy, State::pieces, State::slow, State::unflushed};
-  return std::ranges::any_of(
-      kBrokers, [&](const std::string& broker) { return !confirming.contains(states[broker]); });
+      for (const std::string& server : set->servers) by_server[server] = set->state;
+  std::vector<State> states;
+  for (const std::string& broker : kBrokers) states.push_back(by_server[broker]);
+  return states;
+}
+
+/// Whether a broker in this state fails messages, so that a retry is needed.
+bool fails_messages(State state) {
+  return !std::set{State::healthy, State::pieces, State::slow, State::unflushed}.contains(state);
 }
 
 class StepJudge {
@@ -157,15 +162,14 @@ class StepJudge {
         step_(std::get<SendMessages>(c.steps[index])),
         counts_(record.steps.at(index)),
         requirement_(step_.requirement.value_or(c.requirement)),
-        has_failing_broker_(has_failing_broker(c, index)),
-        sends_(filter(all_sends(record),
-                      [index](const SendRecord& send) { return send.step == index; })) {}
+        broker_states_(broker_states(c, index)),
+        sends_(sends_of_step(record, index)) {}
 
   std::vector<Finding> findings() && {
     if (sends_.empty()) return {};
     if (step_.until) judge_arrival(*step_.until);
     for (const Expect expectation : step_.expect) judge(expectation);
-    if (!step_.until) judge_total_failure();
+    judge_total_failure();
     // A client may open a connection for each send that is in flight.
     if (!step_.at_once) judge_growth();
     judge_storm();
@@ -235,16 +239,33 @@ class StepJudge {
          .load_tolerance = has_arrived ? LoadTolerance::all_sends : LoadTolerance::slow_sends});
   }
 
-  /// [DL-4, DL-21] A step that expects something else must not pass because nothing was sent.
+  /// Whether one broker has a fault, and the client may choose between the two others. A message
+  /// with a key has no choice.
+  bool has_two_alternatives() const {
+    std::set<std::string> usable;
+    for (const MessageQueue& queue : counts_.usable) usable.insert(queue.broker_name);
+    return std::ranges::count(broker_states_, State::healthy) == 2 && usable.size() == 2 &&
+           step_.keys.empty();
+  }
+
+  /// [DL-4, DL-21] Whatever the step expects, it must not pass because nothing was sent.
   void judge_total_failure() {
     const Finding failed = are_stored(sends_);
     constexpr std::size_t kMinSends = 10, kNearlyAllPercent = 90;
     const bool nearly_all_fail = sends_.size() >= kMinSends &&
                                  100 * failed.witnesses.size() >= kNearlyAllPercent * sends_.size();
-    const bool expects_success = std::ranges::count(step_.expect, Expect::stored) > 0;
-    if (!nearly_all_fail || expects_success || counts_.usable.empty()) return;
-    const char* const requirement = has_failing_broker_ ? "DL-4" : "DL-21";
-    findings_.push_back(at_most_weak(failed, requirement, LoadTolerance::slow_sends));
+    if (!nearly_all_fail || counts_.usable.empty()) return;
+    if (has_two_alternatives()) {
+      Finding finding =
+          count_of(sends_, &SendRecord::has_failed, "sends fail, although two brokers are healthy");
+      finding.requirement = "DL-4";
+      return findings_.push_back(finding);
+    }
+    // Such a step has its own finding for these sends.
+    if (step_.until || std::ranges::count(step_.expect, Expect::stored) > 0) return;
+    const bool needs_retries = std::ranges::any_of(broker_states_, fails_messages);
+    findings_.push_back(
+        at_most_weak(failed, needs_retries ? "DL-4" : "DL-21", LoadTolerance::slow_sends));
   }
 
   /// Adds a finding if `count` exceeds `most`. `words` completes "24 sends …".
@@ -294,7 +315,7 @@ class StepJudge {
   const SendMessages& step_;
   const StepCounts& counts_;
   const std::string requirement_;
-  const bool has_failing_broker_;
+  const std::vector<State> broker_states_;
   const SendList sends_;
   std::vector<Finding> findings_;
 };

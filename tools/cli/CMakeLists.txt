@@ -3,6 +3,7 @@ add_executable(sidestep
   conform_command.cpp
   demo_command.cpp
   help_formatter.cpp
+  list_file.cpp
   main.cpp
   options.cpp
   terminal.cpp)

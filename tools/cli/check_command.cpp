@@ -4,11 +4,13 @@
 #include <iostream>
 #include <memory>
 
+#include "sidestep/support/json/printable.h"
 #include "sidestep/support/text.h"
 #include "tools/check/report.h"
 #include "tools/check/workload.h"
 #include "tools/cli/built_in.h"
 #include "tools/cli/commands.h"
+#include "tools/cli/list_file.h"
 #include "tools/cli/options.h"
 #include "tools/common/harness/process_groups.h"
 #include "tools/common/text_layout.h"
@@ -59,12 +61,11 @@ std::vector<ReportFile> report_files(const CheckArguments& arguments) {
   return all;
 }
 
-check::KnownFailures known_failures(const CheckArguments& arguments) {
-  const std::set<std::string> entries = arguments.known_failures();
+check::FailureList failure_list_in(const common::TextFile& file) {
   try {
-    return check::read_known_failures(entries);
+    return check::read_failure_list(entries_in(file));
   } catch (const InvalidInput& error) {
-    throw InvalidInput(arguments.known_failures_file + ": " + error.what());
+    throw common::invalid_file(file, error.what());
   }
 }
 
@@ -75,8 +76,10 @@ check::Grade mildest_failing_grade(const CheckArguments& arguments) {
 }
 
 /// A case for which the machine was too busy may fail, so the list could lack it.
-void write_known_failures(const CheckArguments& arguments, const check::Report& report) {
-  arguments.write_known_failures(report.new_known_failures());
+void write_known_failures(const std::string& file, const check::FailureList& old_list,
+                          const check::Report& report) {
+  const auto first_word = [](const std::string& entry) { return entry.substr(0, entry.find(' ')); };
+  write_list(file, check::entries_of(report.updated(old_list)), first_word);
   for (const check::Verdict& verdict : report.verdicts)
     if (verdict.judgement.discard)
       std::cerr << "The list may be incomplete: " << verdict.definition.id << " was not judged.\n";
@@ -117,7 +120,7 @@ void require_advice(const check::Report& report, const check::Case& c) {
   }
   for (const std::string& id : ids)
     if (report.advice(id).empty())
-      throw InvalidInput(c.id + ".requirement: " + id + " is not in spec/check.md");
+      throw InvalidInput(c.id + ".requirement: " + printable_line(id) + " is not in spec/check.md");
 }
 
 /// The first Ctrl-C ends the runs, so that the report so far is written. The second one ends this
@@ -133,7 +136,8 @@ void report_on_interrupt() {
 
 int list_cases(const CheckArguments& arguments) {
   std::vector<std::vector<std::string>> rows{{"case", "what happens"}};
-  for (const check::Case& c : cases_to_run(arguments, {})) rows.push_back({c.id, c.title});
+  for (const check::Case& c : cases_to_run(arguments, {}))
+    rows.push_back({c.id, printable_line(c.title)});
   std::cout << common::table(rows, /*left=*/2);
   return kExitSuccess;
 }
@@ -146,11 +150,13 @@ int run_check(const CheckArguments& arguments) {
   check::Report report{.command = support::join(arguments.command, " "),
                        .verdicts = {},
                        .limitations = {},
-                       .known_failures = known_failures(arguments),
+                       .known_failures = failure_list_in(arguments.known_failures()),
+                       .has_list = !arguments.known_failures_file.empty(),
                        .specification = specification(),
                        .fail_on = mildest_failing_grade(arguments),
                        .allows_skips = arguments.allow_skips};
-  const std::vector<check::Case> cases = cases_to_run(arguments, report.known_failures);
+  const check::FailureList old_list = failure_list_in(read_list(arguments.new_known_failures_file));
+  const std::vector<check::Case> cases = cases_to_run(arguments, report.known_failures.cases);
   for (const check::Case& c : cases) require_advice(report, c);
   check::ProgramOptions program{.command = arguments.command,
                                 .memory = arguments.memory_limit_mib * common::kMebibyte};
@@ -171,18 +177,20 @@ int run_check(const CheckArguments& arguments) {
   if (random.sequences == 0)
     report.verdicts = check.run(cases);
   else
-    report.verdicts = check::check_at_random(check, random, report.known_failures);
-  report.limitations = check::limitations_of(report.verdicts);
+    report.verdicts = check::check_at_random(check, random, report.known_failures.cases);
+  report.labels = check.labels_of(report.verdicts);
+  report.limitations = check::limitations_of(report.verdicts, report.labels.anywhere);
   std::ostream& out = arguments.json == "-" ? std::cerr : std::cout;
   out << check::report_text(report) << std::flush;
   for (const ReportFile& target : files) target.write(report, target.file);
   if (!arguments.out.empty())
     for (const std::string& file : check::save_failures(report, arguments.out))
       out << "written to " << file << "\n";
-  if (arguments.out.empty() && report.has_unexpected_result())
+  if (arguments.out.empty() && report.has_unexpected_result() && !report.problems().empty())
     std::cerr << "--out DIR saves each failure with its whole log.\n";
   if (check::are_runs_interrupted()) return common::exit_code_after(SIGINT);
-  if (!arguments.new_known_failures_file.empty()) write_known_failures(arguments, report);
+  if (!arguments.new_known_failures_file.empty())
+    write_known_failures(arguments.new_known_failures_file, old_list, report);
   if (report.has_unexpected_result()) return kExitFailure;
   return report.why_inconclusive().empty() ? kExitSuccess : kExitCouldNotRun;
 }

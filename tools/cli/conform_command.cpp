@@ -9,6 +9,7 @@
 #include "sidestep/support/text.h"
 #include "sidestep/testing/java_release.h"
 #include "tools/cli/commands.h"
+#include "tools/cli/list_file.h"
 #include "tools/cli/options.h"
 #include "tools/cli/terminal.h"
 #include "tools/common/text_layout.h"
@@ -65,16 +66,19 @@ conform::AdapterOptions adapter_options(const ConformArguments& arguments) {
   return options;
 }
 
-testing::KnownFailures known_failures_in(const ConformArguments& arguments) {
-  const std::set<std::string> entries = arguments.known_failures();
-  const std::string& file = arguments.known_failures_file;
-  if (entries.contains(std::string(conform::kTablesFinding)))
-    throw InvalidInput(file + ": tables would accept any tables; name yours with --tables");
-  try {
-    return testing::KnownFailures(entries);
-  } catch (const testing::InputError& error) {
-    throw InvalidInput(file + ": " + error.what());
+/// Throws InvalidInput if one of them is invalid.
+std::set<std::string> checked_entries_in(const common::TextFile& list) {
+  std::set<std::string> entries = entries_in(list);
+  for (const std::string& entry : entries) {
+    if (entry == conform::kTablesFinding)
+      throw common::invalid_file(list, "tables would accept any tables; name yours with --tables");
+    try {
+      static_cast<void>(testing::KnownFailures(std::set{entry}));
+    } catch (const testing::InputError& error) {
+      throw common::invalid_file(list, error.what());
+    }
   }
+  return entries;
 }
 
 conform::VerdictOptions verdict_options(const ConformArguments& arguments) {
@@ -89,7 +93,6 @@ conform::VerdictOptions verdict_options(const ConformArguments& arguments) {
   }
   options.has_clock = arguments.has_clock;
   options.fails_on_inherited = arguments.fails_on_inherited;
-  options.known_failures = known_failures_in(arguments);
   options.runs_fixed_scenarios = arguments.has_part("vectors");
   if (arguments.has_part("saved"))
     options.saved = common::without_empty_files(conform::load_findings(arguments.out));
@@ -117,6 +120,12 @@ std::string not_judged(const testing::IsolationRule& rule) {
   return selection + other_steps;
 }
 
+/// Only a complete run can show that a known failure no longer occurs.
+bool is_complete(const ConformArguments& arguments, const conform::Verdict& verdict) {
+  const auto has_run = [&](const std::string& part) { return arguments.has_part(part); };
+  return std::ranges::all_of(kParts, has_run) && !verdict.was_cut_short;
+}
+
 /// The last paragraph of a run, and its exit code.
 struct Conclusion {
   std::string text;
@@ -134,8 +143,7 @@ Conclusion conclusion_of(const ConformArguments& arguments, const conform::Verdi
     return {"Does not conform: " + support::join(report.failures(), ", ") + ".", kExitFailure};
   if (verdict.judged.total() <= verdict.too_slow || verdict.was_cut_short)
     return {"Too few scenarios were judged to give a verdict.", kExitCouldNotRun};
-  // Only a run of all parts can show that a known failure no longer occurs.
-  if (!report.stale().empty() && arguments.parts.size() == kParts.size())
+  if (!report.stale().empty() && is_complete(arguments, verdict))
     return {"Not found any more, so remove from " + arguments.known_failures_file + ": " +
                 support::join(report.stale(), ", ") + ".",
             kExitFailure};
@@ -151,12 +159,9 @@ Conclusion conclusion_of(const ConformArguments& arguments, const conform::Verdi
 
 /// The entries that accept all findings. A run has at most one finding for each guarantee, so it is
 /// repeated with their entries until it finds nothing new.
-std::set<std::string> new_known_failures(const ConformArguments& arguments,
-                                         conform::VerdictOptions options,
-                                         conform::Verdict verdict) {
+std::set<std::string> entries_for_all_findings(conform::VerdictOptions options,
+                                               conform::Verdict verdict) {
   std::set<std::string> entries;
-  // Only a run of all parts can show that a known failure no longer occurs.
-  if (arguments.parts.size() != kParts.size()) entries = arguments.known_failures();
   for (const auto& [entry, guarantee] : verdict.known) entries.insert(entry);
   while (true) {
     const std::set<std::string> found = conform::VerdictReport(options, verdict).entries();
@@ -182,6 +187,9 @@ int run_conform(const ConformArguments& arguments) {
   // Print the seed now, so that it is logged even if the run is killed.
   if (arguments.has_part("random")) std::cerr << "seed " << arguments.seed << std::endl;
   conform::VerdictOptions options = verdict_options(arguments);
+  std::set<std::string> old_entries = checked_entries_in(arguments.known_failures());
+  options.known_failures = testing::KnownFailures(old_entries);
+  old_entries.merge(checked_entries_in(read_list(arguments.new_known_failures_file)));
   Progress progress;
   options.progress = [&](std::uint64_t done) {
     progress.print(
@@ -199,8 +207,11 @@ int run_conform(const ConformArguments& arguments) {
   std::cout << "\n" << conclusion.text << std::endl;
   if (!arguments.markdown.empty()) write_markdown(arguments.markdown, details, conclusion);
   const bool has_judged_selection = verdict.judged.total() > 0;
-  if (!arguments.new_known_failures_file.empty() && has_judged_selection)
-    arguments.write_known_failures(new_known_failures(arguments, options, verdict));
+  if (!arguments.new_known_failures_file.empty() && has_judged_selection) {
+    std::set<std::string> entries = entries_for_all_findings(options, verdict);
+    if (!is_complete(arguments, verdict)) entries.merge(old_entries);
+    write_list(arguments.new_known_failures_file, entries);
+  }
   return conclusion.exit_code;
 }
 

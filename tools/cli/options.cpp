@@ -1,13 +1,11 @@
 #include "tools/cli/options.h"
 
-#include <boost/algorithm/string/trim.hpp>
 #include <filesystem>
 #include <iostream>
 #include <sstream>
 
 #include "sidestep/support/json/parse.h"
-#include "sidestep/support/text.h"
-#include "tools/common/files.h"
+#include "tools/cli/list_file.h"
 #include "tools/common/harness/process_groups.h"
 
 namespace sidestep::cli {
@@ -16,11 +14,6 @@ namespace {
 constexpr std::int64_t kMinTimeLimit = 10;  ///< ms
 constexpr int kSecondsPerYear = 365 * 24 * 60 * 60;
 constexpr std::size_t kMaxMemoryLimit = 1U << 20U;  ///< MiB
-
-/// A line of a list of known failures, without its comment.
-std::string entry_in(const std::string& line) {
-  return boost::algorithm::trim_copy(line.substr(0, line.find('#')));
-}
 
 }  // namespace
 
@@ -99,32 +92,11 @@ void JudgeArguments::prepare() const {
   common::start_adapter_watchdog();
 }
 
-std::set<std::string> JudgeArguments::known_failures() const {
-  std::set<std::string> ids;
-  if (known_failures_file.empty()) return ids;
-  std::error_code error;
-  if (!std::filesystem::exists(known_failures_file, error) && !error) {
-    std::cerr << known_failures_file << " does not exist yet, so no failure is known\n";
-    return ids;
-  }
-  std::istringstream lines(common::read_file(known_failures_file));
-  for (std::string line; std::getline(lines, line);)
-    if (const std::string entry = entry_in(line); !entry.empty()) ids.insert(entry);
-  return ids;
-}
-
-void JudgeArguments::write_known_failures(const std::set<std::string>& entries) const {
-  std::istringstream old_lines(std::filesystem::exists(new_known_failures_file)
-                                   ? common::read_file(new_known_failures_file)
-                                   : "# The failures that sidestep accepts with --known-failures.");
-  std::string text;
-  std::set<std::string> missing = entries;
-  for (std::string line; std::getline(old_lines, line);)
-    if (entry_in(line).empty() || missing.erase(entry_in(line)) > 0) text += line + "\n";
-  for (const std::string& entry : missing) text += entry + "\n";
-  common::save_file(new_known_failures_file, text);
-  std::cerr << support::counted(entries.size(), "known failure") << " written to "
-            << new_known_failures_file << "\n";
+common::TextFile JudgeArguments::known_failures() const {
+  common::TextFile list = read_list(known_failures_file);
+  if (!list.name.empty() && !std::filesystem::exists(list.name))
+    std::cerr << list.name << " does not exist yet, so no failure is known\n";
+  return list;
 }
 
 }  // namespace sidestep::cli

@@ -7,9 +7,10 @@
 #include <chrono>
 #include <cstdint>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
+
+#include "tools/common/files.h"
 
 namespace sidestep::cli {
 
@@ -68,11 +69,8 @@ struct JudgeArguments {
   /// Reports an unwritable file before the run, so that no result is lost. From now on a watchdog
   /// ends the user's program together with this one. Throws InvalidInput.
   void prepare() const;
-  /// The lines of --known-failures, without comments. A missing file counts as empty.
-  std::set<std::string> known_failures() const;
-  /// Writes the file of --write-known-failures, and says so on stderr. The comments of the file
-  /// stay, except for those of entries that go. Throws InvalidInput.
-  void write_known_failures(const std::set<std::string>& entries) const;
+  /// The file of --known-failures. A missing one counts as empty, which is said on stderr.
+  common::TextFile known_failures() const;
 };
 
 /// Accepts a time limit in ms.
