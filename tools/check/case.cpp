@@ -344,7 +344,7 @@ std::vector<Case> read_cases(const std::vector<common::TextFile>& files) {
         cases.push_back(std::move(c));
       }
     } catch (const InvalidInput& error) {
-      throw InvalidInput(file.name + ": " + error.what());
+      throw common::invalid_file(file, error.what());
     }
   }
   return cases;

@@ -134,7 +134,9 @@ std::vector<Verdict> check_at_random(const Check& check, const RandomOptions& op
     else if (verdict.has_failed())
       tolerated[n] = {episodes, verdict};
     const bool is_forgiven = !verdict.forgiven.empty() && !verdict.judgement.discard;
-    if (is_forgiven || !verdict.judgement.data_loss.empty()) other_sequences[n] = verdict;
+    const bool is_unreadable = verdict.judgement.discard == Discard::torn_result;
+    if (is_forgiven || is_unreadable || !verdict.judgement.data_loss.empty())
+      other_sequences[n] = verdict;
     if (verdict.judgement.grade == Grade::not_judged)
       ++not_judged;
     else
