@@ -1,5 +1,4 @@
-# For systems other than Debian. These commands have passed with Podman instead of Docker, and
-# with a Debian 12 from debootstrap as the stand-in for the base image.
+# For systems other than Debian. Docker itself has never built this file.
 #   docker build -t sidestep .             builds the project, and runs the tour
 #   docker run --rm sidestep               runs the tests
 #   docker run --rm sidestep ./dev prove   runs any other command
