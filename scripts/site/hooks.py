@@ -16,7 +16,7 @@ import re
 from mkdocs.structure.files import File, Files
 
 from scripts.lint import tree
-from scripts.site import sources
+from scripts.site import definitions, sources
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../.."))
 API = pathlib.Path(ROOT, "build/site/api")
@@ -121,7 +121,8 @@ def on_page_markdown(markdown, page, config, files):
     return "".join(parts)
 
 
-def on_page_content(html, **_):
+def on_page_content(html, page, **_):
+    html = definitions.with_anchors(html, page.url)
     html = html.replace('<a href="source:', '<a href="')
     return FORM.sub(lambda found: tree.text(ROOT, f"tools/playground/{found[1]}.html"), html)
 
@@ -141,3 +142,4 @@ def on_post_page(output, page, config):
 
 def on_post_build(config):
     sources.write(ROOT, LINKED_SOURCES, config.site_dir)
+    definitions.add_to_search(config.site_dir)

@@ -21,7 +21,7 @@ theme:
 
 plugins:
   - search:
-      separator: '[\s\u200b\u3000-\u303f\uff01-\uff1f,:;!?=\[\]()"`/]+|\.(?!\d)'  # jieba puts U+200B between Chinese words
+      separator: '[\s\u200b\u3000-\u303f\uff01-\uff1f,:;!?=\[\]()"`/]+|--|\.(?!\d)'  # jieba puts U+200B between Chinese words
 
 markdown_extensions:
   - tables

@@ -38,7 +38,7 @@ cmd_site() {
   need_client
   need venv fonts wasm doxygen
   find_clang
-  need_programs npm chromium
+  need_programs npm chromium firefox
   if ! cmp -s scripts/site/requirements.txt $SITE/venv/requirements.txt; then
     say "installing MkDocs"
     python3 -m venv --clear $SITE/venv
@@ -50,5 +50,6 @@ cmd_site() {
   build_stepper
   NO_MKDOCS_2_WARNING=1 $SITE/venv/bin/python -B -m mkdocs build --strict -f scripts/site/mkdocs.yml
   $SITE/venv/bin/python -B tests/external/browser/site_test.py $SITE/html "$REPORT/site"
+  python3 -B tests/external/browser/firefox_test.py $SITE/html
   say "to read the site, run: python3 -m http.server --bind 127.0.0.1 --directory $SITE/html"
 }

@@ -12,7 +12,9 @@ export const HEALTH = {
 
 const MOST_ATTEMPTS = 3;
 
-const bytes = await (await fetch(new URL("stepper.wasm", import.meta.url))).arrayBuffer();
+const download = await fetch(new URL("stepper.wasm", import.meta.url));
+if (!download.ok) throw new Error(`${download.url} has the HTTP status ${download.status}.`);
+const bytes = await download.arrayBuffer();
 // The C++ library links some system calls, but the stepper needs none of them.
 const imports = { wasi_snapshot_preview1: new Proxy({}, { get: () => () => 0 }) };
 const wasm = (await WebAssembly.instantiate(bytes, imports)).instance.exports;

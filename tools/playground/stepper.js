@@ -154,10 +154,11 @@ form.addEventListener("click", ({ target }) => {
   show();
 });
 form.addEventListener("change", () => {
+  const { health } = producer;
   start(scenario?.name);
+  if (!scenario) producer.health = health; // a scenario sets up its own brokers
   show();
 });
 form.addEventListener("submit", (event) => event.preventDefault());
 start();
 show();
-form.ariaBusy = "false";

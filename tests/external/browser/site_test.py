@@ -251,10 +251,32 @@ class Site(unittest.TestCase):
         self.assertEqual(cells("tr.isolated"), [])
 
         tab.get_by_role("checkbox", name="sendLatencyFaultEnable").press("Space")
-        for name in "a is fast", "a is slow", "Send a message", "Retry the message":
+        for name in "a is slow", "Send a message", "Retry the message":
             press(name)
         self.assertEqual(tab.locator(".chosen").text_content(), "a/0 b/0")
         self.assertEqual(cells("tr.isolated") + cells(".applies"), [])
+
+    def test_the_brokers_stay_as_they_are_when_the_rule_changes(self):
+        tab = self.stepper()
+        brokers = tab.locator("[name=broker]")
+        for name in "a is fast", "a is slow", "b is fast":
+            tab.get_by_role("button", name=name).click()
+        for control in tab.get_by_role("radio", name="modern"), tab.get_by_role("checkbox"):
+            control.click()
+            self.assertEqual(brokers.all_text_contents(), ["a is dead", "b is slow", "c is fast"])
+        tab.get_by_role("button", name="Send a message").click()
+        self.assertEqual(tab.locator(".result").text_content(), "Broker a refuses the connection.")
+        tab.get_by_role("button", name="Reset").click()
+        self.assertEqual(brokers.all_text_contents(), ["a is fast", "b is fast", "c is fast"])
+
+    def test_the_stepper_says_that_a_file_is_missing(self):
+        for file, cause in ("stepper.wasm", "stepper.wasm .* 404"), ("producer.js", "fetch"):
+            with self.subTest(file), self.browser.new_page() as tab:
+                tab.route(f"**/{file}", lambda route: route.fulfill(status=404))
+                tab.goto(self.address + "docs/playground.html")
+                expect(tab.locator("#stepper")).to_have_attribute("aria-busy", "false")
+                self.assertRegex(tab.locator(".reason").text_content(), f"not be loaded: .*{cause}")
+                expect(tab.get_by_role("button", name="Send a message")).to_be_disabled()
 
     def test_the_stepper_fits_in_light_and_dark(self):
         for name, viewport in {"phone": PHONE, "laptop": LAPTOP}.items():
@@ -276,6 +298,8 @@ class Site(unittest.TestCase):
         tab = self.tab(DESKTOP)
         for query, page in {
             "pickOneAtLeast": "spec/classic.html",
+            "one-grey": "docs/clients.html",
+            "--write-known-failures": "spec/guarantees.html",
             "隔离": "README.zh-CN.html",
         }.items():
             with self.subTest(query):
@@ -284,6 +308,25 @@ class Site(unittest.TestCase):
                 expect(
                     tab.locator(f".md-search-result__link[href*='{page}']").first
                 ).to_be_visible()
+
+    def test_search_shows_the_definition_of_a_name_with_a_hyphen_first(self):
+        tab = self.tab(DESKTOP)
+        tab.goto(self.address)
+        for query, page, anchor in (
+            ("ST-14", "spec/strict/selection.html", "ST-14"),
+            ("DL-4", "spec/check.html", "DL-4"),
+            ("ST-1", "spec/strict/fault-table.html", "ST-1"),
+            ("IX-12", "spec/send.html", "IX-12"),
+            ("moves-on", "spec/guarantees.html", "GU-4"),
+            ("rocketmq-client-go", "docs/clients.html", "rocketmq-client-go"),
+        ):
+            with self.subTest(query):
+                field = tab.get_by_role("textbox", name="Search")
+                field.clear()
+                field.press_sequentially(query)
+                # The first link names the page, and the second its best section.
+                section = tab.locator(".md-search-result__link").nth(1)
+                expect(section).to_have_attribute("href", re.compile(rf"{page}\?.*#{anchor}\b"))
 
     def test_each_local_link_has_a_target(self):
         for page in set(SITE.rglob("*.html")) - {SITE / "404.html"}:
