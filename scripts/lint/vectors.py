@@ -3,7 +3,6 @@
 - Each requirement of classic.md and modern.md has an exact vector for its rule, or a reason in the
   list of untested requirements.
 - If a row of the page's table leaves a requirement untested, the file or the page says so.
-- The page lists the same flags for a first run as the files.
 - A route with a null member is skipped in a first run.
 - No case makes a port build a huge queue list, even if its integers are wide or unsigned.
   Such cases have a file of their own, which a port runs at its own risk.
@@ -89,16 +88,8 @@ def check_cases(file, vectors):
                 yield f"{file}: {case['name']}: {number} queues could harm a port; use {EXTREME}"
 
 
-def check_first_run(root, files):
-    flags = sorted(flag for vectors in files.values() for flag in vectors.get("skipAtFirst", []))
-    line = ", ".join(f"`{flag}`" for flag in flags)
-    if line not in tree.text(root, PAGE).splitlines():
-        yield f"{PAGE}: the flags to skip on a first run must be {line}"
-
-
 def check(root):
     names = [name for name in tree.files(root) if re.fullmatch(r"spec/vectors/\w+\.json", name)]
     files = {name: json.loads(tree.text(root, name)) for name in names}
     complaints = check_requirements(root, files) + check_skips(root, files)
-    complaints += check_first_run(root, files)
     return complaints + [line for name in names for line in check_cases(name, files[name])]

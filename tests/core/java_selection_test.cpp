@@ -1,5 +1,6 @@
 // The selections of Classic and Modern: the examples of their specifications, and the defects that
-// docs/properties.md and docs/java-bugs.md describe. The expectations are derived by hand.
+// docs/properties.md and docs/java-bugs.md describe. The expectations are derived from the
+// specification.
 #include <gtest/gtest.h>
 
 #include "sidestep/fault_strategy.h"
