@@ -6,6 +6,7 @@
 #include <fstream>
 #include <stdexcept>
 
+#include "sidestep/support/text.h"
 #include "tools/cli/options.h"
 
 namespace sidestep::cli {
@@ -33,7 +34,7 @@ client::Credentials from_file(const std::string& path) {
   int number = 0;
   for (std::string line; std::getline(file, line);) {
     ++number;
-    boost::algorithm::trim(line);
+    line = boost::algorithm::trim_copy(std::string(support::without_byte_order_mark(line)));
     if (line.empty() || line.starts_with('#')) continue;
     const std::size_t colon = std::min(line.find(':'), line.size());
     const std::string name = line.substr(0, colon);
@@ -41,7 +42,7 @@ client::Credentials from_file(const std::string& path) {
     if (!member || colon == line.size())
       throw std::runtime_error(
           "--credentials: " + path + ", line " + std::to_string(number) +
-          ": expected accessKey, secretKey or securityToken, a colon and the value");
+          ": expected accessKey, secretKey or securityToken, a colon and the value, in UTF-8");
     *member = boost::algorithm::trim_copy_if(line.substr(colon + 1),
                                              boost::algorithm::is_any_of(" \t\"'"));
   }

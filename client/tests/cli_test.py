@@ -253,6 +253,7 @@ class Sends(Scratch):
         path = self.results + ".yml"
         for text, code, error in (
             ("accessKey: me\n# a comment\nsecretKey: 'hidden'\n", 0, ""),
+            ("\ufeffaccessKey: me\r\nsecretKey: hidden\r\n", 0, ""),
             ("accessKey: me\n", 2, "--credentials: secretKey: must not be empty"),
             ("accessKey: me\nhidden\n", 2, "line 2: expected accessKey"),
         ):
