@@ -57,6 +57,5 @@ def run_all(run):
     return (
         f"No async send failed in {STOPS} stops by SIGTERM of one of two proxies {PROXY_VERSION}"
         f" in front of {BROKERS} brokers. The test first waits {WARM_UP} s, because new servers can"
-        " stall, and [hedges then use up the retries](reference.md#duplicates). Without that wait,"
-        " 17 sends failed in one run."
+        " stall, and [hedges then use up the retries](reference.md#duplicates)."
     )
