@@ -12,6 +12,14 @@ namespace program = sidestep::check_program;
 
 namespace {
 
+Message message_of(const program::Line& line) {
+  return {.topic = line.topic,
+          .body = line.body,
+          .tags = "TagA",
+          .keys = {"order-1"},
+          .properties = {{"colour", "blue"}}};
+}
+
 SendOptions options_for(const program::Line& line) {
   return {.selector = line.key.empty() ? Selector() : by_key(line.key)};
 }
@@ -28,14 +36,14 @@ int main(int argc, char**) {
   if (argc > 1) {
     for (std::string text; std::getline(std::cin, text);) {
       const program::Line line(text);
-      producer.async_send({.topic = line.topic, .body = line.body}, options_for(line),
+      producer.async_send(message_of(line), options_for(line),
                           [line](boost::system::error_code, const SendResult& result) {
                             program::print_result(line, error_of(result));
                           });
     }
   } else {
     program::send_concurrently([&](const program::Line& line) {
-      return error_of(producer.send({.topic = line.topic, .body = line.body}, options_for(line)));
+      return error_of(producer.send(message_of(line), options_for(line)));
     });
   }
 }

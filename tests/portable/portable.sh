@@ -59,7 +59,7 @@ portable_windows() (
 portable_macos() (
   local tool zig=$PORTABLE/zig
   need build test venv
-  fetch_c_libraries osx-arm64 openssl=3 zlib libnghttp2
+  fetch_c_libraries osx-arm64 openssl=3 zlib libnghttp2 lz4-c zstd
   [ -x "$zig/bin/pip" ] || python3 -m venv "$zig"
   "$zig/bin/pip" install --quiet --disable-pip-version-check ziglang==$ZIG_VERSION
   for tool in "c++ -target aarch64-macos -g0 -fno-sanitize=undefined" ar ranlib; do
