@@ -74,6 +74,21 @@ TEST_F(Connections, EachConnectResolvesTheHostAgain) {
 }
 
 // [PR-4]
+TEST_F(Connections, AConnectionToAnAddressThatALateAnswerWithdrawsGetsNoFurtherMessage) {
+  std::promise<dns::Answer> answer;
+  sim.environment.set_late_answer(answer.get_future());
+  EXPECT_TRUE(sim.send_sync().ok());
+  const test_cluster::Broker moved(sim.environment, "a", {"moved", 10911});
+  sim.environment.set_host("host-a", {"moved"});
+  EXPECT_TRUE(sim.send_sync().ok());
+  answer.set_value({.ips = {"moved"}});
+  sim.environment.set_late_answer({});
+  EXPECT_TRUE(sim.send_sync().ok());
+  EXPECT_EQ(broker.count(), 2U);
+  EXPECT_EQ(moved.count(), 1U);
+}
+
+// [PR-4]
 TEST_F(Connections, ASilentAddressIsFollowedByTheNext) {
   sim.environment.set_host("host-a", {"silent", "host-a"});
   sim.environment.inject(fault_in(IoStep::connect, {IoFault::Kind::silence}, "silent"));

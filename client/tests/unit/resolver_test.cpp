@@ -6,6 +6,7 @@
 #include <atomic>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>
+#include <boost/asio/use_future.hpp>
 #include <future>
 
 namespace sidestep::test {
@@ -19,21 +20,71 @@ TEST(Resolver, AHungLookupBlocksNoOtherAndIsShared) {
   std::atomic<int> lookups = 0;
   client::Resolver resolver(context.get_executor(), [&](const std::string& host) {
     ++lookups;
-    if (host == "good") return std::vector<std::string>{"10.0.0.1"};
+    if (host == "good") return dns::Answer{.ips = {"10.0.0.1"}};
     std::ignore = released.wait_for(std::chrono::seconds(30));
-    throw std::runtime_error("host not found");
+    return dns::Answer{.error = boost::asio::error::host_not_found};
   });
   std::vector<std::string> results;
   for (const char* host : {"hung", "hung", "good"}) {
-    co_spawn(context, resolver.resolve(host),
-             [&](const std::exception_ptr& error, const std::vector<std::string>& ips) {
-               results.push_back(error ? "failed" : ips.at(0));
+    co_spawn(context, resolver.resolve(host, std::nullopt),
+             [&](const std::exception_ptr& error, const dns::Addresses& addresses) {
+               results.push_back(error ? "failed" : addresses.ips.at(0));
                if (!error) release.set_value();
              });
   }
   context.run();
   EXPECT_EQ(results, (std::vector<std::string>{"10.0.0.1", "failed", "failed"}));
   EXPECT_EQ(lookups, 2);
+}
+
+/// A resolver that has found the host at 10.0.0.1. Its next lookup ends when the test answers.
+class KnownHost : public testing::Test {
+ protected:
+  KnownHost() { resolve(); }
+
+  dns::Addresses resolve() {
+    const Time deadline = Time::clock::now() + std::chrono::seconds(3);
+    auto result = co_spawn(context_, resolver_.resolve("host", deadline), boost::asio::use_future);
+    context_.restart();
+    context_.run();
+    return result.get();
+  }
+
+  dns::Answer look_up() {
+    if (++lookups_ == 1) return {.ips = {"10.0.0.1"}};
+    const bool has_answer = later_.wait_for(std::chrono::seconds(30)) == std::future_status::ready;
+    return has_answer ? later_.get() : dns::Answer{.ips = {"too late"}};
+  }
+
+  boost::asio::io_context context_;
+  std::atomic<int> lookups_ = 0;
+  std::promise<dns::Answer> answer_;
+  const dns::PendingAnswer later_ = answer_.get_future();
+  client::Resolver resolver_{context_.get_executor(), [this](const auto&) { return look_up(); }};
+};
+
+// [PR-4]
+TEST_F(KnownHost, StaysUsableWhileDnsIsMute) {
+  const dns::Addresses addresses = resolve();
+  EXPECT_EQ(addresses.ips.at(0), "10.0.0.1");
+  EXPECT_EQ(resolve().ips.at(0), "10.0.0.1");
+  EXPECT_EQ(lookups_, 2);
+  answer_.set_value({.error = boost::asio::error::host_not_found_try_again});
+  addresses.late_answer.wait();
+  EXPECT_FALSE(addresses.are_outdated());
+  EXPECT_EQ(resolve().ips.at(0), "10.0.0.1");
+}
+
+// [PR-4]
+TEST_F(KnownHost, GetsItsNewAddressAtOnce) {
+  answer_.set_value({.ips = {"10.0.0.2"}});
+  EXPECT_EQ(resolve().ips.at(0), "10.0.0.2");
+}
+
+// [PR-4]
+TEST_F(KnownHost, IsForgottenWhenItIsGone) {
+  answer_.set_value({.error = boost::asio::error::host_not_found});
+  EXPECT_THROW(resolve(), std::runtime_error);
 }
 
 }  // namespace

@@ -495,6 +495,17 @@ TEST(Routes, ABurstByKeyAtAColdStartFailsNothing) {
   EXPECT_EQ(w.failures(), "");
 }
 
+// [PR-4]
+TEST(NameServers, TheAddressOfANameThatIsGoneIsForgotten) {
+  SimCluster sim;
+  sim.start();
+  EXPECT_TRUE(sim.send_sync().ok());
+  sim.environment.inject(fault_in(IoStep::resolve, {IoFault::Kind::failed}, "names"));
+  sim.environment.run_for(40000);
+  const client::SendError error = error_of(sim.send_sync({.topic = "Other", .body = "x"}));
+  EXPECT_CONTAINS(error.text, "names:9876: host not found");
+}
+
 // [PR-12] The lookup takes 10 s.
 TEST(NameServers, AHungLookupOfTheFirstFailsNoBlockingSend) {
   SimCluster sim;

@@ -208,14 +208,17 @@ class SimEnvironment::Network final : public client::Network {
     return std::make_unique<Stream>(environment_);
   }
 
-  awaitable<std::vector<std::string>> resolve(std::string host) override {
+  awaitable<dns::Addresses> resolve(std::string host, std::optional<Time>) override {
     const IoFault fault = environment_.fault_of(IoStep::resolve, {host});
     const bool hangs = fault.kind == Kind::silence;
     Timer timer(environment_);
     co_await timer.wait(detail::time_of(environment_.now_ + (hangs ? 10000 : fault.delay)));
     if (hangs || fault.kind == Kind::failed) throw std::runtime_error("host not found");
     const auto hosts = environment_.hosts_.find(host);
-    co_return hosts == environment_.hosts_.end() ? std::vector(1, host) : hosts->second;
+    dns::Addresses addresses;
+    addresses.ips = hosts == environment_.hosts_.end() ? std::vector(1, host) : hosts->second;
+    addresses.late_answer = environment_.late_answer_;
+    co_return addresses;
   }
 
  private:

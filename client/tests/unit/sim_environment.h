@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "sidestep/dns/answer.h"
 #include "tools/test_cluster/environment.h"
 
 namespace sidestep::client {
@@ -76,6 +77,8 @@ class SimEnvironment final : public test_cluster::Environment {
   void capture(std::function<void(std::string_view)> on_write) { on_write_ = std::move(on_write); }
   /// The clients' streams that are not closed.
   std::size_t open_streams() const { return open_streams_; }
+  /// From now on, addresses count as the last known ones, while this answer of DNS is pending.
+  void set_late_answer(dns::PendingAnswer answer) { late_answer_ = std::move(answer); }
   /// Lets a host name stand for several hosts. Any other name stands for itself.
   void set_host(const std::string& name, std::vector<std::string> hosts) {
     hosts_[name] = std::move(hosts);
@@ -111,6 +114,7 @@ class SimEnvironment final : public test_cluster::Environment {
   std::function<void(std::string_view)> on_write_;
   std::size_t open_streams_ = 0;
   std::map<std::string, std::vector<std::string>> hosts_;
+  dns::PendingAnswer late_answer_;
   bool is_closing_ = false;
   std::unique_ptr<Context> context_;  ///< runs the producers' handlers between two events
 };

@@ -74,6 +74,7 @@ void Connection::doubt() {
 
 bool Connection::accepts_requests() const {
   constexpr std::int32_t kLastOpaque = INT32_MAX - 1;  // leaves one for Pool::send_to_all()
+  if (phase_ == Phase::ready && addresses_.are_outdated()) return false;  // [PR-4]
   return phase_ < Phase::draining && last_opaque_ < kLastOpaque;
 }
 
@@ -199,14 +200,16 @@ awaitable<void> Connection::connect_and_write(Ptr self, Phase after_connect) {
 
 /// [PR-4] Resolves the host anew, and sets `stream_` unless the connection closes meanwhile.
 awaitable<void> Connection::connect() {
-  std::vector<std::string> ips(1, endpoint_.ip);
+  addresses_.ips.assign(1, endpoint_.ip);
+  const Time deadline = context_.now() + context_.settings.connect_timeout;
   try {
-    if (endpoint_.ip.empty()) ips = co_await context_.network.resolve(endpoint_.address.host);
+    if (endpoint_.ip.empty())
+      addresses_ = co_await context_.network.resolve(endpoint_.address.host, deadline);
   } catch (const std::runtime_error& error) {
     close(error.what(), AttemptOutcome::name_not_resolved);
     co_return;
   }
-  std::shared_ptr<Stream> stream = co_await connector_->connect(std::move(ips));
+  std::shared_ptr<Stream> stream = co_await connector_->connect(addresses_.ips);
   if (!is_closed()) stream_ = std::move(stream);
 }
 

@@ -198,6 +198,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   bool has_seen_loss_ = false;  ///< of this connection, or of another one to the same proxy
   Closure closure_;             ///< in the phase `closed`
 
+  dns::Addresses addresses_;
   const std::shared_ptr<Connector> connector_;
   std::shared_ptr<Stream> stream_;  ///< null until it is connected
   Signal writer_{context_.network};

@@ -170,9 +170,11 @@ void NameServers::stop() {
 
 awaitable<void> NameServers::resolve(Host& host) {
   try {
-    host.ips = co_await context_.network.resolve(host.address.host);
+    dns::Addresses addresses = co_await context_.network.resolve(host.address.host, std::nullopt);
+    host.ips = std::move(addresses.ips);
     host.expires = context_.now() + kAddressLifetime;
   } catch (const std::runtime_error& error) {
+    host.ips.clear();  // [PR-4] they may belong to another server by now
     host.failure = error.what();
     host.expires = context_.now() + kFailedLookupLifetime;
   }

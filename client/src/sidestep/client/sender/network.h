@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -14,6 +15,7 @@
 
 #include "sidestep/client/address.h"
 #include "sidestep/client/durations.h"
+#include "sidestep/dns/answer.h"
 
 namespace sidestep::client {
 
@@ -62,8 +64,10 @@ class Network {
   virtual std::int32_t random_number() = 0;
   virtual std::unique_ptr<Timer> make_timer() = 0;
   virtual std::unique_ptr<Stream> make_stream() = 0;
-  /// Returns at least one IP address of the host, or throws std::runtime_error.
-  virtual awaitable<std::vector<std::string>> resolve(std::string host) = 0;
+  /// Returns at least one IP address of the host, or throws std::runtime_error. If DNS does not
+  /// respond, these are the host's last addresses. With the `deadline` of a connect, a slow lookup
+  /// counts as none [PR-4].
+  virtual awaitable<dns::Addresses> resolve(std::string host, std::optional<Time> deadline) = 0;
 };
 
 }  // namespace sidestep::client

@@ -1,64 +1,68 @@
 #include "resolver.h"
 
 #include <algorithm>
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/use_awaitable.hpp>
 #include <future>
+#include <memory>
 #include <stdexcept>
-#include <thread>
+#include <utility>
 
 #include "platform.h"
 
 namespace sidestep::client {
 
-std::vector<std::string> look_up_host(const std::string& host) {
-  asio::io_context unused;
-  boost::system::error_code error;
-  const auto found = asio::ip::tcp::resolver(unused).resolve(host, "", error);
-  if (found.empty()) throw std::runtime_error("host not found: " + error.message());
-  std::vector<std::string> ips;
-  for (const auto& entry : found) ips.push_back(entry.endpoint().address().to_string());
-  return ips;
+Resolver::Resolver(asio::any_io_executor executor, LookUp look_up)
+    : executor_(std::move(executor)),
+      look_up_(std::move(look_up)),
+      hosts_(std::bind_front(&Resolver::start, this)) {}
+
+Resolver::~Resolver() {
+  for (Worker& worker : workers_) worker.thread.join();
 }
 
-/// One lookup on its own thread.
-class Resolver::Lookup {
- public:
-  Lookup(const LookUp& look_up, const std::string& host)
-      : task_(std::bind_front(look_up, host)),
-        result_(task_.get_future()),
-        thread_(start_thread(std::ref(task_))) {}
-  Lookup(Lookup&&) = delete;
-  ~Lookup() { thread_.join(); }
-
-  bool has_ended() const { return result_.wait_for(0s) == std::future_status::ready; }
-  std::vector<std::string> result() const { return result_.get(); }
-
- private:
-  std::packaged_task<std::vector<std::string>()> task_;
-  std::shared_future<std::vector<std::string>> result_;
-  std::thread thread_;
-};
-
-awaitable<std::vector<std::string>> Resolver::resolve(std::string host) {
+awaitable<dns::Addresses> Resolver::resolve(std::string host, std::optional<Time> deadline) {
   constexpr Duration kFirstPause = 250us;
   constexpr Duration kMaxPause = 20ms;
-  boost::system::error_code not_numeric;
-  asio::ip::make_address(host, not_numeric);
-  if (!not_numeric) co_return std::vector(1, host);
+  dns::Addresses addresses;
+  if (dns::is_numeric(host)) {
+    addresses.ips.push_back(host);
+    co_return addresses;
+  }
 
-  if (!lookups_.contains(host)) lookups_.emplace(host, std::make_shared<Lookup>(look_up_, host));
-  const std::shared_ptr<Lookup> lookup = lookups_.at(host);
+  const dns::Lookup lookup = hosts_.join_or_start(host, Time::clock::now());
+  // Without a known address it waits beyond the deadline, at which the connection closes itself.
+  const bool is_in_a_hurry = deadline && !lookup.known_ips.empty();
+  const Time limit = is_in_a_hurry ? lookup.wait_limit(Time::clock::now(), *deadline) : Time::max();
   // The thread cannot post its result, because the executor's context may be destroyed first.
   asio::steady_timer timer(executor_);
-  for (Duration pause = kFirstPause; !lookup->has_ended(); pause = std::min(2 * pause, kMaxPause)) {
+  for (Duration pause = kFirstPause; !dns::has_arrived(lookup.answer) && Time::clock::now() < limit;
+       pause = std::min(2 * pause, kMaxPause)) {
     timer.expires_after(pause);
     co_await timer.async_wait(asio::use_awaitable);
   }
-  std::erase_if(lookups_, [](const auto& entry) { return entry.second->has_ended(); });
-  co_return lookup->result();
+  join_ended_workers();
+  addresses = lookup.addresses();
+  if (addresses.ips.empty())
+    throw std::runtime_error("host not found: " + addresses.error.message());
+  co_return addresses;
+}
+
+dns::PendingAnswer Resolver::start(const std::string& host) {
+  const auto task =
+      std::make_shared<std::packaged_task<dns::Answer()>>(std::bind_front(look_up_, host));
+  std::list<Worker> added(1);  // nothing may throw while the thread has no owner that joins it
+  added.front().answer = task->get_future();
+  added.front().thread = start_thread([task] { (*task)(); });
+  workers_.splice(workers_.end(), added);
+  return workers_.back().answer;
+}
+
+void Resolver::join_ended_workers() {
+  for (Worker& worker : workers_) {
+    if (dns::has_arrived(worker.answer)) worker.thread.join();
+  }
+  std::erase_if(workers_, [](const Worker& worker) { return !worker.thread.joinable(); });
 }
 
 }  // namespace sidestep::client

@@ -3,37 +3,42 @@
 #pragma once
 
 #include <functional>
-#include <map>
-#include <memory>
+#include <list>
+#include <optional>
 #include <string>
-#include <utility>
-#include <vector>
+#include <thread>
 
 #include "sidestep/client/sender/network.h"
+#include "sidestep/dns/host_cache.h"
 
 namespace sidestep::client {
-
-/// Asks the system, and blocks meanwhile. Throws std::runtime_error if the host has no address.
-std::vector<std::string> look_up_host(const std::string& host);
 
 /// Use it on its executor. The destructor waits for the lookups in progress, so that no thread runs
 /// the code of a library that has been unloaded.
 class Resolver {
  public:
-  using LookUp = std::function<std::vector<std::string>(const std::string& host)>;
+  using LookUp = std::function<dns::Answer(const std::string& host)>;
 
-  explicit Resolver(asio::any_io_executor executor, LookUp look_up = look_up_host)
-      : executor_(std::move(executor)), look_up_(std::move(look_up)) {}
+  explicit Resolver(asio::any_io_executor executor, LookUp look_up = dns::look_up);
+  Resolver(Resolver&&) = delete;
+  ~Resolver();
 
   /// See Network::resolve(). Concurrent calls for one host share a lookup.
-  awaitable<std::vector<std::string>> resolve(std::string host);
+  awaitable<dns::Addresses> resolve(std::string host, std::optional<Time> deadline);
 
  private:
-  class Lookup;
+  struct Worker {
+    dns::PendingAnswer answer;
+    std::thread thread;
+  };
+
+  dns::PendingAnswer start(const std::string& host);
+  void join_ended_workers();
 
   const asio::any_io_executor executor_;
   const LookUp look_up_;
-  std::map<std::string, std::shared_ptr<Lookup>> lookups_;  ///< by host; only those in progress
+  dns::HostCache hosts_;
+  std::list<Worker> workers_;
 };
 
 }  // namespace sidestep::client

@@ -99,8 +99,8 @@ class TcpNetwork final : public Network {
     return make_stream_ ? make_stream_(executor_) : std::make_unique<TcpStream>(executor_);
   }
 
-  awaitable<std::vector<std::string>> resolve(std::string host) override {
-    return resolver_.resolve(std::move(host));
+  awaitable<dns::Addresses> resolve(std::string host, std::optional<Time> deadline) override {
+    return resolver_.resolve(std::move(host), deadline);
   }
 
  private:
