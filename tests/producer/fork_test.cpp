@@ -154,6 +154,26 @@ TEST_F(SentBeforeFork, TheChildDestroysItWithoutDisturbingTheParent) {
   EXPECT_EQ(producer_->send(kMessage).queue_offset, 1);
 }
 
+// [TP-18] Both processes would read from the same connection.
+TEST(Fork, ATransportThatWasUsedBeforeRefusesTheChild) {
+  test_cluster::Cluster cluster(1);
+  const protocol::Address server = *protocol::parse_address(cluster.name_servers());
+  std::shared_ptr<Transport> transport = make_tcp_transport();
+  const auto call = [&] {
+    transport->call(server, {.opaque = 1}, transport->now() + 20s, Transport::Reuse::yes);
+    return "called";
+  };
+  EXPECT_EQ(in_child(call), "called") << "an unused one works in any process";
+  call();
+  EXPECT_EQ(in_child(call), "this transport was used before fork(); create a new one in the child");
+  const auto destroy = [&] {
+    transport.reset();
+    return "destroyed";
+  };
+  EXPECT_EQ(in_child(destroy), "destroyed");
+  EXPECT_NO_THROW(call());
+}
+
 // ThreadSanitizer lets a child start no thread if its parent had several.
 #ifndef __SANITIZE_THREAD__
 // [TP-18]

@@ -65,6 +65,8 @@ class ScriptedServers final : public Transport {
 
   Time time{1h};
   std::map<std::string, RouteData> routes{{"T", route_of({{"a", 2}, {"b", 2}, {"c", 2}})}};
+  /// By host: the routes of a name server that does not have those above.
+  std::map<std::string, std::map<std::string, RouteData>> other_routes;
   std::map<std::string, Reply> faults;  ///< by host: its reply to every call
   std::deque<Reply> script;             ///< the next replies of the other brokers
   std::function<void()> during_next_call;
@@ -92,7 +94,7 @@ class ScriptedServers final : public Transport {
       throw TransportError(AttemptOutcome::connect_timed_out, "scripted");
     if (is_late) throw TransportError(AttemptOutcome::timed_out, "scripted");
     switch (reply.what) {
-      case AttemptOutcome::response: return is_query ? route_for(request) : confirm(made, reply);
+      case AttemptOutcome::response: return is_query ? route_for(made) : confirm(made, reply);
       case AttemptOutcome::broker_error: return {.code = reply.code, .remark = "scripted\x1b[0m"};
       case AttemptOutcome::undecodable: return {};
       default: throw TransportError(reply.what, "scripted");
@@ -114,9 +116,10 @@ class ScriptedServers final : public Transport {
     return !connect_failed(reply.what);
   }
 
-  protocol::Command route_for(const protocol::Command& request) const {
-    return test_cluster::respond_as_name_server(request, [this](const std::string& topic) {
-      return routes.contains(topic) ? std::optional(routes.at(topic)) : std::nullopt;
+  protocol::Command route_for(const Call& made) const {
+    const auto& known = other_routes.contains(made.host) ? other_routes.at(made.host) : routes;
+    return test_cluster::respond_as_name_server(made.request, [&known](const std::string& topic) {
+      return known.contains(topic) ? std::optional(known.at(topic)) : std::nullopt;
     });
   }
 
@@ -146,6 +149,15 @@ struct Scripted {
 };
 
 inline const Message kMessage{.topic = "T", .body = "hello"};
+
+inline const ProducerSettings kTwoNameServers{.namesrv_addr = "ns1:9876;ns2:9876"};
+inline constexpr Reply kSlow{.latency = 1200};
+
+inline std::vector<std::string> hosts_of(const std::vector<ScriptedServers::Call>& calls) {
+  std::vector<std::string> hosts;
+  for (const ScriptedServers::Call& call : calls) hosts.push_back(call.host);
+  return hosts;
+}
 
 /// The error with which a send fails. Throws std::logic_error if it succeeds.
 inline SendError error_of(auto& producer, const Message& message = kMessage, const auto&... queue) {

@@ -3,33 +3,25 @@
 #ifdef __GLIBC__
 #include <dlfcn.h>
 #include <fcntl.h>
-#include <netdb.h>
+#include <pthread.h>
 #include <sys/resource.h>
 #include <unistd.h>
 #endif
 
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/write.hpp>
+#include <csignal>
 #include <filesystem>
 #include <thread>
 
+#include "scripted_dns.h"
 #include "scripted_servers.h"
 #include "sidestep/producer/producer.h"
 #include "sidestep/protocol/frame.h"
-#include "tools/test_cluster/cluster.h"
+#include "tcp_fixture.h"
 #include "without_threads.h"
 
 #ifdef __GLIBC__
-/// Replaces the system's resolver in this program, to add a host with two addresses. No test server
-/// listens at the first.
-extern "C" int getaddrinfo(const char* host, const char* port, const addrinfo* hints,
-                           addrinfo** found) {
-  const auto look_up = reinterpret_cast<decltype(&getaddrinfo)>(dlsym(RTLD_NEXT, "getaddrinfo"));
-  if (host == nullptr || host != std::string_view("two-addresses.test"))
-    return look_up(host, port, hints, found);
-  const int error = look_up("127.0.0.2", port, hints, found);
-  return error != 0 ? error : look_up("127.0.0.1", port, hints, &(*found)->ai_next);
-}
-
 /// The connects that this thread has begun on a socket with the flag close-on-exec.
 static thread_local int connects_with_close_on_exec = 0;
 
@@ -46,62 +38,13 @@ namespace {
 
 using namespace std::chrono_literals;
 using boost::asio::ip::tcp;
-using test_cluster::Cluster;
-using test_cluster::Reaction;
 using Kind = Reaction::Kind;
-
-constexpr Duration kAmple = 60s;  ///< for calls that end by themselves
-constexpr Duration kShort = 50ms;
 
 /// A server that never accepts a connection, so that only the kernel takes a few bytes.
 struct DeafServer {
   boost::asio::io_context io;
   tcp::acceptor acceptor{io, {boost::asio::ip::address_v4::loopback(), 0}};
   protocol::Address address{"127.0.0.1", acceptor.local_endpoint().port()};
-};
-
-class Tcp : public testing::Test {
- protected:
-  Tcp() {
-    cluster_.with([this](Cluster& servers) { server_ = servers.broker(0).address(); });
-  }
-
-  void react(const Reaction& reaction) {
-    cluster_.with([&](Cluster& servers) {
-      servers.broker(0).react([reaction](const protocol::Command&) { return reaction; });
-    });
-  }
-
-  /// Makes one call. Any response counts as `response`.
-  AttemptOutcome call(Duration limit = kAmple, Transport::Reuse reuse = Transport::Reuse::yes) {
-    ++request_.opaque;
-    try {
-      const auto response = transport_->call(server_, request_, transport_->now() + limit, reuse);
-      EXPECT_EQ(response.opaque, request_.opaque);
-      EXPECT_TRUE(response.response);
-      return AttemptOutcome::response;
-    } catch (const TransportError& error) {
-      reason_ = error.what();
-      return error.outcome;
-    }
-  }
-
-  /// Whether the server comes to have this number of connections. It notices a close a bit later.
-  bool has_connections(std::size_t expected) {
-    for (const Time end = transport_->now() + 10s; transport_->now() < end;) {
-      std::size_t found = 0;
-      cluster_.with([&](Cluster& servers) { found = servers.broker(0).connections(); });
-      if (found == expected) return true;
-      std::this_thread::sleep_for(1ms);
-    }
-    return false;
-  }
-
-  Cluster cluster_{1};
-  protocol::Address server_;
-  std::string reason_;  ///< of the latest failed call
-  protocol::Command request_{.code = to_int(protocol::RequestCode::heart_beat)};
-  std::shared_ptr<Transport> transport_ = make_tcp_transport({.connect_timeout = kAmple});
 };
 
 // [TP-10]
@@ -140,6 +83,18 @@ TEST_F(Tcp, ALaterCallClosesTheConnectionsThatWereIdleForTooLong) {
   std::this_thread::sleep_for(2ms);
   EXPECT_EQ(call(), AttemptOutcome::response);
   EXPECT_TRUE(has_connections(1));
+}
+
+// [TP-10]
+TEST_F(Tcp, TheServerWithTheMostIdleConnectionsLosesThoseBeyond256) {
+  Cluster other(1);
+  protocol::Address other_server;
+  other.with([&](Cluster& servers) { other_server = servers.broker(0).address(); });
+  for (int i = 0; i < 2; ++i)
+    transport_->call(other_server, request_, transport_->now() + kAmple, Transport::Reuse::no);
+  for (int i = 0; i < 300; ++i) call(kAmple, Transport::Reuse::no);
+  EXPECT_TRUE(has_connections(254));
+  other.with([](Cluster& servers) { EXPECT_EQ(servers.broker(0).connections(), 2U); });
 }
 
 // [TP-10] [TP-12]
@@ -202,16 +157,64 @@ TEST_F(Tcp, AServerThatDoesNotReadCannotBlockAWrite) {
   EXPECT_EQ(call(10 * kShort), AttemptOutcome::timed_out);
 }
 
+// [TP-11]
+TEST_F(Tcp, AServerThatFloodsTheConnectionCannotExtendTheDeadline) {
+  DeafServer flooding;
+  server_ = flooding.address;
+  const Time end_of_flood = transport_->now() + 20s;
+  std::thread flood([&] {
+    std::string frames = *protocol::encode({.opaque = 77, .response = true});
+    while (frames.size() < 1 << 20) frames += frames;
+    tcp::socket socket = flooding.acceptor.accept();
+    boost::system::error_code error;
+    while (!error && transport_->now() < end_of_flood)
+      boost::asio::write(socket, boost::asio::buffer(frames), error);
+  });
+  EXPECT_EQ(call(10 * kShort), AttemptOutcome::timed_out);
+  EXPECT_LT(transport_->now(), end_of_flood - 10s);
+  flood.join();
+}
+
+TEST_F(Tcp, ALargeRequestArrivesWhole) {
+  for (int i = 0; request_.body.size() < 12 << 20; ++i) request_.body += std::to_string(i);
+  bool is_whole = false;
+  cluster_.with([&](Cluster& servers) {
+    servers.broker(0).react([&](const protocol::Command& request) {
+      is_whole = request.body == request_.body;
+      return Reaction{};
+    });
+  });
+  EXPECT_EQ(call(), AttemptOutcome::response);
+  cluster_.with([&](Cluster&) { EXPECT_TRUE(is_whole); });
+}
+
 // The sanitizers need file descriptors of their own.
 #if defined(__GLIBC__) && !defined(SIDESTEP_SANITIZED)
 // [TP-10]
-TEST_F(Tcp, AConnectionTakesFourFileDescriptors) {
+TEST_F(Tcp, AConnectionTakesOneFileDescriptor) {
   const auto count = [] {
     return std::ranges::distance(std::filesystem::directory_iterator("/proc/self/fd"));
   };
-  const auto before = count();
   call();
-  EXPECT_EQ(count() - before, 4 + 1) << "with the server's end";
+  const auto before = count();
+  call(kAmple, Transport::Reuse::no);
+  EXPECT_EQ(count() - before, 1 + 1) << "with the server's end";
+}
+
+// [TP-10] The deaf server needs no descriptor for a connection.
+TEST_F(Tcp, AnIdleConnectionGivesUpItsFileDescriptorIfNoOtherIsFree) {
+  const DeafServer deaf;
+  call();
+  server_ = deaf.address;
+  const int first_free = dup(STDERR_FILENO);
+  close(first_free);
+  rlimit usual{};
+  getrlimit(RLIMIT_NOFILE, &usual);
+  const rlimit low{static_cast<rlim_t>(first_free), usual.rlim_max};
+  setrlimit(RLIMIT_NOFILE, &low);
+  const AttemptOutcome outcome = call(20 * kShort);
+  setrlimit(RLIMIT_NOFILE, &usual);
+  EXPECT_EQ(outcome, AttemptOutcome::timed_out) << reason_;
 }
 
 // [TP-10]
@@ -220,7 +223,7 @@ TEST_F(Tcp, ALackOfFileDescriptorsIsALocalError) {
   close(first_free);
   rlimit usual{};
   getrlimit(RLIMIT_NOFILE, &usual);
-  // None is free for the event loop, for the socket, and for the lookup.
+  // None is free for the transport itself, for the socket, and for the lookup.
   for (const auto& [free, host] : {std::pair{0, "127.0.0.1"}, {3, "127.0.0.1"}, {3, "localhost"}}) {
     server_.host = host;
     const rlimit low{static_cast<rlim_t>(first_free + free), usual.rlim_max};
@@ -242,15 +245,24 @@ TEST_F(Tcp, ALackOfThreadsIsALocalError) {
 #endif
 
 #ifdef __GLIBC__
-// [TP-11]
-TEST_F(Tcp, AConnectTriesTheNextAddressOfAHost) {
-  server_.host = "two-addresses.test";
-  EXPECT_EQ(call(), AttemptOutcome::response);
+// [TP-11] The signal's handler stands for a pause of the process.
+TEST_F(Tcp, AResponseThatArrivesDuringAPauseCounts) {
+  const auto usual = std::signal(SIGUSR1, [](int) { sleep(2); });
+  cluster_.with([caller = pthread_self()](Cluster& servers) {
+    servers.broker(0).react([caller](const protocol::Command&) {
+      std::this_thread::sleep_for(kShort);  // until the caller waits
+      pthread_kill(caller, SIGUSR1);
+      return Reaction{.delay = 50};
+    });
+  });
+  EXPECT_EQ(call(1500ms), AttemptOutcome::response);
+  std::signal(SIGUSR1, usual);
 }
 
 // [TP-19]
 TEST_F(Tcp, EachSocketIsCloseOnExecBeforeItsConnect) {
-  server_.host = "two-addresses.test";
+  const test::ScriptedDns dns({"127.0.0.2", "127.0.0.1"});  // no server listens at the first
+  server_.host = "broker.test";
   connects_with_close_on_exec = 0;
   EXPECT_EQ(call(), AttemptOutcome::response);
   EXPECT_EQ(connects_with_close_on_exec, 2);
@@ -266,20 +278,6 @@ TEST_F(Tcp, AnErrorNamesAnUnknownHostOnce) {
       {.namesrv_addr = cluster_.name_servers(), .send_msg_timeout = kAmple}, transport_);
   EXPECT_STREQ(test::error_of(producer, test::kMessage, MessageQueue{"a", 0}).what(),
                "a/0: a..b:10911: the host was not found");
-}
-
-// [TP-11] This comes after the tests of file descriptors, because an abandoned lookup outlives it,
-// and opens files.
-TEST_F(Tcp, AHostNameIsLookedUpWithinTheDeadline) {
-  server_.host = "localhost";
-  EXPECT_EQ(call(), AttemptOutcome::response);
-  // The lookup's thread may be faster than its caller.
-  AttemptOutcome outcome{};
-  for (int i = 0; i < 1000 && outcome != AttemptOutcome::name_not_resolved; ++i)
-    outcome = call(0s, Transport::Reuse::no);
-  EXPECT_EQ(outcome, AttemptOutcome::name_not_resolved);
-  server_.host = "a..b";  // the resolver refuses it without a query
-  EXPECT_EQ(call(), AttemptOutcome::name_not_resolved);
 }
 
 }  // namespace

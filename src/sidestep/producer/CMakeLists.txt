@@ -1,6 +1,6 @@
 # The producer: the I/O around Java's two rules. It needs no OpenSSL; a program that includes
 # signing_hook.h links libcrypto itself.
-sidestep_library(producer producer.cpp tcp_transport.cpp)
+sidestep_library(producer name_servers.cpp producer.cpp connection.cpp tcp_transport.cpp)
 target_link_libraries(sidestep_producer PUBLIC sidestep_protocol Threads::Threads)
 sidestep_use_boost(sidestep_producer asio)
 sidestep_public_headers(producer message.h producer.h settings.h transport.h)
@@ -13,4 +13,4 @@ if(WIN32)
   target_link_libraries(sidestep_producer PUBLIC ws2_32 mswsock)
 endif()
 # Two units, so that a program with a transport of its own links no sockets.
-set_target_properties(sidestep_producer PROPERTIES UNITY_BUILD_BATCH_SIZE 1)
+set_target_properties(sidestep_producer PROPERTIES UNITY_BUILD_BATCH_SIZE 2)

@@ -51,8 +51,8 @@ struct TcpSettings {
 };
 
 /// Returns a transport over TCP, which connects to a server at the first call to it. Throws
-/// std::invalid_argument, whose text begins with the invalid setting. Once it has made a call, a
-/// child of fork() must not use it, because both processes would read from the same connections.
+/// std::invalid_argument, whose text begins with the invalid setting. [TP-18] Once it has made a
+/// call, it belongs to that process, and a call in a child of fork() throws std::logic_error.
 std::shared_ptr<Transport> make_tcp_transport(const TcpSettings& settings = {});
 
 }  // namespace sidestep::producer

@@ -1,0 +1,133 @@
+// [TP-11] The transport's lookups of host names, with real sockets and scripted DNS.
+#include <boost/asio/ip/tcp.hpp>
+#include <future>
+
+#include "scripted_dns.h"
+#include "tcp_fixture.h"
+
+#ifdef __GLIBC__
+namespace sidestep::producer {
+namespace {
+
+class HostNames : public Tcp {
+ protected:
+  static constexpr const char* kListening = "127.0.0.1";
+  static constexpr const char* kRefusing = "127.0.0.2";
+
+  HostNames() { server_.host = "broker.test"; }
+
+  AttemptOutcome connect(Duration limit = kAmple) { return call(limit, Transport::Reuse::no); }
+
+  /// Whether calls come to have this outcome. An answer takes a moment to leave its thread.
+  bool calls_end_with(AttemptOutcome outcome) {
+    for (const Time end = transport_->now() + 10s; transport_->now() < end;) {
+      if (call() == outcome) return true;
+    }
+    return false;
+  }
+
+  test::ScriptedDns dns_{{kListening}};
+};
+
+TEST_F(HostNames, ALookupEndsAtTheDeadline) {
+  dns_.hang();
+  EXPECT_EQ(call(kShort), AttemptOutcome::name_not_resolved);
+  EXPECT_EQ(reason_, "the host was not found in time");
+}
+
+TEST_F(HostNames, ConcurrentAndLaterConnectsShareALookupThatHangs) {
+  dns_.hang();
+  const auto connect_briefly = [this] {
+    const Time deadline = transport_->now() + 4 * kShort;
+    EXPECT_THROW(transport_->call(server_, request_, deadline, Transport::Reuse::no),
+                 TransportError);
+  };
+  std::vector<std::future<void>> calls(16);
+  for (auto& each : calls) each = std::async(std::launch::async, connect_briefly);
+  calls.clear();
+  ++server_.port;
+  connect_briefly();
+  EXPECT_EQ(dns_.lookups(), 1);
+}
+
+TEST_F(HostNames, ALateAnswerServesTheNextConnectWhichHardlyWaitsForItsOwn) {
+  dns_.hang();
+  EXPECT_EQ(call(1100ms), AttemptOutcome::name_not_resolved);
+  dns_.set({kListening});
+  dns_.hang();
+  const Time start = transport_->now();
+  EXPECT_EQ(call(), AttemptOutcome::response);
+  EXPECT_LT(transport_->now() - start, 1s);
+}
+
+TEST_F(HostNames, AKnownHostStaysUsableWhileDnsHangsOrFails) {
+  EXPECT_EQ(connect(), AttemptOutcome::response);
+  dns_.hang();
+  EXPECT_EQ(connect(900ms), AttemptOutcome::response) << "half of the time is left for it";
+  EXPECT_EQ(connect(5s), AttemptOutcome::response);
+  dns_.fail();
+  for (int i = 0; i < 3; ++i) EXPECT_EQ(connect(), AttemptOutcome::response);
+}
+
+TEST_F(HostNames, TheNextConnectWaitsForAChangedAddress) {
+  dns_.set({kRefusing});
+  EXPECT_EQ(connect(), AttemptOutcome::connect_refused);
+  dns_.hang();
+  const auto answer = std::async(std::launch::async, [this] {
+    std::this_thread::sleep_for(300ms);
+    dns_.set({kListening});
+  });
+  EXPECT_EQ(connect(), AttemptOutcome::response);
+  answer.wait();
+}
+
+TEST_F(HostNames, ANameThatIsGoneIsForgotten) {
+  EXPECT_EQ(connect(), AttemptOutcome::response);
+  dns_.set({});
+  EXPECT_EQ(connect(), AttemptOutcome::name_not_resolved);
+  EXPECT_EQ(reason_, "the host was not found");
+  dns_.fail();
+  EXPECT_EQ(connect(), AttemptOutcome::name_not_resolved);
+}
+
+TEST_F(HostNames, ALateAnswerThatWithdrawsAnAddressEndsTheConnectionsThatRestOnIt) {
+  react({.kind = Reaction::Kind::refuse, .code = core::kGoAway});  // so that none stays open
+  EXPECT_EQ(call(), AttemptOutcome::response);
+  react({});
+  dns_.hang();
+  EXPECT_EQ(call(), AttemptOutcome::response);
+  dns_.set({kRefusing});
+  EXPECT_TRUE(calls_end_with(AttemptOutcome::connect_refused));
+}
+
+TEST_F(HostNames, AConnectTriesTheNextAddressIfOneRefuses) {
+  dns_.set({kRefusing, kListening});
+  EXPECT_EQ(call(), AttemptOutcome::response);
+}
+
+// Linux ignores connects to a socket whose backlog is full.
+TEST_F(HostNames, AConnectTriesTheNextAddressIfOneIsSilent) {
+  using boost::asio::ip::tcp;
+  boost::asio::io_context io;
+  tcp::acceptor silent(io, {boost::asio::ip::make_address("127.0.0.3"), server_.port});
+  silent.listen(0);
+  tcp::socket in_backlog(io);
+  in_backlog.connect(silent.local_endpoint());
+  dns_.set({"127.0.0.3", kListening});
+  EXPECT_EQ(call(5s), AttemptOutcome::response);
+  dns_.set({"127.0.0.3", kRefusing});
+  EXPECT_EQ(connect(10 * kShort), AttemptOutcome::connect_timed_out);
+}
+
+// [TP-10] Otherwise each send to a large cluster would need a connect.
+TEST_F(HostNames, EachOfManyServersKeepsAnIdleConnection) {
+  for (int i = 0; i < 300; ++i) {
+    server_.host = std::to_string(i) + ".test";
+    call();
+  }
+  EXPECT_TRUE(has_connections(300));
+}
+
+}  // namespace
+}  // namespace sidestep::producer
+#endif
