@@ -828,7 +828,7 @@ class Options(Ports):
         saved = pathlib.Path(self.folder, "saved")
         saved.mkdir(exist_ok=True)
         (saved / "own.txt").write_text(text, encoding=encoding)
-        return self.conform(changes, "--part=saved", f"--out={saved}", limits=limits)
+        return self.conform(changes, "--clock", "--part=saved", f"--out={saved}", limits=limits)
 
     def test_a_saved_scenario_from_windows(self):
         text = "case on\r\nroute T a 1\r\nselect T -\r\n"
@@ -838,11 +838,16 @@ class Options(Ports):
         self.assertEqual(code, 2, out)
         self.assertIn("own.txt: is not UTF-8", out)
 
+    @long
     def test_a_long_scenario_is_shrunk_in_little_memory(self):
-        """No line can go, because the port counts its updates."""
-        bug = counting_bug("end = now if n == 6000 else end")
-        text = "case on\nroute T a 1 b 1\n" + "update a 5 1 1\n" * 5999
-        text += "wait 60000\nupdate a 5 1 1\n" + "select T -\n" * 2
+        """No line can go, because the port is wrong only at the time after all the waits."""
+        bug = [
+            (
+                "now >= self.isolated_until[broker]",
+                "(now == 6007 or now >= self.isolated_until[broker])",
+            )
+        ]
+        text = "case on\nroute T a 1 b 1\nupdate a 5 1 1\n" + "wait 1\n" * 6007 + "select T -\n" * 2
         code, out = self.replay(bug, text, limits=[(resource.RLIMIT_DATA, 200 * 2**20)])
         self.assertEqual((code, findings(out)), (1, ["avoids"]), out)
 

@@ -15,6 +15,8 @@ constexpr std::size_t kTriesPerVariant = 6;
 /// A long script that stays long is a series, of which no call can go.
 constexpr std::size_t kMaxShorterScripts = 200;
 constexpr std::size_t kMinChunkOfSteps = 4;
+/// A saved scenario may have more steps. With a simpler route, most of them can go at once.
+constexpr std::size_t kMaxStepsOneByOne = 1000;
 constexpr std::size_t kShownAnswers = 6;
 /// More brokers than these are summarized if they are all alike.
 constexpr std::size_t kShownBrokers = 4;
@@ -198,6 +200,11 @@ Evidence Search::shrink(Scenario scenario, Evidence evidence, std::size_t max_sc
     if (script) --max_scenarios;
     if (script && fails_once(*script)) {
       scenario = std::move(variant);
+      if (scenario.steps.size() > kMaxStepsOneByOne) {
+        const std::size_t scripts = std::min(max_scenarios, kMaxShorterScripts);
+        remove_chunks(scenario, kMinChunkOfSteps, scripts, fails_once);
+        max_scenarios -= scripts;
+      }
       changes = simplifications_of(scenario);
       in_vain = 0;
     } else {

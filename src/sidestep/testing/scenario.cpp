@@ -192,6 +192,7 @@ std::vector<Simplification> simplifications_of(const Scenario& scenario) {
   std::vector<Simplification> all;
   // From the end, because the steps after a violation can always go.
   for (std::size_t i = scenario.steps.size(); i-- > 0;) {
+    if (i > 0 && scenario.steps[i] == scenario.steps[i - 1]) continue;  // the same result
     all.emplace_back([i](Scenario& variant) {
       variant.steps.erase(variant.steps.begin() + static_cast<std::ptrdiff_t>(i));
     });
