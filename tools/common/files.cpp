@@ -51,11 +51,12 @@ std::string read_file(const std::string& file) {
 }
 
 InvalidInput invalid_file(const TextFile& file, const std::string& mistake) {
-  // The conversion leaves out invalid bytes. No text has a zero byte, but UTF-16 has many.
-  const bool is_utf8 = boost::locale::conv::utf_to_utf<char>(file.text) == file.text &&
-                       file.text.find('\0') == std::string::npos;
-  const std::string cause = is_utf8 ? "" : "is not UTF-8, so save it in that encoding: ";
-  return InvalidInput{file.name + ": " + cause + printable_line(mistake)};
+  const std::string not_utf8 = file.name + ": is not UTF-8, so save it in that encoding";
+  // UTF-16 has many zero bytes, and the mistake would only quote them.
+  if (file.text.find('\0') != std::string::npos) return InvalidInput{not_utf8};
+  // The conversion leaves out invalid bytes.
+  const bool is_utf8 = boost::locale::conv::utf_to_utf<char>(file.text) == file.text;
+  return InvalidInput{(is_utf8 ? file.name : not_utf8) + ": " + printable_line(mistake)};
 }
 
 std::vector<TextFile> read_json_files(const std::vector<std::string>& paths) {
