@@ -848,7 +848,7 @@ class KnownFailures(Checking):
 
     def test_files_and_output_from_windows(self):
         case = self.write("own.json", "\ufeff" + json.dumps([case_of(START, SEND)]))
-        known = self.known("\ufeffown weak failed=2\r\n")
+        known = self.known("\ufeff# an old line end\rown weak failed=2\r\n")
         with open(self.path("known"), "ab") as stream:
             stream.write("# déjà vu\r\n".encode("cp1252"))
         self.check(0, "--cases", case, *known, *client("begins-with-a-byte-order-mark"))

@@ -1,5 +1,7 @@
 #include "tools/cli/list_file.h"
 
+#include <algorithm>
+#include <boost/algorithm/string/replace.hpp>
 #include <filesystem>
 #include <iostream>
 #include <iterator>
@@ -13,12 +15,13 @@ namespace {
 
 constexpr const char* kListHeading = "# The failures that sidestep accepts with --known-failures.";
 
-/// Also those of a file from Windows.
-std::vector<std::string> lines_in(const std::string& text) {
+/// A line ends with CR, LF or both.
+std::vector<std::string> lines_in(std::string text) {
+  boost::replace_all(text, "\r\n", "\n");
+  std::ranges::replace(text, '\r', '\n');
   std::vector<std::string> lines;
   std::istringstream stream(text);
-  for (std::string line; std::getline(stream, line);)
-    lines.push_back(line.substr(0, line.find_last_not_of('\r') + 1));
+  for (std::string line; std::getline(stream, line);) lines.push_back(line);
   return lines;
 }
 
