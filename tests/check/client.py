@@ -214,11 +214,22 @@ class Client:
         fields = {
             "a": "group",
             "b": send.topic,
+            "c": "TBW102",  # the template of a topic that a broker creates, and its queues
+            "d": "4",
             "e": str(queue.id),
             "f": str(int(is_compressed)),
-            "i": f"UNIQ_KEY\x01{send.id}\x02",
+            "g": str(int(time.time() * 1000)),
+            "h": "0",
+            "i": "".join(f"{name}\x01{value}\x02" for name, value in self.properties(send).items()),
         }
         self.request(queue.address, SEND, fields, body)
+
+    def properties(self, send):
+        return {"UNIQ_KEY": send.id, **self.labels(send)}
+
+    def labels(self, send):
+        """A tag, keys to search by, and a property of the user."""
+        return {"TAGS": "TagA", "KEYS": "order-1", "colour": "blue"}
 
     def encode(self, send):
         """Whether the body is compressed, and its bytes."""
@@ -373,6 +384,18 @@ class RandomQueues(Client):
 class NoKeys(Client):
     def choose_by_key(self, send):
         raise Unsupported("this client has no keys")
+
+
+class RetryAddsAndReordersLabels(Client):
+    def labels(self, send):
+        if len(send.made) == 1:
+            return {"TAGS": "TagA", "KEYS": "one two", "colour": "blue", "WAIT": "true"}
+        return {"retried": "yes", "colour": "blue", "KEYS": "two one ", "TAGS": "TagA"}
+
+
+class NoLabels(Client):
+    def labels(self, send):
+        return {}
 
 
 class OneNameServer(Client):

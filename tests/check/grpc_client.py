@@ -21,6 +21,7 @@ GZIP = 2
 
 
 class Grpc(Client):
+    SERVICE = "apache.rocketmq.v2.MessagingService"
     sessions = {}  # connection -> the state of HTTP/2
 
     def ask_for_route(self, name_server, topic):
@@ -40,13 +41,23 @@ class Grpc(Client):
         return queues
 
     def store(self, send, queue):
-        topic = field(1, field(2, send.topic.encode()))
-        is_compressed, body = (
-            self.encode(send) if isinstance(self, Gzips) else (False, send.body.encode())
-        )
-        encoding = bytes([5 << 3, GZIP if is_compressed else IDENTITY])
-        message = topic + field(3, field(3, send.id.encode()) + encoding) + field(4, body)
+        is_compressed, body = self.body_of(send)
+        message = field(1, field(2, send.topic.encode()))
+        for name, value in self.labels(send).items():
+            if name not in ("TAGS", "KEYS"):
+                message += field(2, field(1, name.encode()) + field(2, value.encode()))
+        message += field(3, self.system_properties(send, is_compressed)) + field(4, body)
         self.call(queue.address, "SendMessage", field(1, message))
+
+    def body_of(self, send):
+        return self.encode(send) if isinstance(self, Gzips) else (False, send.body.encode())
+
+    def system_properties(self, send, is_compressed):
+        labels = self.labels(send)
+        texts = [(1, labels.get("TAGS")), (3, send.id), (17, send.key)]
+        texts += [(2, key) for key in labels.get("KEYS", "").split()]
+        encoding = bytes([5 << 3, GZIP if is_compressed else IDENTITY])
+        return encoding + b"".join(field(number, text.encode()) for number, text in texts if text)
 
     def connect(self, host, port):
         if not isinstance(self, Tls):
@@ -72,6 +83,12 @@ class Grpc(Client):
             )
         return fields_of(response)
 
+    def metadata(self):
+        return {"x-mq-client-id": f"sample@{os.getpid()}"}
+
+    def framed(self, message):
+        return struct.pack(">BI", 0, len(message)) + message
+
     def exchange(self, connection, address, method, message):
         if connection not in self.sessions:
             self.sessions[connection] = h2.connection.H2Connection()
@@ -82,11 +99,12 @@ class Grpc(Client):
             (":method", "POST"),
             (":scheme", "http"),
             (":authority", address),
-            (":path", f"/apache.rocketmq.v2.MessagingService/{method}"),
+            (":path", f"/{self.SERVICE}/{method}"),
             ("content-type", "application/grpc"),
+            *self.metadata().items(),
         ]
         http.send_headers(stream, headers)
-        http.send_data(stream, struct.pack(">BI", 0, len(message)) + message, end_stream=True)
+        http.send_data(stream, self.framed(message), end_stream=True)
         events = []
         while not any(isinstance(event, h2.events.StreamEnded) for event in events):
             connection.sendall(http.data_to_send())
@@ -159,8 +177,12 @@ class WaitsForSettingsForEver(WaitsForSettings):
 
 
 def field(number, content):
-    """A field of protobuf with less than 16 KiB. Its length always takes two bytes."""
-    return bytes([number << 3 | 2, 128 + len(content) % 128, len(content) // 128]) + content
+    """A field of protobuf with bytes or a message."""
+    return varint(number << 3 | 2) + varint(len(content)) + content
+
+
+def varint(number):
+    return bytes([number]) if number < 128 else bytes([128 + number % 128]) + varint(number // 128)
 
 
 def fields_of(message, *path):
@@ -177,4 +199,5 @@ def fields_of(message, *path):
     return fields_of(found[path[0]][0], *path[1:]) if path else found
 
 
-main(Grpc)
+if __name__ == "__main__":
+    main(Grpc)

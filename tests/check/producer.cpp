@@ -14,7 +14,11 @@ namespace program = sidestep::check_program;
 template <class Rule>
 void send_lines(DefaultMQProducer<Rule> producer) {
   program::send_concurrently([&](const program::Line& line) -> program::Error {
-    const Message message{.topic = line.topic, .body = line.body};
+    const Message message{.topic = line.topic,
+                          .body = line.body,
+                          .tags = "TagA",
+                          .keys = {"order-1"},
+                          .properties = {{"colour", "blue"}}};
     try {
       line.key.empty() ? producer.send(message) : producer.send_by_key(message, line.key);
       return std::nullopt;

@@ -4,8 +4,9 @@ const { Producer } = require('rocketmq-client-nodejs');
 
 async function send(producer, topic, body, messageGroup, previous) {
   await previous;  // messages with the same key keep their order
+  const labels = { tag: 'TagA', keys: ['order-1'], properties: new Map([['colour', 'blue']]) };
   try {
-    await producer.send({ topic, body: Buffer.from(body), messageGroup });
+    await producer.send({ topic, body: Buffer.from(body), messageGroup, ...labels });
     console.log(`ok ${body}`);
   } catch (error) {
     console.log(`error ${body} ${error}`);

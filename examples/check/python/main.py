@@ -14,6 +14,8 @@ def send(topic, body, key, previous):
     try:
         message = Message()
         message.topic, message.body = topic, body.encode()
+        message.tag, message.keys = "TagA", "order-1"
+        message.add_property("colour", "blue")
         if key:
             message.message_group = key
         producer.send(message)

@@ -12,6 +12,7 @@ async fn send(producer: Arc<Producer>, words: Vec<String>, previous: Option<Join
         previous.await.unwrap(); // messages with the same key keep their order
     }
     let mut message = MessageBuilder::builder().set_topic(&words[0]).set_body(words[1].clone().into());
+    message = message.set_tag("TagA").set_keys(vec!["order-1"]).set_properties(HashMap::from([("colour", "blue")]));
     if let Some(key) = words.get(2) {
         message = message.set_message_group(key);
     }

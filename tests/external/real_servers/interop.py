@@ -1,7 +1,8 @@
 """Sends messages with the producer to published RocketMQ servers that ask for keys, and reads them
-back with the Java consumer."""
+back with the Java consumer. Does the same with the sample client of `sidestep check`."""
 
 import argparse
+import contextlib
 import json
 import os
 import shutil
@@ -9,10 +10,13 @@ import subprocess
 import sys
 import tempfile
 import time
+import zlib
 
 from . import admin as administration, compare, guard, processes, release as releases, servers
 
 READ_AGAIN = 20  # s to wait until all stored messages can be read, including delayed ones
+SAMPLE_CLIENT = os.path.join(releases.HERE, "../../check/client.py")
+SAMPLE_VERSIONS = "4.9.7", "5.5.1"  # the servers of `sidestep check` accept what these accept
 
 
 def broker_settings(version, home):
@@ -103,28 +107,63 @@ class Run:
         print(f"a broker gets SIGTERM: all {stored} sends succeed and are stored; {remark}")
 
 
-def test(version, program):
-    print(f"The producer with RocketMQ {version}:", flush=True)
+@contextlib.contextmanager
+def running(version, settings, keys):
+    """Yields the servers, their Admin and their folder."""
     release = releases.Release(version)
     release.prepare()
     folder = tempfile.mkdtemp(prefix="run-", dir=release.folder)
     try:
         with (
-            servers.Servers(release, folder, broker_settings) as cluster,
-            administration.Admin(
-                release, folder, cluster.name_server.address, guard.ENVIRONMENT
-            ) as admin,
+            servers.Servers(release, folder, settings) as cluster,
+            administration.Admin(release, folder, cluster.name_server.address, keys) as admin,
         ):
             cluster.wait_ready(admin)
-            run = Run(program, cluster, admin, folder)
-            run.all_kinds("modern")
-            run.all_kinds("classic")
-            run.created_topic()
-            run.wrong_key()
-            run.graceful_stop()
+            yield cluster, admin, folder
     finally:
         processes.end_all()
         shutil.rmtree(folder, ignore_errors=True)
+
+
+def test(version, program):
+    print(f"The producer with RocketMQ {version}:", flush=True)
+    with running(version, broker_settings, guard.ENVIRONMENT) as (cluster, admin, folder):
+        run = Run(program, cluster, admin, folder)
+        run.all_kinds("modern")
+        run.all_kinds("classic")
+        run.created_topic()
+        run.wrong_key()
+        run.graceful_stop()
+
+
+def test_sample_client(version):
+    """It has no keys for access control, so it gets servers of its own."""
+    topic = "sample"
+    labels = {"TAGS": "TagA", "KEYS": "order-1", "colour": "blue"}
+    bodies = {"": "small", "binary-header": "large" * 2000}  # by the client's switch
+    with running(version, lambda version, home: {}, keys={}) as (cluster, admin, folder):
+        admin.topic(cluster.brokers, topic)
+        for switch, body in bodies.items():
+            result = subprocess.check_output(
+                [sys.executable, "-B", SAMPLE_CLIENT, *switch.split()],
+                input=f"{topic} {body}\n",
+                text=True,
+                env={**os.environ, "NAMESRV_ADDR": cluster.name_server.address},
+            )
+            if not result.startswith("ok "):
+                raise processes.Failed(f"the sample client says: {result[-200:]}")
+        path = os.path.join(folder, "stored")
+
+        def are_as_sent():
+            admin.ask("read", topic, path)
+            stored = compare.read_lines(path)
+            checksums = sorted(zlib.crc32(body.encode()) for body in bodies.values())
+            return sorted(line["crc"] for line in stored) == checksums and all(
+                labels.items() <= line["properties"].items() for line in stored
+            )
+
+        administration.until(READ_AGAIN, "the sample client's messages", are_as_sent)
+    print(f"The sample client with RocketMQ {version}: {len(bodies)} messages are as sent")
 
 
 def main():
@@ -132,10 +171,12 @@ def main():
     parser.add_argument("program", help="path of sidestep_producer_sends")
     parser.add_argument("versions", nargs="+", metavar="VERSION", help="of the servers")
     args = parser.parse_args()
-    processes.exit_on_signal(600 * len(args.versions))
+    processes.exit_on_signal(600 * (len(args.versions) + 1))
     try:
         for version in args.versions:
             test(version, os.path.abspath(args.program))
+        for version in SAMPLE_VERSIONS:
+            test_sample_client(version)
     except processes.Failed as error:
         sys.exit(f"interop: {error}")
 

@@ -3,7 +3,9 @@ const { Message, Producer } = require('ali-ons');
 
 async function send(producer, topic, body, key, previous) {
   await previous;  // messages with the same key keep their order
-  const message = new Message(topic, '', body);
+  const message = new Message(topic, 'TagA', body);
+  message.keys = ['order-1'];
+  message.properties.colour = 'blue';
   if (key) message.shardingKey = key;
   try {
     await producer.send(message);

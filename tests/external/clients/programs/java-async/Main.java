@@ -26,7 +26,8 @@ public class Main {
         producer.start();
         for (var lines = new Scanner(System.in); lines.hasNextLine();) {
             String[] words = lines.nextLine().split(" "); // TOPIC BODY [KEY]
-            var message = new Message(words[0], words[1].getBytes());
+            var message = new Message(words[0], "TagA", "order-1", words[1].getBytes());
+            message.putUserProperty("colour", "blue");
             if (words.length > 2)
                 producer.send(
                         message, new SelectMessageQueueByHash(), words[2], new Report(words[1]));

@@ -10,6 +10,7 @@ import org.apache.rocketmq.client.apis.producer.Producer;
 public class Main {
     static void send(ClientServiceProvider provider, Producer producer, String[] words) {
         var message = provider.newMessageBuilder().setTopic(words[0]).setBody(words[1].getBytes());
+        message.setTag("TagA").setKeys("order-1").addProperty("colour", "blue");
         if (words.length > 2) message.setMessageGroup(words[2]);
         try {
             producer.send(message.build());

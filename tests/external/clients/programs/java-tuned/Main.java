@@ -9,7 +9,8 @@ import org.apache.rocketmq.common.message.Message;
 
 public class Main {
     static void send(DefaultMQProducer producer, String[] words) {
-        var message = new Message(words[0], words[1].getBytes());
+        var message = new Message(words[0], "TagA", "order-1", words[1].getBytes());
+        message.putUserProperty("colour", "blue");
         try {
             if (words.length > 2)
                 producer.send(message, new SelectMessageQueueByHash(), words[2]);

@@ -5,8 +5,10 @@ import java.util.concurrent.TimeUnit;
 
 public class Main {
     static void send(Producer producer, String[] words) {
+        var message = new Message(words[0], "TagA", "order-1", words[1].getBytes());
+        message.putUserProperties("colour", "blue");
         try {
-            producer.send(new Message(words[0], "", words[1].getBytes()));
+            producer.send(message);
             System.out.println("ok " + words[1]);
         } catch (RuntimeException error) {
             System.out.println("error " + words[1] + " " + error);

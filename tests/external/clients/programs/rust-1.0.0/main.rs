@@ -9,7 +9,8 @@ async fn send(producer: DefaultMQProducer, words: Vec<String>, previous: Option<
     if let Some(previous) = previous {
         previous.await.unwrap(); // messages with the same key keep their order
     }
-    let message = Message::builder().topic(words[0].as_str()).body_slice(words[1].as_bytes()).build_unchecked();
+    let message = Message::builder().topic(words[0].as_str()).body_slice(words[1].as_bytes());
+    let message = message.tags("TagA").key("order-1").raw_property("colour", "blue").unwrap().build_unchecked();
     let result = match words.get(2) {
         Some(key) => producer.send_with_selector(message, |queues, message, key| SelectMessageQueueByHash.select(queues, message, key), key.clone()).await,
         None => producer.send(message).await,

@@ -6,14 +6,20 @@ import java.util.concurrent.TimeUnit;
 import org.apache.rocketmq.spring.autoconfigure.RocketMQAutoConfiguration;
 import org.apache.rocketmq.spring.core.RocketMQTemplate;
 import org.springframework.boot.SpringApplication;
+import org.springframework.messaging.support.MessageBuilder;
 
 public class Main {
     static void send(RocketMQTemplate template, String[] words) {
+        var message = MessageBuilder.withPayload(words[1])
+                              .setHeader("KEYS", "order-1")
+                              .setHeader("colour", "blue")
+                              .build();
+        String destination = words[0] + ":TagA";
         try {
             if (words.length > 2)
-                template.syncSendOrderly(words[0], words[1], words[2]);
+                template.syncSendOrderly(destination, message, words[2]);
             else
-                template.syncSend(words[0], words[1]);
+                template.syncSend(destination, message);
             System.out.println("ok " + words[1]);
         } catch (RuntimeException error) {
             System.out.println("error " + words[1] + " " + error);
