@@ -23,7 +23,7 @@ foreach(licence Apache-2.0 LGPL-2.1 GPL-3)
   file(APPEND ${copyright} "\n\n==== ${licence}\n\n${text}")
 endforeach()
 foreach(package libcli11-dev libnghttp2-dev libprotozero-dev libpugixml-dev libssl-dev zlib1g-dev
-  libc6-dev libstdc++6)
+  liblz4-dev libzstd-dev libc6-dev libstdc++6)
   file(READ /usr/share/doc/${package}/copyright text)
   file(APPEND ${copyright} "\n\n==== Debian's package ${package}\n\n${text}")
 endforeach()

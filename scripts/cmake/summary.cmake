@@ -27,8 +27,8 @@ sidestep_summarize("the fuzzers" "SIDESTEP_FUZZING_ENGINE and Clang" SIDESTEP_FU
 
 sidestep_summarize("the commands conform and demo" "SIDESTEP_TOOLS, CLI11 and pugixml"
   SIDESTEP_TOOLS)
-sidestep_summarize("the commands check, send and serve" "the producer, SIDESTEP_TOOLS and OpenSSL"
-  SIDESTEP_PRODUCER AND SIDESTEP_TOOLS)
+sidestep_summarize("the commands check, send and serve"
+  "the producer, SIDESTEP_TOOLS, OpenSSL, liblz4 and libzstd" SIDESTEP_PRODUCER AND SIDESTEP_TOOLS)
 sidestep_summarize("the gRPC servers of check" "all commands, SIDESTEP_GRPC, nghttp2 and protozero"
   SIDESTEP_PRODUCER AND SIDESTEP_TOOLS AND SIDESTEP_GRPC)
 sidestep_summarize("the full client" "the producer, SIDESTEP_CLIENT and zlib" SIDESTEP_CLIENT)

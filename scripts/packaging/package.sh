@@ -30,7 +30,8 @@ fetch_arm64_libraries() (
   "${apt[@]}" update
   boost=$(sed -n 's/^#define BOOST_LIB_VERSION "\(.*\)"/\1/p' /usr/include/boost/version.hpp)
   "${apt[@]}" download lib{boost,boost-json,boost-container,boost-system}"${boost/_/.}"-dev \
-    libpugixml{-dev,1v5} libnghttp2-dev libprotozero-dev libssl-dev zlib1g-dev libcli11-dev
+    libpugixml{-dev,1v5} libnghttp2-dev libprotozero-dev libssl-dev zlib1g-dev libcli11-dev \
+    liblz4-dev libzstd-dev
   for package in *.deb; do dpkg-deb -x "$package" .; done
 )
 

@@ -5,6 +5,10 @@ add_test(NAME check.cases
 set_tests_properties(check.cases PROPERTIES LABELS "check;partly_long" COST 300 TIMEOUT 1800
   ENVIRONMENT SIDESTEP_GRPC=$<BOOL:${SIDESTEP_GRPC}>)
 
+add_test(NAME check.servers COMMAND ${RUN_MODULE} tests.check.servers_test $<TARGET_FILE:sidestep>)
+set_tests_properties(check.servers PROPERTIES LABELS "check;partly_long" TIMEOUT 1800
+  ENVIRONMENT SIDESTEP_GRPC=$<BOOL:${SIDESTEP_GRPC}>)
+
 # The command without gRPC, whether this build has it or not. The linker takes this file instead of
 # the one in the library.
 add_executable(sidestep_without_grpc

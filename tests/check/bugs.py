@@ -453,6 +453,31 @@ class ForgetsTheRouteOfAnUnknownTopic(Client):
             return []
 
 
+class ForgetsTheRouteAfterAnError(Client):
+    def query_route(self, topic):
+        try:
+            return super().query_route(topic)
+        except Failed as error:
+            if error.code in (None, NO_TOPIC):
+                raise
+            return []
+
+
+class AsksNoOtherNameServerAfterAnError(Client):
+    def query_route(self, topic):
+        try:
+            return self.ask_for_route(self.name_servers()[0], topic)
+        except OSError:
+            return self.ask_for_route(self.name_servers()[-1], topic)
+
+
+class NeedsBracketsForIpv6(Client):
+    def split_address(self, address):
+        if address.count(":") > 1 and not address.startswith("["):
+            raise Failed(f"{address} has too many colons")
+        return super().split_address(address)
+
+
 class StopsAskingAfterAFailedQuery(Client):
     def without_name_server(self, old):
         self.ROUTE_AGE = math.inf
@@ -679,6 +704,25 @@ class RetryAppendsToTheBody(Client):
     def encode(self, send):
         is_compressed, body = super().encode(send)
         return is_compressed, body + b"\0" * (len(send.made) - 1)
+
+
+class RetryLosesItsTag(Client):
+    LOST = "TAGS"
+
+    def labels(self, send):
+        labels = super().labels(send)
+        if len(send.made) > 1:
+            del labels[self.LOST]
+        return labels
+
+
+class RetryLosesItsKeys(RetryLosesItsTag):
+    LOST = "KEYS"
+
+
+class RetryChangesAProperty(Client):
+    def labels(self, send):
+        return super().labels(send) | {"attempt": str(len(send.made))}
 
 
 class RetryHasANewId(Client):

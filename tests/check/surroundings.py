@@ -225,12 +225,6 @@ class ReadsOnlyRoutesOf4x(Client):
         super().run()
 
 
-class ClaimsLz4(Client):
-    def request(self, address, code, fields, body=b""):
-        compressed_with_lz4 = {"f": str(0x101)} if body else {}
-        return super().request(address, code, fields | compressed_with_lz4, body)
-
-
 class NeedsTheListOfTopics(Client):
     def run(self):
         self.request(os.environ["NAMESRV_ADDR"], 206, {})

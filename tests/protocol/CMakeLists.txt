@@ -15,6 +15,7 @@ add_executable(protocol_test
   largest_allocation.cpp
   message_test.cpp
   recorded_test.cpp
+  request_decoder_test.cpp
   requests_test.cpp
   route_document_test.cpp
   signature_test.cpp)

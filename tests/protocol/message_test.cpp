@@ -160,7 +160,8 @@ TEST(Compression, RejectsInvalidData) {
   EXPECT_EQ(error_of(decompress("not zlib", kZlibBody, 9)), "illegal body");
   for (std::size_t size = 0; size < small.size(); ++size)
     EXPECT_EQ(error_of(decompress(small.substr(0, size), kZlibBody, 1000)), "cut body") << size;
-  EXPECT_EQ(error_of(decompress(small + "x", kZlibBody, 1000)), "surplus body");
+  EXPECT_EQ(*decompress(small + "x", kZlibBody, 1000), *decompress(small, kZlibBody, 1000))
+      << "consumers ignore bytes after the data";
   EXPECT_EQ(error_of(decompress(small, kZlibBody, 999)), "out_of_range body");
 }
 

@@ -55,7 +55,7 @@ TEST(Requests, ReadsFromTheSysFlagWhatTheBodyIs) {
             sys_flag::kPrepared);
 }
 
-TEST(Requests, ASendNeedsOnlyATopicAndAQueue) {
+TEST(Requests, ASendNeedsOnlySomeOfItsFields) {
   for (const char* servers : {"4.9.7", "5.4.0"}) {
     EXPECT_TRUE(read_send_request(command_of(servers, "broker/send-v2-std-min")));
     EXPECT_EQ(read_send_request(command_of(servers, "broker/send-no-a"))->group, "");

@@ -15,6 +15,7 @@ add_library(sidestep_check STATIC
   step_findings.cpp
   workload.cpp
   servers/cluster.cpp
+  servers/consumer.cpp
   servers/refusals.cpp
   servers/remoting.cpp
   servers/sockets.cpp
@@ -22,15 +23,16 @@ add_library(sidestep_check STATIC
 target_compile_options(sidestep_check PRIVATE $<$<CONFIG:Release>:-O1>)  # the check mostly waits
 target_link_libraries(sidestep_check
   PUBLIC sidestep_harness sidestep_protocol sidestep_test_cluster
-  PRIVATE pugixml OpenSSL::SSL sidestep_warnings)
+  PRIVATE pugixml OpenSSL::SSL ${LZ4_LIBRARY} ${ZSTD_LIBRARY} sidestep_warnings)
+target_include_directories(sidestep_check SYSTEM PRIVATE ${LZ4_INCLUDE} ${ZSTD_INCLUDE})
 
 if(SIDESTEP_GRPC)
-  target_sources(sidestep_check PRIVATE servers/grpc.cpp)
+  target_sources(sidestep_check PRIVATE servers/grpc.cpp servers/grpc_rules.cpp)
   target_include_directories(sidestep_check SYSTEM PRIVATE ${NGHTTP2_INCLUDE} ${PROTOZERO_INCLUDE})
   target_link_libraries(sidestep_check PRIVATE ${NGHTTP2_LIBRARY})
 else()
   target_sources(sidestep_check PRIVATE servers/without_grpc.cpp)
 endif()
-# So a change of SIDESTEP_GRPC compiles only one file.
-set_source_files_properties(servers/grpc.cpp servers/without_grpc.cpp
+# So a change of SIDESTEP_GRPC compiles only these files.
+set_source_files_properties(servers/grpc.cpp servers/grpc_rules.cpp servers/without_grpc.cpp
   PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

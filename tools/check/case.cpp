@@ -68,6 +68,7 @@ struct Members<check::RouteEntry> {
     v.optional("queues", &check::RouteEntry::queues);
     v.optional("read_queues", &check::RouteEntry::read_queues);
     v.optional("role", &check::RouteEntry::role);
+    v.optional("bare_ipv6", &check::RouteEntry::bare_ipv6);
   }
 };
 template <>
@@ -184,7 +185,8 @@ void validate(const Wait& wait, const std::string& path) {
 void validate(const SetState& set, const std::string& path) {
   const bool is_about_messages = set.state >= State::grey;
   require_names(set.servers, path + ".servers");
-  const bool needs_brokers = is_about_messages || set.new_address || set.failover;
+  const bool suits_name_servers = !is_about_messages || (set.state == State::errs && !set.once);
+  const bool needs_brokers = !suits_name_servers || set.new_address || set.failover;
   for (const std::string& server : set.servers)
     if (needs_brokers || std::ranges::count(kNameServers, server) == 0)
       require_broker(server, path + ".servers");
@@ -389,6 +391,7 @@ std::string describe(State state) {
 std::string describe(const RouteEntry& entry) {
   std::string text = support::counted(static_cast<std::size_t>(entry.queues), "queue");
   if (entry.read_queues) text += ", " + std::to_string(*entry.read_queues) + " for reading";
+  if (entry.bare_ipv6) text += ", address without brackets";
   switch (entry.role) {
     case Role::master: break;
     case Role::read_only: return text + ", read-only";

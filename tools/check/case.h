@@ -27,7 +27,8 @@ inline const std::string kTopic = "TopicTest", kSecondTopic = "SecondTopic",
 /// a proxy takes messages with a key only for a topic of the type FIFO
 inline const std::string kKeyTopic = "OrderedTopic";
 
-/// What a server does. describe() explains each. The states from `grey` on concern only messages.
+/// What a server does. describe() explains each. The states from `grey` on concern only messages,
+/// but a name server that `errs` refuses route queries.
 enum class State : std::uint8_t {
   healthy,
   killed,
@@ -72,6 +73,7 @@ struct RouteEntry {
   std::int32_t queues = 4;
   std::optional<std::int32_t> read_queues{};  ///< absent: as many as `queues`
   Role role = Role::master;
+  bool bare_ipv6 = false;  ///< a name server writes its IPv6 address without brackets
 
   bool is_writable() const { return role == Role::master || role == Role::write_only; }
 };

@@ -20,7 +20,7 @@ enum class LoadTolerance : std::uint8_t {
 /// A violation that neither chance nor a busy machine excuses, so one run is enough to show it.
 enum class DataLoss : std::uint8_t {
   false_ok,  ///< [DL-11] the program says ok, but no broker has confirmed the message
-  damaged    ///< [DL-19] a message arrives with another body, or in another topic
+  damaged    ///< [DL-19] a consumer would not get a message as it was sent
 };
 
 /// A measurement, and its witnesses: the sends that violate a requirement, if any.

@@ -15,6 +15,12 @@ namespace sidestep::check {
 
 /// What a user gives a message besides its body. The key is one for searching, not for the order.
 enum class Label : std::uint8_t { tag, key, property };
+/// Each with its text.
+using Labels = std::set<std::pair<Label, std::string>>;
+
+inline Labels::value_type property_label(const std::string& name, const std::string& value) {
+  return {Label::property, name + "=" + value};
+}
 
 /// A message has arrived at a broker. An attempt whose connection is refused, frozen or dropped
 /// does not arrive.
@@ -31,6 +37,9 @@ struct Attempt {
   bool is_in_route = false;  ///< the current route does
   /// The route that the client has read last, as an index of Record::routes.
   std::optional<std::size_t> route{};
+  Labels labels{};
+  /// Why a consumer could not read the message, or would not get it. Names the offending field.
+  std::string damage{};
 };
 
 /// A healthy broker confirms a message after so many ms while other sends are open, and otherwise
@@ -166,7 +175,6 @@ struct Record {
   bool is_grpc = false;
   bool has_two_name_servers = false;
   Hosts hosts = Hosts::ipv4;
-  bool has_unread_bodies = false;  ///< compressed in a way that the check cannot read
   std::vector<SendRecord> sends;
   std::vector<StateChange> changes;
   std::vector<Millis> route_queries;

@@ -1,4 +1,5 @@
 // The requirements for every send. Spec: spec/check.md, "In every case".
+#include "sidestep/support/json/printable.h"
 #include "tools/check/findings.h"
 
 namespace sidestep::check {
@@ -69,6 +70,28 @@ bool is_in_other_topic(const SendRecord& send) {
                              [&](const Attempt& attempt) { return attempt.topic != send.topic; });
 }
 
+/// [DL-19] Why a consumer would not get the message; empty if it would.
+std::string damage_of(const SendRecord& send) {
+  for (const Attempt& attempt : send.attempts)
+    if (!attempt.damage.empty()) return attempt.damage;
+  return "";
+}
+
+/// [DL-19] A label of the first attempt that a retry lacks; empty if there is none. A stale attempt
+/// is left out, because it may have been sent before those that have arrived earlier.
+std::string label_lost_in_retry(const Record& record, const SendRecord& send) {
+  static const std::map<Label, std::string> kNames{
+      {Label::tag, "the tag "}, {Label::key, "the key "}, {Label::property, "the property "}};
+  const Attempt* first = nullptr;
+  for (const Attempt& attempt : send.attempts) {
+    if (may_be_stale(record, send, attempt)) continue;
+    if (first == nullptr) first = &attempt;
+    for (const auto& label : first->labels)
+      if (!attempt.labels.contains(label)) return kNames.at(label.first) + label.second;
+  }
+  return "";
+}
+
 /// [DL-19] Consumers that deduplicate by id would drop such a message.
 SendPredicate has_id_of_earlier_message(const Record& record) {
   std::map<std::string, const SendRecord*> owners;
@@ -104,14 +127,25 @@ SendPredicate leaves_queue_of_key(const Record& record, bool in_any_order) {
 
 std::vector<Finding> findings_of_data_loss(const Record& record) {
   std::vector<Finding> findings;
-  const auto forbid = [&](DataLoss loss, const char* words, const SendPredicate& test) {
+  const auto forbid = [&](DataLoss loss, const std::string& words, const SendPredicate& test) {
     Finding finding = count_of(all_sends(record), test, words);
     finding.requirement = loss == DataLoss::false_ok ? "DL-11" : "DL-19";
     finding.load_tolerance = LoadTolerance::none;
     finding.data_loss = loss;
     if (!finding.witnesses.empty()) findings.push_back(finding);
   };
+  // The figure has the reason of the first such send.
+  const auto forbid_for_reason = [&](const std::string& words, const auto& reason_of) {
+    const auto has_reason = [&](const SendRecord& send) { return !reason_of(send).empty(); };
+    const auto first = std::ranges::find_if(record.sends, has_reason);
+    if (first == record.sends.end()) return;
+    forbid(DataLoss::damaged, words + ": " + printable_line(reason_of(*first), /*max_bytes=*/100),
+           has_reason);
+  };
   forbid(DataLoss::damaged, "messages go to another topic", is_in_other_topic);
+  forbid_for_reason("messages do not reach consumers as sent", damage_of);
+  forbid_for_reason("messages lose something in a retry",
+                    [&](const SendRecord& send) { return label_lost_in_retry(record, send); });
   forbid(DataLoss::damaged, "messages arrive with another body",
          has_attempt(std::not_fn(&Attempt::is_intact)));
   forbid(DataLoss::false_ok, "sends say ok, but no broker has confirmed them", is_ok_unconfirmed);

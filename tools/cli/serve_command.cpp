@@ -97,6 +97,7 @@ int run_serve(const ServeArguments& arguments) {
   servers.with([&](test_cluster::Cluster& s) {
     s.publish(arguments.topic, arguments.queues);
     for (std::size_t i = 0; i < s.size(); ++i) {
+      s.broker(i).have_only(arguments.topic, arguments.queues);
       s.broker(i).discard_messages(true);
       s.broker(i).limit(arguments.rate, arguments.busy_after);
     }

@@ -1,4 +1,8 @@
-add_library(sidestep_server_protocol STATIC request_reader.cpp response_writer.cpp)
+add_library(sidestep_server_protocol STATIC
+  request_decoder.cpp
+  request_reader.cpp
+  response_writer.cpp
+  send_rules.cpp)
 target_link_libraries(sidestep_server_protocol
   PUBLIC sidestep_protocol ZLIB::ZLIB PRIVATE sidestep_warnings)
 

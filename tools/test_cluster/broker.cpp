@@ -5,8 +5,8 @@
 #include "sidestep/protocol/batch.h"
 #include "sidestep/protocol/codes.h"
 #include "sidestep/protocol/properties.h"
-#include "tools/test_cluster/request_reader.h"
 #include "tools/test_cluster/response_writer.h"
+#include "tools/test_cluster/send_rules.h"
 
 namespace sidestep::test_cluster {
 
@@ -63,22 +63,23 @@ std::optional<protocol::Command> Broker::serve(const protocol::Command& request)
   return response_to(request, protocol::ResponseCode::success);
 }
 
-protocol::Command Broker::store(const protocol::Command& request) {
-  auto message = read_send_request(request);
-  if (!message)
-    return response_to(request, protocol::ResponseCode::system_error,
-                       protocol::describe(message.error()));
-  std::size_t messages = 1;
-  if (message->batch) {
-    const auto parts = read_batch(message->body);
-    if (!parts)
-      return response_to(request, protocol::ResponseCode::message_illegal,
-                         protocol::describe(parts.error()));
-    messages = parts->size();
-  }
+void Broker::require_queue(const protocol::SendRequest& message) const {
+  if (!only_topic_) return;
+  if (message.topic != only_topic_->first)
+    throw Refusal(protocol::to_int(protocol::ResponseCode::topic_not_exist),
+                  "topic: this broker does not have it");
+  if (message.queue_id >= only_topic_->second)
+    throw Refusal(protocol::to_int(protocol::ResponseCode::invalid_parameter),
+                  "queue id: this broker does not have the queue");
+}
+
+protocol::Command Broker::store(const protocol::Command& request) try {
+  auto [message, batch] = accept_send(request);
+  require_queue(message);
+  const std::size_t messages = message.batch ? batch.size() : 1;
   protocol::SendResponse response;
-  response.queue_id = message->queue_id;
-  std::int64_t& offset = offsets_[{message->topic, message->queue_id}];
+  response.queue_id = message.queue_id;
+  std::int64_t& offset = offsets_[{message.topic, message.queue_id}];
   response.queue_offset = offset;
   offset += static_cast<std::int64_t>(messages);
   for (std::size_t i = 0; i < messages; ++i) {
@@ -87,10 +88,12 @@ protocol::Command Broker::store(const protocol::Command& request) {
     ++count_;
   }
   response.region = "DefaultRegion";
-  if (message->properties.find("TIMER_DEL") != std::string::npos)  // timed delivery
-    response.recall_handle = "recall " + read_properties(message->properties)->at("UNIQ_KEY");
-  if (!discards_) stored_.push_back(std::move(*message));
+  if (message.properties.find("TIMER_DEL") != std::string::npos)  // timed delivery
+    response.recall_handle = "recall " + stored_properties(message.properties)["UNIQ_KEY"];
+  if (!discards_) stored_.push_back(std::move(message));
   return response_to(request, response);
+} catch (const Refusal& refusal) {
+  return response_to(request, protocol::ResponseCode{refusal.code}, refusal.what());
 }
 
 }  // namespace sidestep::test_cluster

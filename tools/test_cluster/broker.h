@@ -30,6 +30,8 @@ class Broker final : public Server {
   const std::vector<protocol::SendRequest>& stored() const { return stored_; }
   std::size_t heartbeats() const { return heartbeats_; }
   std::size_t unregistrations() const { return unregistrations_; }
+  /// The broker refuses other topics and queues. By default it takes all.
+  void have_only(const std::string& topic, std::int32_t queues) { only_topic_ = {topic, queues}; }
   /// If `discard` is true, the broker only counts messages and does not keep them.
   void discard_messages(bool discard) { discards_ = discard; }
   /// The number of stored messages. Each message of a batch counts.
@@ -59,10 +61,13 @@ class Broker final : public Server {
  private:
   std::optional<protocol::Command> serve(const protocol::Command& request) override;
   protocol::Command store(const protocol::Command& request);
+  /// Throws Refusal.
+  void require_queue(const protocol::SendRequest& message) const;
   /// When the work on a new message would begin, in ms.
   double next_start() const;
 
   std::string name_;
+  std::optional<std::pair<std::string, std::int32_t>> only_topic_;  ///< and its number of queues
   std::vector<protocol::SendRequest> stored_;
   /// the next queue offset, by topic and queue id
   std::map<std::pair<std::string, std::int32_t>, std::int64_t> offsets_;

@@ -23,7 +23,7 @@ protocol::Command respond_as_name_server(const protocol::Command& request,
                        "this test name server does not implement the request");
   const auto route_request = read_route_request(request);
   if (!route_request)
-    return response_to(request, protocol::ResponseCode::system_error,
+    return response_to(request, protocol::ResponseCode::topic_not_exist,
                        protocol::describe(route_request.error()));
   const std::optional<RouteData> route = find_route(route_request->topic);
   if (!route)

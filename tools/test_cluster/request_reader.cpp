@@ -4,6 +4,7 @@
 #include <zlib.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/predicate.hpp>
 #include <memory>
 
 #include "sidestep/protocol/bytes.h"
@@ -20,7 +21,7 @@ constexpr std::size_t kInitialBufferSize = 16384;
 
 class ExtReader {
  public:
-  explicit ExtReader(const ExtFields& ext) : ext_(ext) {}
+  explicit ExtReader(const Command& command) : command_(command), ext_(command.ext) {}
 
   std::optional<std::string> optional_text(std::string_view name) const {
     const auto found = ext_.find(name);
@@ -34,21 +35,28 @@ class ExtReader {
   Integer integer(std::string_view name) const {
     return field_to_integer<Integer>(text(name), name);
   }
-  template <class Integer>
-  Integer integer(std::string_view name, Integer absent) const {
-    return ext_.contains(name) ? integer<Integer>(name) : absent;
+  /// 0 if it is absent. A binary header cannot tell an empty field from an absent one, and with the
+  /// request code 10 servers ignore a malformed one.
+  std::int32_t optional_integer(std::string_view name) const {
+    const std::optional<std::string> digits = optional_text(name);
+    if (!digits || (digits->empty() && command_.form == HeaderForm::binary)) return 0;
+    if (RequestCode{command_.code} != RequestCode::send_message) return integer<std::int32_t>(name);
+    return to_integer<std::int32_t>(*digits).value_or(0);
   }
-  /// As in Java, any value other than "true" means false.
-  bool boolean(std::string_view name) const { return optional_text(name) == "true"; }
+  /// As in Java, any value other than "true", in any letter case, means false.
+  bool boolean(std::string_view name) const {
+    return boost::iequals(optional_text(name).value_or(""), "true");
+  }
 
  private:
+  const Command& command_;
   const ExtFields& ext_;
 };
 
 /// The names of a send request's fields.
 struct SendNames {
   std::string_view group, topic, default_topic, default_queue_nums, queue_id, sys_flag, born, flag,
-      properties, reconsume_times, unit_mode, batch, broker_name;
+      properties, reconsume_times, unit_mode, max_reconsume_times, batch, broker_name;
 };
 constexpr SendNames kShortNames{.group = "a",
                                 .topic = "b",
@@ -61,6 +69,7 @@ constexpr SendNames kShortNames{.group = "a",
                                 .properties = "i",
                                 .reconsume_times = "j",
                                 .unit_mode = "k",
+                                .max_reconsume_times = "l",
                                 .batch = "m",
                                 .broker_name = "n"};
 /// The field names of request code 10, which some clients still use.
@@ -75,23 +84,25 @@ constexpr SendNames kLongNames{.group = "producerGroup",
                                .properties = "properties",
                                .reconsume_times = "reconsumeTimes",
                                .unit_mode = "unitMode",
+                               .max_reconsume_times = "maxReconsumeTimes",
                                .batch = "batch",
                                .broker_name = "bname"};
 
 SendRequest send_request(const Command& command) {
   const SendNames& names =
       RequestCode{command.code} == RequestCode::send_message ? kLongNames : kShortNames;
-  const ExtReader ext(command.ext);
+  const ExtReader ext(command);
   SendRequest request{.group = ext.optional_text(names.group).value_or(""),
                       .topic = ext.text(names.topic)};
   request.default_topic = ext.optional_text(names.default_topic).value_or("");
-  request.default_queue_nums = ext.integer<std::int32_t>(names.default_queue_nums, /*absent=*/0);
+  request.default_queue_nums = ext.optional_integer(names.default_queue_nums);
   request.queue_id = ext.integer<std::int32_t>(names.queue_id);
-  request.sys_flag = ext.integer<std::int32_t>(names.sys_flag, /*absent=*/0);
-  request.born = ext.integer<std::int64_t>(names.born, /*absent=*/0);
-  request.flag = ext.integer<std::int32_t>(names.flag, /*absent=*/0);
+  request.sys_flag = ext.integer<std::int32_t>(names.sys_flag);
+  request.born = ext.integer<std::int64_t>(names.born);
+  request.flag = ext.integer<std::int32_t>(names.flag);
   request.properties = ext.optional_text(names.properties).value_or("");
-  request.reconsume_times = ext.integer<std::int32_t>(names.reconsume_times, /*absent=*/0);
+  request.reconsume_times = ext.optional_integer(names.reconsume_times);
+  ext.optional_integer(names.max_reconsume_times);  // only checked: it concerns consumers
   request.unit_mode = ext.boolean(names.unit_mode);
   request.batch = ext.boolean(names.batch);
   request.broker_name = ext.optional_text(names.broker_name);
@@ -162,8 +173,6 @@ std::string inflated(std::string_view body, std::size_t limit, int window_bits) 
     if (status != Z_OK && status != Z_STREAM_END)
       fail(ErrorKind::illegal, "body", "is not zlib data");
   }
-  if (stream.avail_in > 0)
-    fail(ErrorKind::surplus, "body", "has unexpected bytes after its compressed data");
   out.resize(stream.total_out);
   return out;
 }
@@ -173,7 +182,7 @@ std::string original_body(std::string_view body, std::int32_t flags, std::size_t
   const std::int32_t type = flags & sys_flag::kCompressionMask;
   if (type != sys_flag::kZlib && type != 0)
     fail(ErrorKind::illegal, "sys flag",
-         "compression type " + std::to_string(type >> 8) + " is not supported; only 3 (zlib) is");
+         "compression type " + std::to_string(type >> 8) + " is not supported");
   return inflated(body, limit, MAX_WBITS);
 }
 
@@ -185,7 +194,7 @@ Result<SendRequest> read_send_request(const Command& command) {
 
 Result<RouteRequest> read_route_request(const Command& command) {
   return catch_as_result([&] {
-    const ExtReader ext(command.ext);
+    const ExtReader ext(command);
     return RouteRequest{.topic = ext.text("topic"),
                         .standard_json = ext.boolean("acceptStandardJsonOnly")};
   });

@@ -8,8 +8,8 @@
 
 namespace sidestep::test_cluster {
 
-/// These two accept the same requests as RocketMQ's servers. They fail with `missing`, `wrong_type`
-/// or `out_of_range`, and name the field: `extFields.e`.
+/// These two require the same fields as RocketMQ's servers; send_rules.h judges the values. They
+/// fail with `missing`, `wrong_type` or `out_of_range`, and name the field: `extFields.e`.
 protocol::Result<protocol::SendRequest> read_send_request(const protocol::Command& command);
 protocol::Result<protocol::RouteRequest> read_route_request(const protocol::Command& command);
 
@@ -24,7 +24,7 @@ protocol::Result<protocol::Properties> read_properties(std::string_view text);
 /// Returns the original body. If the sys flag `flags` says that the body is compressed,
 /// decompresses to at most `limit` bytes. A compressed body without a type is zlib data: clients
 /// before 5.x set no type. Errors: `illegal` for another compression type or for invalid zlib data;
-/// `cut`; `surplus`; `out_of_range` above the limit.
+/// `cut`; `out_of_range` above the limit. Like consumers, it ignores bytes after the data.
 protocol::Result<std::string> decompress(std::string_view body, std::int32_t flags,
                                          std::size_t limit);
 /// The same for a body of gRPC with the encoding GZIP. Accepts the headers of both gzip and zlib.

@@ -7,8 +7,8 @@
 #include <set>
 
 #include "sidestep/protocol/codes.h"
-#include "sidestep/protocol/decoder.h"
 #include "tools/test_cluster/environment.h"
+#include "tools/test_cluster/request_decoder.h"
 
 namespace sidestep::test_cluster {
 
@@ -70,7 +70,7 @@ class Server {
   struct Connection {
     std::unique_ptr<Socket> socket;  ///< null once it is closed
     Millis last_used = 0;
-    protocol::Decoder decoder{};
+    RequestDecoder decoder{};
     bool drops_traffic = false;
   };
   using Session = std::shared_ptr<Connection>;

@@ -1,5 +1,7 @@
 #include "tools/check/servers/cluster.h"
 
+#include "sidestep/support/json/printable.h"
+
 namespace sidestep::check {
 namespace {
 
@@ -61,6 +63,12 @@ void Cluster::make_writable(const std::string& topic) {
   if (writable(topic).empty()) apply(SetRoute{.brokers = kUsualRoute, .topics = {topic}});
 }
 
+void Cluster::record_refusal(std::string_view reason) {
+  constexpr std::size_t kMaxReasons = 5;
+  if (record_.refusals.size() < kMaxReasons)
+    record_.refusals.insert(printable_line(reason, /*max_bytes=*/200));
+}
+
 void Cluster::record_change(const std::string& server) {
   const std::vector<RouteEntry>& route = routes_[kTopic];
   const auto entry = std::ranges::find(route, server, &RouteEntry::broker);
@@ -96,7 +104,7 @@ Millis Cluster::route_delay(const std::string& topic) {
 }
 
 const std::vector<RouteEntry>* Cluster::query_route(const std::string& topic) {
-  record_.route_queries.push_back(record_.now());
+  record_route_query();
   const auto found = routes_.find(topic);
   if (found == routes_.end() || found->second.empty()) return nullptr;
   const std::vector<MessageQueue> queues = writable(topic);
@@ -135,7 +143,7 @@ Reply Cluster::decide(const std::string& topic, const MessageQueue& queue,
 /// message of the client itself, such as a trace.
 std::optional<std::size_t> Cluster::send_of(const std::string& topic,
                                             const Arrival& message) const {
-  if (const auto named = send_named_in(message.body.value_or(""), record_)) return named;
+  if (const auto named = send_named_in(message.body, record_)) return named;
   if (!known_.contains(topic) || record_.sends.empty()) return std::nullopt;
   const auto open = std::ranges::find(record_.sends, 0, &SendRecord::results);
   return record_.number_of(open == record_.sends.end() ? record_.sends.back() : *open);
@@ -158,17 +166,15 @@ Reply Cluster::receive(const std::string& topic, const MessageQueue& queue,
   const bool loses_response = set.state == State::resets_after_storing;
   if (attempt.is_stored && !loses_response) attempt.confirmed_at = attempt.at + reply.delay;
   for (const Arrival& message : messages) {
-    record_.has_unread_bodies |= !message.body;
-    if (!message.body && is_burst(record_)) {
-      record_.unsupported = "the check cannot tell concurrent messages apart with LZ4 or ZSTD";
-      continue;
-    }
     const std::optional<std::size_t> send = send_of(topic, message);
     if (!send || record_.sends[*send].attempts.size() >= kMaxRecorded) continue;
     const std::string body = record_.body_of(*send);
     attempt.id = message.id;
+    attempt.labels = message.labels;
+    attempt.damage = message.damage;
+    for (const auto& [label, text] : message.labels) record_.labels.insert(label);
     // A framework may write the body as a string of JSON.
-    attempt.is_intact = !message.body || message.body == body || message.body == '"' + body + '"';
+    attempt.is_intact = message.body == body || message.body == '"' + body + '"';
     record_.sends[*send].attempts.push_back(attempt);
   }
   if (set.once) apply(SetState{.servers = set.servers});

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "sidestep/protocol/address.h"
-#include "tools/check/record.h"
+#include "tools/check/servers/consumer.h"
 #include "tools/test_cluster/response_writer.h"
 
 namespace sidestep::check {
@@ -31,12 +31,6 @@ struct Reply {
   bool is_flushed = true;  ///< if false, the confirmation has the status 10, 11 or 12
 };
 
-/// A message as a request carries it.
-struct Arrival {
-  std::optional<std::string> body;  ///< absent: compressed in a way that the check cannot read
-  std::string id;                   ///< the client's message id; may be empty
-};
-
 class Cluster {
  public:
   /// All servers are healthy, and each broker has four queues of the usual topics. Writes
@@ -58,15 +52,14 @@ class Cluster {
 
   /// From now on only brokers count, not queues: a real proxy chooses the queue itself.
   void record_grpc() { record_.is_grpc = true; }
-  /// The client has sent bytes that the server cannot read.
-  void record_violation(const std::string& server, const std::string& what) {
-    record_.note("sidestep: " + server + " closes a connection: " + what + "\n");
-  }
+  /// A server refuses a request, or cannot read it.
+  void record_refusal(std::string_view reason);
   /// `request` is its code, or the name of its method.
   void record_unknown(const std::string& server, const std::string& request) {
     record_.unknown_requests.insert(request +
                                     (is_name_server(server) ? " to NAMESRV_ADDR" : " to a broker"));
   }
+  void record_route_query() { record_.route_queries.push_back(record_.now()); }
   /// The brokers that the name server knows.
   const std::vector<RouteEntry>& registered() const { return routes_.at(kTopic); }
   /// How long the response to a route query takes. Call it once for each query.

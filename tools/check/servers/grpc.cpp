@@ -4,69 +4,24 @@
 
 #include <algorithm>
 #include <array>
-#include <protozero/pbf_reader.hpp>
-#include <protozero/pbf_writer.hpp>
 #include <stdexcept>
 
 #include "sidestep/protocol/frame.h"
-#include "tools/check/servers/grpc_fields.h"
+#include "sidestep/support/json/printable.h"
+#include "tools/check/servers/grpc_rules.h"
+#include "tools/check/servers/protobuf.h"
 #include "tools/check/servers/protocol.h"
 #include "tools/test_cluster/request_reader.h"
 
 namespace sidestep::check {
 namespace {
 
-// ---- Protobuf ----
-
-/// Encodes a string or a nested message. A message is the concatenation of its fields.
-std::string field(pb::Tag number, const std::string& bytes) {
-  std::string encoded;
-  protozero::pbf_writer(encoded).add_bytes(number, bytes);
-  return encoded;
-}
-
-std::string field(pb::Tag number, std::int64_t value) {
-  std::string encoded;
-  protozero::pbf_writer(encoded).add_int64(number, value);
-  return encoded;
-}
-
-std::vector<std::string> all_fields(const std::string& message, pb::Tag number) {
-  std::vector<std::string> found;
-  protozero::pbf_reader reader(message);
-  while (reader.next(number, protozero::pbf_wire_type::length_delimited))
-    found.push_back(reader.get_bytes());
-  return found;
-}
-
-/// Follows the numbers into nested messages. Empty if a field is absent.
-std::string field_at(std::string message, std::initializer_list<pb::Tag> numbers) {
-  for (const auto number : numbers) {
-    const std::vector<std::string> found = all_fields(message, number);
-    message = found.empty() ? "" : found.back();
-  }
-  return message;
-}
-
-/// 0 if the field is absent.
-std::int64_t number_at(const std::string& message, pb::Tag number) {
-  protozero::pbf_reader reader(message);
-  return reader.next(number, protozero::pbf_wire_type::varint) ? reader.get_int64() : 0;
-}
-
 // ---- The calls of a producer ----
 
-enum StatusCode : std::int64_t {
-  kOk = 20000,
-  kBadRequest = 40000,
-  kForbidden = 40300,
-  kTopicNotFound = 40402,
-  kTooManyRequests = 42900,
-  kInternalServerError = 50001
-};
+using enum pb::Code;
 
 /// The first field of every response.
-std::string status(StatusCode code, const std::string& words = "OK") {
+std::string status(std::int32_t code, const std::string& words = "OK") {
   return field(pb::kStatus, field(pb::Status::code, code) + field(pb::Status::message, words));
 }
 
@@ -76,10 +31,9 @@ std::int64_t scheme_of(const protocol::Address& address) {
   return address.host == kIpv6Host ? kIpv6 : kIpv4;
 }
 
-std::string route_response(Cluster& cluster, const std::string& request) {
+std::string route_response(Cluster& cluster, const std::string& request, const std::string& topic) {
   constexpr std::int64_t kRead = 2, kReadWrite = 4, kNormal = 1, kFifo = 2;
   const std::string resource = field_at(request, {pb::QueryRouteRequest::topic});
-  const std::string topic = field_at(resource, {pb::Resource::name});
   const std::vector<RouteEntry>* entries = cluster.query_route(topic);
   if (entries == nullptr) return status(kTopicNotFound, "No topic route info of " + topic);
   std::string response = status(kOk);
@@ -132,6 +86,8 @@ std::string settings_response(const std::string& settings) {
 
 constexpr std::size_t kPrefix = 5;  ///< of a message: whether it is compressed, and its length
 
+constexpr std::string_view kService = "/apache.rocketmq.v2.MessagingService/";
+
 nghttp2_nv header(std::string_view name, std::string_view value) {
   const auto bytes = [](std::string_view text) {
     return reinterpret_cast<std::uint8_t*>(const_cast<char*>(text.data()));
@@ -167,7 +123,7 @@ class Grpc final : public Protocol {
       while (std::optional<std::string> request = take_message(stream.input))
         requests.emplace_back(id, std::move(*request));
     for (const auto& [id, request] : requests)
-      if (!is_closed_ && streams_.contains(id)) call(id, streams_[id].method, request);
+      if (!is_closed_ && streams_.contains(id)) call_or_refuse(id, request);
     // A client waits for the end of its telemetry when it shuts down.
     for (auto& [id, stream] : streams_)
       if (stream.method == "Telemetry" && stream.has_request_ended && !stream.is_complete)
@@ -177,7 +133,9 @@ class Grpc final : public Protocol {
 
  private:
   struct Stream {
-    std::string method, input, output;
+    std::string method;  ///< for another service the whole path
+    std::string client_id, input, output;
+    std::string_view grpc_status = "0";
     bool has_request_ended = false;
     bool has_headers = false, is_complete = false;  ///< of the response
   };
@@ -188,16 +146,35 @@ class Grpc final : public Protocol {
     std::size_t size = 0;
     for (std::size_t i = 1; i < kPrefix; ++i)
       size = size << 8U | static_cast<unsigned char>(input[i]);
-    if (input[0] != 0 || size > protocol::kFrameLimit)
-      throw std::runtime_error("a message is compressed, or too long");
+    if (size > protocol::kFrameLimit) throw std::runtime_error("a message of gRPC is too long");
     if (input.size() < kPrefix + size) return std::nullopt;
+    const bool is_compressed = input[0] != 0;
     std::string message = input.substr(kPrefix, size);
     input.erase(0, kPrefix + size);
-    return message;
+    if (!is_compressed) return message;
+    auto plain = test_cluster::decompress_gzip(message, protocol::kFrameLimit);
+    if (!plain) throw std::runtime_error("a message of gRPC is compressed, but not with gzip");
+    return *std::move(plain);
+  }
+
+  void call_or_refuse(std::int32_t id, const std::string& request) {
+    context_.cluster.record_grpc();
+    Stream& stream = streams_[id];
+    if (stream.method.starts_with('/')) {
+      context_.cluster.record_unknown(context_.server, stream.method);
+      stream.grpc_status = "12";  // unimplemented
+      return resume_stream(id, stream, /*is_last=*/true);
+    }
+    try {
+      accept_client_id(stream.client_id);
+      call(id, stream.method, request);
+    } catch (const test_cluster::Refusal& refusal) {
+      context_.cluster.record_refusal(refusal.what());
+      respond(id, status(refusal.code, printable(refusal.what())));
+    }
   }
 
   void call(std::int32_t id, const std::string method, const std::string& request) {
-    context_.cluster.record_grpc();
     if (method == "QueryRoute") return serve_route_query(id, request);
     if (method == "SendMessage") return store(id, request);
     if (method == "Telemetry") return serve_telemetry(id, request);
@@ -214,8 +191,12 @@ class Grpc final : public Protocol {
   }
 
   void serve_route_query(std::int32_t id, const std::string& request) {
-    const std::string response = route_response(context_.cluster, request);
-    const std::string topic = field_at(request, {pb::QueryRouteRequest::topic, pb::Resource::name});
+    const std::string topic = accept_route_query(request);
+    if (context_.cluster.state(context_.server) == State::errs) {
+      context_.cluster.record_route_query();
+      return respond(id, status(kInternalServerError, "name server not ready"));
+    }
+    const std::string response = route_response(context_.cluster, request, topic);
     link_.after(context_.cluster.route_delay(topic),
                 [this, id, response] { respond(id, response); });
   }
@@ -224,23 +205,11 @@ class Grpc final : public Protocol {
     if (is_name_server(context_.server))
       return respond(
           id, status(kInternalServerError, "send to the endpoints of the route, not to this one"));
-    constexpr std::int64_t kGzip = 2;
-    std::vector<Arrival> messages;
+    const auto [topic, messages] = accept_messages(request);
     std::string stored = status(kOk);
-    for (const std::string& message : all_fields(request, pb::SendMessageRequest::messages)) {
-      const std::string properties = field_at(message, {pb::Message::system_properties});
-      Arrival arrival{.body = field_at(message, {pb::Message::body}),
-                      .id = field_at(properties, {pb::SystemProperties::message_id})};
-      if (number_at(properties, pb::SystemProperties::body_encoding) == kGzip) {
-        const auto body = test_cluster::decompress_gzip(*arrival.body, protocol::kFrameLimit);
-        arrival.body = body ? *body : "";
-      }
+    for (const Arrival& arrival : messages)
       stored += field(pb::SendMessageResponse::entries,
                       status(kOk) + field(pb::SendResultEntry::message_id, arrival.id));
-      messages.push_back(std::move(arrival));
-    }
-    const std::string topic = field_at(
-        request, {pb::SendMessageRequest::messages, pb::Message::topic, pb::Resource::name});
     const Reply reply =
         context_.cluster.receive(topic, {context_.server, 0}, messages, /*version=*/0);
     switch (reply.kind) {
@@ -306,9 +275,11 @@ class Grpc final : public Protocol {
   static int on_header(nghttp2_session*, const nghttp2_frame* frame, const std::uint8_t* name,
                        std::size_t name_size, const std::uint8_t* value, std::size_t value_size,
                        std::uint8_t, void* self) {
-    const std::string path(value, value + value_size);
-    if (std::string(name, name + name_size) == ":path")
-      stream_of(self, frame->hd.stream_id).method = path.substr(path.rfind('/') + 1);
+    const std::string key(name, name + name_size), text(value, value + value_size);
+    Stream& stream = stream_of(self, frame->hd.stream_id);
+    if (key == ":path")
+      stream.method = text.substr(text.starts_with(kService) ? kService.size() : 0);
+    if (key == "x-mq-client-id") stream.client_id = text;
     return 0;
   }
 
@@ -339,7 +310,7 @@ class Grpc final : public Protocol {
     stream.output.erase(0, size);
     if (stream.output.empty() && stream.is_complete) {
       *flags |= NGHTTP2_DATA_FLAG_EOF | NGHTTP2_DATA_FLAG_NO_END_STREAM;
-      const nghttp2_nv trailer = header("grpc-status", "0");
+      const nghttp2_nv trailer = header("grpc-status", stream.grpc_status);
       nghttp2_submit_trailer(session, id, &trailer, 1);
     }
     return static_cast<ssize_t>(size);

@@ -1,4 +1,4 @@
-// The protobuf field numbers that the proxies use, by message of the package apache.rocketmq.v2.
+// The codes and field numbers of the protobuf package apache.rocketmq.v2 that the proxies use.
 #pragma once
 
 #include <protozero/types.hpp>
@@ -6,6 +6,26 @@
 namespace sidestep::check::pb {
 
 using Tag = protozero::pbf_tag_type;
+
+enum Code : std::int32_t {
+  kOk = 20000,
+  kBadRequest = 40000,
+  kIllegalTopic = 40002,
+  kIllegalMessageTag = 40004,
+  kIllegalMessageKey = 40005,
+  kIllegalMessageGroup = 40006,
+  kIllegalMessagePropertyKey = 40007,
+  kIllegalMessageId = 40009,
+  kMessagePropertyConflictWithType = 40014,
+  kMessageCorrupted = 40016,
+  kClientIdRequired = 40017,
+  kForbidden = 40300,
+  kTopicNotFound = 40402,
+  kMessageBodyEmpty = 41302,
+  kTooManyRequests = 42900,
+  kMessagePropertiesTooLarge = 43101,
+  kInternalServerError = 50001
+};
 
 /// The same in every response, in SendResultEntry and in TelemetryCommand.
 inline constexpr Tag kStatus = 1;
@@ -25,8 +45,11 @@ struct Endpoints {
 struct ExponentialBackoff {
   static constexpr Tag initial = 1, max = 2, multiplier = 3;
 };
+struct MapEntry {
+  static constexpr Tag key = 1, value = 2;
+};
 struct Message {
-  static constexpr Tag topic = 1, system_properties = 3, body = 4;
+  static constexpr Tag topic = 1, user_properties = 2, system_properties = 3, body = 4;
 };
 struct MessageQueue {
   static constexpr Tag topic = 1, id = 2, permission = 3, broker = 4, accept_message_types = 5;
@@ -35,7 +58,7 @@ struct Publishing {
   static constexpr Tag max_body_size = 2, validate_message_type = 3;
 };
 struct QueryRouteRequest {
-  static constexpr Tag topic = 1;
+  static constexpr Tag topic = 1, endpoints = 2;
 };
 struct QueryRouteResponse {
   static constexpr Tag message_queues = 2;
@@ -63,7 +86,8 @@ struct Status {
   static constexpr Tag code = 1, message = 2;
 };
 struct SystemProperties {
-  static constexpr Tag message_id = 3, body_encoding = 5;
+  static constexpr Tag tag = 1, keys = 2, message_id = 3, body_encoding = 5, message_type = 6,
+                       delivery_timestamp = 11, message_group = 17, lite_topic = 21, priority = 22;
 };
 struct TelemetryCommand {
   static constexpr Tag settings = 2;

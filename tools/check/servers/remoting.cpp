@@ -2,16 +2,12 @@
 #include <array>
 #include <stdexcept>
 
-#include "sidestep/protocol/batch.h"
-#include "sidestep/protocol/compression.h"
-#include "sidestep/protocol/decoder.h"
 #include "sidestep/protocol/frame.h"
-#include "sidestep/protocol/properties.h"
 #include "sidestep/support/text.h"
 #include "tools/check/servers/protocol.h"
 #include "tools/test_cluster/broker.h"
 #include "tools/test_cluster/name_server.h"
-#include "tools/test_cluster/request_reader.h"
+#include "tools/test_cluster/request_decoder.h"
 #include "tools/test_cluster/response_writer.h"
 
 namespace sidestep::check {
@@ -29,29 +25,6 @@ T value_of(protocol::Result<T> result) {
   return *std::move(result);
 }
 
-std::string id_in(const std::string& properties) {
-  auto read = test_cluster::read_properties(properties);
-  return read ? (*read)[std::string(protocol::property::kUniqueKey)] : "";
-}
-
-/// The body as a consumer would get it.
-std::optional<std::string> plain_body(const protocol::SendRequest& send) {
-  const std::int32_t method = send.sys_flag & protocol::sys_flag::kCompressionMask;
-  const bool is_compressed = (send.sys_flag & protocol::sys_flag::kCompressed) != 0;
-  const bool is_zlib = method == 0 || method == protocol::sys_flag::kZlib;
-  if (is_compressed && !is_zlib) return std::nullopt;
-  const auto body = test_cluster::decompress(send.body, send.sys_flag, protocol::kFrameLimit);
-  return body ? *body : "";
-}
-
-std::vector<Arrival> messages_of(const protocol::SendRequest& send) {
-  if (!send.batch) return {{plain_body(send), id_in(send.properties)}};
-  std::vector<Arrival> messages;
-  for (const protocol::BatchMessage& message : value_of(test_cluster::read_batch(send.body)))
-    messages.push_back({message.body, id_in(message.properties)});
-  return messages;
-}
-
 std::int32_t permission_of(Role role) {
   constexpr std::int32_t kRead = 4, kWrite = 2;
   if (role == Role::read_only) return kRead;
@@ -65,6 +38,11 @@ ResponseCode unflushed_status(std::size_t turn) {
                                  ResponseCode::slave_not_available,
                                  ResponseCode::flush_slave_timeout};
   return kStatuses[turn % kStatuses.size()];
+}
+
+/// [DL-31] A broker registers the address that it is configured with, with brackets or without.
+std::string spelling_of(const protocol::Address& address, const RouteEntry& entry) {
+  return entry.bare_ipv6 ? address.host + ":" + std::to_string(address.port) : text(address);
 }
 
 /// A broker's id for a message. Clients read a host, a port and an offset from its hex digits.
@@ -81,10 +59,12 @@ class Remoting final : public Protocol {
     decoder_.feed(bytes);
     while (const std::optional<protocol::Command> request = value_of(decoder_.next())) {
       if (is_closed_ || request->response) continue;
+      if (request->opaque == test_cluster::kMissingOpaque)
+        context_.cluster.record_refusal("header.opaque: is missing, so the response has another");
       if (is_name_server(context_.server))
         respond_as_name_server(*request);
       else if (test_cluster::is_send(*request))
-        store(*request);
+        store_or_refuse(*request);
       else
         acknowledge(*request);
     }
@@ -112,6 +92,13 @@ class Remoting final : public Protocol {
     }
     if (request.code != protocol::to_int(RequestCode::get_routeinfo_by_topic))
       cluster.record_unknown(context_.server, std::to_string(request.code));
+    else if (const auto query = test_cluster::read_route_request(request); !query)
+      cluster.record_refusal(protocol::describe(query.error()));
+    if (cluster.state(context_.server) == State::errs) {
+      cluster.record_route_query();
+      return respond(request, test_cluster::response_to(request, ResponseCode::system_error,
+                                                        "name server not ready"));
+    }
     Millis delay = 0;
     const auto find_route = [&](const std::string& topic) {
       delay = cluster.route_delay(topic);
@@ -131,8 +118,9 @@ class Remoting final : public Protocol {
                                     .read_queue_nums = entry.read_queues.value_or(entry.queues),
                                     .write_queue_nums = entry.queues,
                                     .perm = permission_of(entry.role)});
-      const std::string master = text(context_.cluster.addresses.at(entry.broker));
-      const std::string slave = text(context_.cluster.addresses.at(slave_of(entry.broker)));
+      const std::string master = spelling_of(context_.cluster.addresses.at(entry.broker), entry);
+      const std::string slave =
+          spelling_of(context_.cluster.addresses.at(slave_of(entry.broker)), entry);
       if (entry.role == Role::slave)
         route.broker_datas->push_back({entry.broker, {{{kSlaveId, slave}}}});
       else
@@ -141,9 +129,20 @@ class Remoting final : public Protocol {
     return route;
   }
 
-  void store(const protocol::Command& request) {
-    const protocol::SendRequest send = value_of(test_cluster::read_send_request(request));
-    const std::vector<Arrival> messages = messages_of(send);
+  void store_or_refuse(const protocol::Command& request) {
+    try {
+      store(request, test_cluster::accept_send(request));
+    } catch (const test_cluster::Refusal& refusal) {
+      context_.cluster.record_refusal(refusal.what());
+      respond(request,
+              test_cluster::response_to(request, ResponseCode{refusal.code}, refusal.what()));
+    }
+  }
+
+  void store(const protocol::Command& request, const test_cluster::AcceptedSend& accepted) {
+    const protocol::SendRequest& send = accepted.request;
+    const protocol::Address& address = context_.cluster.addresses.at(context_.server);
+    const std::vector<Arrival> messages = arrivals_of(accepted, address.host == kIpv6Host);
     const Reply reply = context_.cluster.receive(send.topic, {context_.server, send.queue_id},
                                                  messages, request.version);
     const auto refuse = [&](ResponseCode code, std::string remark) {
@@ -167,8 +166,7 @@ class Remoting final : public Protocol {
       case Reply::Kind::close: is_closed_ = true; return link_.close();
       case Reply::Kind::confirm: break;
     }
-    const std::vector ids(messages.size(),
-                          offset_id(context_.cluster.addresses.at(context_.server)));
+    const std::vector ids(messages.size(), offset_id(address));
     const protocol::SendResponse stored{
         .status = reply.is_flushed ? ResponseCode::success : unflushed_status(sends_++),
         .message_id = support::join(ids, ","),
@@ -187,7 +185,7 @@ class Remoting final : public Protocol {
 
   Link& link_;
   const ServerContext& context_;
-  protocol::Decoder decoder_;
+  test_cluster::RequestDecoder decoder_;
   std::size_t sends_ = 0;
   bool is_closed_ = false;
 };

@@ -173,7 +173,7 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
     } catch (const UnsupportedProtocol&) {
       throw;
     } catch (const std::exception& violation) {
-      context_.cluster.record_violation(context_.server, violation.what());
+      context_.cluster.record_refusal(violation.what());
       return abort();
     }
     resume_stream();
