@@ -196,7 +196,9 @@ class Run:
         ]
 
     def uses_old_route(self, send):
-        return not all(attempt["is_in_route"] for attempt in self.attempts_of(send))
+        """As in tools/check/record.h: a queue that no route has offered is not an old one."""
+        attempts = self.attempts_of(send)
+        return any(attempt["was_offered"] and not attempt["is_in_route"] for attempt in attempts)
 
     def is_done(self, step, sends, elapsed):
         if "seconds" in step:

@@ -117,6 +117,15 @@ class ConfirmationTest(unittest.TestCase):
         status, _figure = confirm.status_of(failure, self.CASE, run.record(held_up))
         return status
 
+    def test_only_a_queue_that_was_offered_belongs_to_an_old_route(self):
+        copies = {"msg-0": [Copy("a", 5, MAIN_TOPIC, b"msg-0", id="0")]}
+        cluster = types.SimpleNamespace(copies=copies.get, tried_brokers={})
+        run = Run(confirm.Suspect([], False, self.CASE, []), cluster, suffix="")
+        send = Send("msg-0", "msg-0", MAIN_TOPIC, "", "step", 0, 1, [("a", 0)], {("a", 0)}, began=0)
+        self.assertFalse(run.uses_old_route(send))
+        send.offered.add(("a", 5))
+        self.assertTrue(run.uses_old_route(send))
+
     def test_the_same_violation_confirms_a_failure(self):
         self.assertEqual(self.status(self.UNEVEN), "confirmed")
 
