@@ -169,6 +169,10 @@ def groups_of(suspects):
             return False
         if suspect.case.get("ipv6") != group[0].case.get("ipv6"):
             return False
+        if (suspect.case["id"] == "name-server-errs") != (
+            group[0].case["id"] == "name-server-errs"
+        ):
+            return False  # it has a second name server
         if not own:  # its start would only delay the others
             return not longest
         return longest[: len(own)] == own

@@ -33,6 +33,7 @@ ISOLATED_PYTHON = [
 # The name server and the entry listen on all addresses, so each also acts as a second server.
 NAME_SERVER_HOSTS = {"name-server": "127.0.0.1", "name-server-2": "127.0.2.1"}
 NAME_SERVER_PORT = 9876
+SECOND_PORT = 9886  # of a second name server that is a process of its own
 PROXY_PORT = 8081
 VIP_OFFSET = 2  # a broker also listens so far below its port
 NAME_SERVER = f"127.0.0.1:{NAME_SERVER_PORT}"
@@ -65,10 +66,12 @@ Listing = collections.namedtuple("Listing", "letter queues permission")
 SEND = 10
 SET_TOPIC = 17
 SET_CONFIG = 25
+REGISTER = 103
 UNREGISTER = 104
 ROUTE = 105
 CLUSTER = 106
 DELETE_TOPIC = 215
+SET_NAME_SERVER_CONFIG = 318
 
 GO_AWAY = 1500  # a response code
 
@@ -139,6 +142,11 @@ def connect(address, timeout):
 
 def ask(address, code, body="", timeout=TIMEOUT, **fields):
     """One request in the remoting protocol. Returns the response code and the body."""
+    with connect(address, timeout) as connection:
+        return ask_on(connection, code, body, **fields)
+
+
+def ask_on(connection, code, body, **fields):
     header = json.dumps(
         {
             "code": code,
@@ -149,7 +157,7 @@ def ask(address, code, body="", timeout=TIMEOUT, **fields):
             "extFields": {name: str(value) for name, value in fields.items()},
         }
     ).encode()
-    with connect(address, timeout) as connection, connection.makefile("rb") as stream:
+    with connection.makefile("rb") as stream:
         connection.sendall(
             struct.pack(">II", 4 + len(header) + len(body), len(header)) + header + body.encode()
         )
@@ -213,6 +221,21 @@ def writable_queues(entries):
 def is_traced(thread):
     with open(f"/proc/{thread}/status", encoding="utf-8") as status:
         return "TracerPid:\t0" not in status.read()
+
+
+def name_server(release, folder, name, port):
+    server = servers.name_server(release, folder, name, port)
+    server.configure(bindAddress="0.0.0.0")
+    return server
+
+
+def set_readiness(server, is_ready):
+    """Raises Failed unless a route query meets the new state."""
+    settings = f"needWaitForService={str(not is_ready).lower()}\nwaitSecondsForService=1000000\n"
+    ask(server.address, SET_NAME_SERVER_CONFIG, settings)
+    code, _ = ask(server.address, ROUTE, topic=MAIN_TOPIC)
+    if (code == TRIAL_RESULTS["errs"]) == is_ready:
+        raise Failed(f"{server.name} responds to a route query with the code {code}")
 
 
 class Broker(servers.Server):
@@ -403,17 +426,10 @@ class Cluster:
             f"-Dtls.server.certPath={file('server.pem')}",
             f"-Dtls.server.keyPath={file('server.key')}",
         ]
-        self.name_server = servers.Server(
-            plain,
-            folder,
-            "name-server",
-            "org.apache.rocketmq.namesrv.NamesrvStartup",
-            NAME_SERVER_PORT,
-            lambda home: {
-                **servers.name_server_settings(NAME_SERVER_PORT)(home),
-                "bindAddress": "0.0.0.0",
-            },
-        )
+        self.name_server = name_server(plain, folder, "name-server", NAME_SERVER_PORT)
+        self.second_name_server = name_server(plain, folder, "name-server-2", SECOND_PORT)
+        self.second_name_server.configure(serverChannelMaxIdleTimeSeconds=FOREVER_MS // 1000)
+        self.registrations = []  # the connections that keep the brokers in the second one
         self.entry = Broker(release, folder, 0, "entry", "entry")
         # These names share a bucket of the name server's hash table. So routes name the brokers in
         # the order of their registration.
@@ -423,6 +439,7 @@ class Cluster:
         }
         self.slave = Broker(release, folder, 4, "slave", "broker-aa")
         self.states = dict.fromkeys("abc", "healthy")
+        self.not_ready = set()  # name servers
         self.rules = {}
         self.routes = {}  # the writable queues of each topic, in the route's order
         self.stored = {}  # by the name of the message
@@ -437,6 +454,7 @@ class Cluster:
         commands = [
             "add table ip t",
             "add chain ip t fault { type filter hook input priority 0; }",
+            "add chain ip t second { type nat hook output priority -101; }",
             "add chain ip t ports { type nat hook output priority -100; }",
         ]
         for broker in *self.brokers.values(), self.slave:
@@ -589,14 +607,49 @@ class Cluster:
                 raise Failed(f"broker {broker.name} cannot be used at {address}")
             broker.try_proxy(f"{broker.other_host}:{PROXY_PORT}")
 
+    def drop_brackets(self):
+        """After use_ipv6(), the brokers register the same addresses without brackets."""
+        for broker in self.brokers.values():
+            self.forget(broker, f"{broker.other_host}:{broker.port}")
+            self.register_at(broker, broker.ipv6_host)
+
     def relay(self, ipv6_host, host, *ports):
         for port in ports:
             listener = f"TCP6-LISTEN:{port},bind=[{ipv6_host}],fork,reuseaddr,nodelay"
             self.relays.append(processes.start(["socat", listener, f"TCP4:{host}:{port},nodelay"]))
 
+    def use_second_name_server(self, topics):
+        """A name server is ready for all its addresses or for none, so the second address now
+        leads to another process. The brokers do not know it, so we register them."""
+        self.start(self.second_name_server)
+        queues = {"readQueueNums": DEFAULT_QUEUES, "writeQueueNums": DEFAULT_QUEUES}
+        table = {topic: {"topicName": topic, "perm": READ_WRITE, **queues} for topic in topics}
+        body = json.dumps({"topicConfigSerializeWrapper": {"topicConfigTable": table}})
+        for broker in self.brokers.values():
+            self.registrations.append(connect(self.second_name_server.address, TIMEOUT))
+            code, _ = ask_on(
+                self.registrations[-1],
+                REGISTER,
+                body,
+                clusterName="interop",
+                brokerName=broker.broker_name,
+                brokerAddr=broker.address,
+                haServerAddr=broker.address,
+                brokerId=0,
+                heartbeatTimeoutMillis=FOREVER_MS,
+            )
+            if code != 0:
+                raise Failed(f"the second name server refuses {broker.name} with the code {code}")
+        second = f"ip daddr {NAME_SERVER_HOSTS['name-server-2']} tcp dport {NAME_SERVER_PORT}"
+        nft([f"add rule ip t second {second} dnat to {self.second_name_server.address}"])
+
     def set_name_server(self, name, state, has_two):
         """Also for the entry. Of two name servers, the firewall kills or silences one."""
-        if has_two:
+        server = self.name_server if name == self.name_server.name else self.second_name_server
+        if state == "errs" or server in self.not_ready:
+            set_readiness(server, is_ready=state != "errs")
+            self.not_ready ^= {server}
+        elif has_two:
             host = NAME_SERVER_HOSTS[name]
             ports = f"{{ {NAME_SERVER_PORT}, {PROXY_PORT} }}"
             actions = {"killed": ["reject with tcp reset"], "frozen": ["drop"], "healthy": []}
@@ -775,6 +828,13 @@ class Cluster:
             shell("ip -6 address flush dev lo scope global")  # or lookups would ignore IPv4
         while self.relays:
             processes.end(self.relays.pop())
+        while self.not_ready:
+            set_readiness(self.not_ready.pop(), is_ready=True)
+        if self.registrations:
+            nft(["flush chain ip t second"])
+            self.second_name_server.kill()
+        while self.registrations:
+            self.registrations.pop().close()
         if self.slave.process:
             self.slave.kill()
         for key in list(self.rules):

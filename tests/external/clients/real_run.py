@@ -445,7 +445,9 @@ def run_together(cluster, suspects, other_way):
     suffix = str(next(topic_suffixes))
 
     def apply(step):
-        if step["do"] == "route":
+        if any(entry.get("bare_ipv6") for entry in step.get("brokers", [])):
+            cluster.drop_brackets()
+        elif step["do"] == "route":
             topics = [real_topic(topic, suffix) for topic in step.get("topics", TOPICS)]
             cluster.set_route(step["brokers"], topics)
         elif step["state"] == "drops_telemetry":
@@ -465,6 +467,8 @@ def run_together(cluster, suspects, other_way):
     cluster.heal([real_topic(topic, suffix) for topic in new_topics])
     if suspects[0].case.get("ipv6"):
         cluster.use_ipv6()
+    if has_two_name_servers and "errs" in suspects[0].states():
+        cluster.use_second_name_server([real_topic(topic, suffix) for topic in TOPICS + new_topics])
     runs = [Run(suspect, cluster, suffix) for suspect in suspects]
     has_ended = threading.Event()
     with concurrent.futures.ThreadPoolExecutor(len(runs) + 1) as pool:
