@@ -18,6 +18,14 @@ class HostNames : public Tcp {
 
   AttemptOutcome connect(Duration limit = kAmple) { return call(limit, Transport::Reuse::no); }
 
+  std::future<void> answer_after(Duration delay, std::vector<std::string> ips) {
+    dns_.hang();
+    return std::async(std::launch::async, [this, delay, ips = std::move(ips)] {
+      std::this_thread::sleep_for(delay);
+      dns_.set(ips);
+    });
+  }
+
   /// Whether calls come to have this outcome. An answer takes a moment to leave its thread.
   bool calls_end_with(AttemptOutcome outcome) {
     for (const Time end = transport_->now() + 10s; transport_->now() < end;) {
@@ -52,7 +60,7 @@ TEST_F(HostNames, ConcurrentAndLaterConnectsShareALookupThatHangs) {
 
 TEST_F(HostNames, ALateAnswerServesTheNextConnectWhichHardlyWaitsForItsOwn) {
   dns_.hang();
-  EXPECT_EQ(call(1100ms), AttemptOutcome::name_not_resolved);
+  EXPECT_EQ(call(2100ms), AttemptOutcome::name_not_resolved);
   dns_.set({kListening});
   dns_.hang();
   const Time start = transport_->now();
@@ -63,7 +71,7 @@ TEST_F(HostNames, ALateAnswerServesTheNextConnectWhichHardlyWaitsForItsOwn) {
 TEST_F(HostNames, AKnownHostStaysUsableWhileDnsHangsOrFails) {
   EXPECT_EQ(connect(), AttemptOutcome::response);
   dns_.hang();
-  EXPECT_EQ(connect(900ms), AttemptOutcome::response) << "half of the time is left for it";
+  EXPECT_EQ(connect(900ms), AttemptOutcome::response) << "a third of the time is left for it";
   EXPECT_EQ(connect(5s), AttemptOutcome::response);
   dns_.fail();
   for (int i = 0; i < 3; ++i) EXPECT_EQ(connect(), AttemptOutcome::response);
@@ -72,11 +80,24 @@ TEST_F(HostNames, AKnownHostStaysUsableWhileDnsHangsOrFails) {
 TEST_F(HostNames, TheNextConnectWaitsForAChangedAddress) {
   dns_.set({kRefusing});
   EXPECT_EQ(connect(), AttemptOutcome::connect_refused);
+  const auto answer = answer_after(300ms, {kListening});
+  EXPECT_EQ(connect(), AttemptOutcome::response);
+  answer.wait();
+}
+
+TEST_F(HostNames, AWithdrawnAddressIsNotUsedIfDnsIsOnlySlow) {
+  EXPECT_EQ(connect(), AttemptOutcome::response);
+  const auto answer = answer_after(1200ms, {kRefusing});
+  EXPECT_EQ(connect(), AttemptOutcome::connect_refused);
+  answer.wait();
+}
+
+TEST_F(HostNames, IfTheRememberedAddressFailsTheConnectWaitsForTheNewOne) {
+  dns_.set({kRefusing});
+  EXPECT_EQ(connect(), AttemptOutcome::connect_refused);
   dns_.hang();
-  const auto answer = std::async(std::launch::async, [this] {
-    std::this_thread::sleep_for(300ms);
-    dns_.set({kListening});
-  });
+  EXPECT_EQ(connect(3s), AttemptOutcome::connect_refused);  // uses up the lookup's 2 s
+  const auto answer = answer_after(300ms, {kListening});
   EXPECT_EQ(connect(), AttemptOutcome::response);
   answer.wait();
 }

@@ -24,7 +24,6 @@ TEST(NameServers, AHungNameServerGetsOneSecondAndTheNextOneStays) {
 TEST(NameServers, TheLimitFollowsTheLatencyOfTheLatestAnswer) {
   auto [servers, producer] = Scripted<Modern>(kTwoNameServers);
   servers->faults = {{"ns1", kSlow}, {"ns2", kRefused}};
-  EXPECT_EQ(error_of(producer).cause, SendFailure::no_name_server);
   EXPECT_NO_THROW(producer.send(kMessage));
 
   servers->routes["U"] = servers->routes["T"];
@@ -32,6 +31,27 @@ TEST(NameServers, TheLimitFollowsTheLatencyOfTheLatestAnswer) {
   const Time start = servers->time;
   EXPECT_NO_THROW(producer.send({"U", "x"}));
   EXPECT_EQ(servers->time - start, 1800ms);
+}
+
+// [TP-6]
+TEST(NameServers, OneThatIsSlowNowAndThenFailsNoSendWhileTheOtherIsDown) {
+  auto [servers, producer] = Scripted<Modern>(kTwoNameServers);
+  for (int i = 0; i < 6; ++i) {
+    const std::string topic = "T" + std::to_string(i);
+    servers->routes[topic] = servers->routes["T"];
+    servers->faults = {{"ns1", kRefused}, {"ns2", i % 2 == 0 ? Reply{} : kSlow}};
+    EXPECT_NO_THROW(producer.send({topic, "x"}));
+  }
+}
+
+// [TP-6]
+TEST(NameServers, SlowOnesLeaveANewTopicTheTimeForItsTemplate) {
+  for (core::Millis latency = 100; latency < 1000; latency += 100) {
+    auto [servers, producer] = Scripted<Modern>(kThreeNameServers);
+    servers->routes["TBW102"] = route_of({{"a", 8}});
+    for (const char* host : {"ns1", "ns2", "ns3"}) servers->faults[host] = {.latency = latency};
+    EXPECT_NO_THROW(producer.send({"New", "x"})) << latency;
+  }
 }
 
 // [TP-6] The program has started before its name servers.
@@ -155,7 +175,7 @@ TEST(NameServers, AnInvalidResponseCountsAsNone) {
 // [TP-6]
 TEST(NameServers, AnEmptyOneNeitherBlocksATopicNorSendsItToTheTemplate) {
   for (const bool knows_template : {false, true}) {
-    for (const Reply& reply : {Reply{}, kSlow}) {
+    for (const Reply& reply : {Reply{}, Reply{.latency = 999}}) {
       auto [servers, producer] = Scripted<Modern>(kTwoNameServers);
       auto& routes_of_first = servers->other_routes["ns1"];
       if (knows_template) routes_of_first["TBW102"] = route_of({{"wrong", 8}});
@@ -187,9 +207,11 @@ TEST(NameServers, AHungOneCostsNoNewTopicItsFirstSendAndIsWaitedForOnce) {
       auto [servers, producer] = Scripted<Modern>(settings);
       servers->routes["TBW102"] = route_of({{"a", 8}});
       servers->faults[hung] = kHangs;
+      const Time first_start = servers->time;
       EXPECT_NO_THROW(producer.send({"New", "x"}));
+      EXPECT_LE(servers->time - first_start, 1s);
 
-      const Time start = servers->time += 1h;
+      const Time start = servers->time;
       EXPECT_NO_THROW(producer.send(kMessage));
       EXPECT_EQ(servers->time, start);
       EXPECT_NO_THROW(producer.send({"Newer", "x"}));
@@ -210,19 +232,48 @@ TEST(NameServers, OneThatHasHungIsStillAsked) {
 }
 
 // [TP-6]
-TEST(NameServers, ASlowOneBeforeAnEmptyOneFailsOneSend) {
+TEST(NameServers, AShortTimeoutDoesNotKeepOneHung) {
   auto [servers, producer] = Scripted<Modern>(kTwoNameServers);
-  servers->faults["ns1"] = kSlow;
-  servers->other_routes["ns2"] = {};
-  EXPECT_EQ(error_of(producer).cause, SendFailure::no_route);
-  EXPECT_NO_THROW(producer.send(kMessage));
+  servers->faults["ns1"] = kHangs;
+  producer.send(kMessage);
+  servers->faults["ns1"] = {.latency = 150};
+  servers->other_routes["ns2"]["TBW102"] = route_of({{"wrong", 8}});
+  const Time end = servers->time + 10s;
+  for (int i = 0; servers->time < end; ++i) producer.send({"New" + std::to_string(i), "x"});
+  servers->routes["U"] = servers->routes["T"];
+  EXPECT_NE(producer.send({"U", "x"}).message_queue.broker_name, "wrong");
 }
 
 // [TP-6]
-TEST(NameServers, AHungOneDelaysTheErrorForAnUnknownTopicOnceIn30Seconds) {
+TEST(NameServers, ASlowOneAndAnEmptyOneFailNoSend) {
+  for (const auto& [slow, empty] : {std::pair("ns1", "ns2"), std::pair("ns2", "ns1")}) {
+    auto [servers, producer] = Scripted<Modern>(kTwoNameServers);
+    servers->routes["TBW102"] = route_of({{"wrong", 8}});
+    servers->faults[slow] = kSlow;
+    servers->other_routes[empty] = {};
+    EXPECT_NE(producer.send(kMessage).message_queue.broker_name, "wrong");
+  }
+}
+
+// [TP-6] [TP-7]
+TEST(NameServers, ARefreshTakesATopicOffTheTemplateIfOnlyASlowOneKnowsIt) {
+  for (const auto& [slow, empty] : {std::pair("ns1", "ns2"), std::pair("ns2", "ns1")}) {
+    auto [servers, producer] = Scripted<Modern>(kTwoNameServers);
+    servers->faults[slow] = kSlow;
+    servers->other_routes[empty]["TBW102"] = route_of({{"wrong", 8}});
+    producer.send(kMessage);
+    servers->time += 30s;
+    producer.refresh_routes();
+    EXPECT_NE(producer.send(kMessage).message_queue.broker_name, "wrong");
+  }
+}
+
+// [TP-6]
+TEST(NameServers, AHungOneDelaysTheErrorForAnUnknownTopicOnceIn10Seconds) {
   auto [servers, producer] = Scripted<Modern>(kTwoNameServers);
   servers->faults["ns1"] = kHangs;
-  for (const Duration expected : {1100ms, 1600ms, 200ms, 200ms}) {
+  for (const Duration expected : {3000ms, 100ms, 100ms, 3000ms, 100ms}) {
+    if (expected == 3s) servers->time += 10s;
     const Time start = servers->time;
     EXPECT_EQ(error_of(producer, {"Mistyped", "x"}).cause, SendFailure::no_route);
     EXPECT_EQ(servers->time - start, expected);

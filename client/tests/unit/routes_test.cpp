@@ -501,8 +501,11 @@ TEST(NameServers, TheAddressOfANameThatIsGoneIsForgotten) {
   sim.start();
   EXPECT_TRUE(sim.send_sync().ok());
   sim.environment.inject(fault_in(IoStep::resolve, {IoFault::Kind::failed}, "names"));
-  sim.environment.run_for(40000);
-  const client::SendError error = error_of(sim.send_sync({.topic = "Other", .body = "x"}));
+  sim.environment.run_for(40000);  // a poll notices it after 30 s
+  sim.publish("Other", 1);
+  EXPECT_TRUE(sim.send_sync({.topic = "Other", .body = "x"}).ok()) << "it may come back";
+  sim.environment.run_for(15000);
+  const client::SendError error = error_of(sim.send_sync({.topic = "Third", .body = "x"}));
   EXPECT_CONTAINS(error.text, "names:9876: host not found");
 }
 

@@ -52,9 +52,9 @@ struct Lookup {
   std::vector<std::string> known_ips;  ///< from the host's latest definite answer before this one
   Time patience_end;                   ///< the known addresses are used if the answer takes longer
 
-  /// When to stop waiting for the answer. A known host leaves half of the time to the connect.
+  /// When to stop waiting for the answer. A known host leaves a third of the time to the connect.
   Time wait_limit(Time now, Time deadline) const {
-    return known_ips.empty() ? deadline : std::min(patience_end, now + (deadline - now) / 2);
+    return known_ips.empty() ? deadline : std::min(patience_end, deadline - (deadline - now) / 3);
   }
 
   /// The best addresses that there are by now.
@@ -93,9 +93,9 @@ class HostCache {
  private:
   /// How long a lookup may delay the connects to a known host. It is long, because the answer may
   /// have a new address.
-  static constexpr Duration kPatience = std::chrono::seconds(1);
+  static constexpr Duration kPatience = std::chrono::seconds(2);
   /// The same if the previous lookup took longer than that. It suffices once DNS has recovered.
-  static constexpr Duration kShortPatience = std::chrono::milliseconds(100);
+  static constexpr Duration kShortPatience = std::chrono::milliseconds(250);
 
   struct Host {
     std::vector<std::string> ips;

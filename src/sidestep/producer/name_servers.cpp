@@ -17,11 +17,14 @@ using namespace std::chrono_literals;
 constexpr Duration kUsualTimeout = 1s;
 /// The same if the name servers are slow. It is what Java gives a name server.
 constexpr Duration kSlowTimeout = 3s;
-/// How long a name server that counts as hung may take to contradict another one.
+/// How long a name server counts as hung after a timeout.
+constexpr Duration kHungTime = 10s;
+/// How long it may then take to contradict another one.
 constexpr Duration kHungTimeout = 100ms;
-constexpr Duration kPardonInterval = 30s;
 
-Duration half(Duration time) { return std::chrono::floor<std::chrono::milliseconds>(time / 2); }
+Duration fraction_of(Duration time, int numerator, int denominator) {
+  return std::chrono::floor<std::chrono::milliseconds>(time) * numerator / denominator;
+}
 
 /// Whether the server has said what it knows.
 bool is_answer(const NameServers::Result& result) {
@@ -36,11 +39,11 @@ NameServers::NameServers(Remoting& remoting, std::vector<protocol::Address> addr
     : remoting_(remoting),
       addresses_(std::move(addresses)),
       default_topic_queue_nums_(default_topic_queue_nums),
-      is_hung_(addresses_.size()) {}
+      hung_until_(addresses_.size()) {}
 
 /// Asks the servers in turn until one answers. Java: updateTopicRouteInfoFromNameServer.
 auto NameServers::query(const Question& question, Time deadline) -> Result {
-  const Duration usual_timeout = std::min(kUsualTimeout, half(deadline - now()));
+  const Duration usual_timeout = std::min(kUsualTimeout, fraction_of(deadline - now(), 1, 2));
   const Duration timeout = std::max(usual_timeout, expected_latency_.load());
   Result result =
       RouteFailure{RouteQueryFailure::timed_out, "no time is left to ask a name server"};
@@ -53,7 +56,8 @@ auto NameServers::query(const Question& question, Time deadline) -> Result {
     if (is_answer(result)) {
       prefer(server, start);
       if (std::holds_alternative<TopicRoute>(result)) return result;
-      return ask_the_others(next(server), left - 1, question, deadline).value_or(std::move(result));
+      const Time end = deadline - (now() - start);  // the template's query will take as long
+      return ask_the_others(next(server), left - 1, question, end).value_or(std::move(result));
     }
     has_timed_out = has_timed_out || now() >= limit;
     // If a slow server got only the rest of the time, ask it first next time, so it is not starved.
@@ -62,9 +66,19 @@ auto NameServers::query(const Question& question, Time deadline) -> Result {
     server = next(server);
     preferred_ = server;
   }
+  if (!has_timed_out) return result;
   // The servers may only be slow, and then the usual timeout would fail each later query, too.
-  if (has_timed_out) expected_latency_ = kSlowTimeout;
-  return result;
+  expected_latency_ = kSlowTimeout;
+  return ask_the_hung_ones(question, deadline).value_or(std::move(result));
+}
+
+std::optional<TopicRoute> NameServers::give_last_chance(const std::string& topic, Time deadline) {
+  if (now() < next_last_chance_.load()) return std::nullopt;
+  std::optional<Result> result = ask_the_hung_ones({topic, /*is_template=*/false}, deadline);
+  if (!result) return std::nullopt;
+  if (auto* route = std::get_if<TopicRoute>(&*result)) return std::move(*route);
+  if (!is_answer(*result)) next_last_chance_ = now() + kHungTime;
+  return std::nullopt;
 }
 
 /// A name server that has just restarted knows no topic, so its word alone does not count. Returns
@@ -72,32 +86,48 @@ auto NameServers::query(const Question& question, Time deadline) -> Result {
 auto NameServers::ask_the_others(std::size_t server, std::size_t left, const Question& question,
                                  Time deadline) -> std::optional<Result> {
   for (; left > 0 && now() < deadline; --left, server = next(server)) {
+    // It may know the topic itself, and then its template would lead to the wrong brokers.
+    if (question.is_template && is_hung(server)) continue;
     const Time start = now();
-    Duration timeout = half(deadline - start);  // the template and the attempts need time, too
-    if (is_hung_[server]) timeout = std::min(timeout, kHungTimeout);
-    Result result = ask(server, question, start + timeout);
+    const Duration timeout =
+        is_hung(server) ? kHungTimeout : std::max(kUsualTimeout, expected_latency_.load());
+    const Duration share = fraction_of(deadline - start, 2, 3);  // the attempts need time, too
+    Result result = ask(server, question, start + std::min(timeout, share));
     if (std::holds_alternative<TopicRoute>(result)) {
       prefer(server, start);
       return result;
     }
   }
-  // The send fails now. If a server that counts as hung is only slow, it can save the next one.
-  if (question.is_template && now() >= next_pardon_.load()) {
-    next_pardon_ = now() + kPardonInterval;
-    for (std::atomic<bool>& is_hung : is_hung_) is_hung = false;
-  }
   return std::nullopt;
+}
+
+/// Gives the rest of the time to the servers that count as hung, until one answers. Returns the
+/// result of the last one that it has asked.
+auto NameServers::ask_the_hung_ones(const Question& question, Time deadline)
+    -> std::optional<Result> {
+  std::optional<Result> result;
+  for (std::size_t server = 0; server < addresses_.size() && now() < deadline; ++server) {
+    if (!is_hung(server)) continue;
+    const Time start = now();
+    result = ask(server, question, deadline);
+    if (is_answer(*result)) {
+      prefer(server, start);
+      break;
+    }
+  }
+  return result;
 }
 
 /// The server has just answered a request that began at `start`. Its next answer may take longer.
 void NameServers::prefer(std::size_t server, Time start) {
   preferred_ = server;
-  expected_latency_ = std::min(kSlowTimeout, half(3 * (now() - start)));
+  expected_latency_ = std::min(kSlowTimeout, fraction_of(now() - start, 3, 2));
 }
 
 auto NameServers::ask(std::size_t server, const Question& question, Time deadline) -> Result {
   const protocol::RouteRequest request{question.is_template ? core::kTemplateTopic
                                                             : question.topic};
+  const bool was_hung = is_hung(server);
   Result result;
   try {
     result =
@@ -107,7 +137,11 @@ auto NameServers::ask(std::size_t server, const Question& question, Time deadlin
     const bool is_late = error.outcome == AttemptOutcome::timed_out;
     result = RouteFailure{is_late ? timed_out : connect_failed, error.what()};
   }
-  is_hung_[server] = !is_answer(result) && now() >= deadline;
+  if (is_answer(result) || now() < deadline) {
+    hung_until_[server] = Time();
+  } else if (!was_hung) {  // or else the short timeout would keep a slow server hung
+    hung_until_[server] = now() + kHungTime;
+  }
   if (auto* failure = std::get_if<RouteFailure>(&result)) {
     failure->reason =
         printable_line("name server " + text(addresses_[server]) + ": " + failure->reason);

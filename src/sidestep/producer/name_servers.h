@@ -40,14 +40,21 @@ class NameServers {
               std::int32_t default_topic_queue_nums);
 
   Result query(const Question& question, Time deadline);
+
+  /// For a topic that a query has found unknown. A server that counts as hung may only be slow, so
+  /// this asks it again, with all the time that is left. After a failure, it pauses for a while.
+  std::optional<TopicRoute> give_last_chance(const std::string& topic, Time deadline);
+
   Time now() const { return remoting_.now(); }
 
  private:
   std::optional<Result> ask_the_others(std::size_t server, std::size_t left,
                                        const Question& question, Time deadline);
+  std::optional<Result> ask_the_hung_ones(const Question& question, Time deadline);
   void prefer(std::size_t server, Time start);
   Result ask(std::size_t server, const Question& question, Time deadline);
   Result read(const protocol::Command& response, const Question& question) const;
+  bool is_hung(std::size_t server) const { return now() < hung_until_[server].load(); }
   std::size_t next(std::size_t server) const { return (server + 1) % addresses_.size(); }
 
   Remoting& remoting_;
@@ -57,8 +64,8 @@ class NameServers {
   std::atomic<std::size_t> preferred_ = 0;  ///< the server that a query asks first
   /// How long a server may need, to judge by the latest query.
   std::atomic<Duration> expected_latency_{};
-  std::vector<std::atomic<bool>> is_hung_;  ///< whether a server's latest request has timed out
-  std::atomic<Time> next_pardon_{Time::min()};
+  std::vector<std::atomic<Time>> hung_until_;  ///< by server
+  std::atomic<Time> next_last_chance_{};
 };
 
 }  // namespace sidestep::producer

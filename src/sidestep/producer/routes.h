@@ -2,6 +2,7 @@
 #pragma once
 
 #include <condition_variable>
+#include <cstdint>
 #include <map>
 #include <mutex>
 #include <optional>
@@ -64,26 +65,19 @@ class Routes {
   std::optional<RouteFailure> update(Topic& topic, Query query, Time deadline) {
     const bool is_template = query == Query::template_topic;
     NameServers::Result result = name_servers_.query({topic.name, is_template}, deadline);
-    if (auto* failure = std::get_if<RouteFailure>(&result)) return std::move(*failure);
-    auto& route = std::get<TopicRoute>(result);
-
-    const std::scoped_lock lock(mutex_);
-    // [TP-6] Else another broker would create the topic while its own ones restart.
-    if (is_template && topic.source == Topic::Source::own)
-      return RouteFailure{RouteQueryFailure::unknown_topic,
-                          "no name server knows the topic " + topic.name};
-    // The queues come first, because a function of the user may throw.
-    topic.publish_info.set_queues(std::move(route.list));
-    topic.masters = std::move(route.masters);
-    topic.source = is_template ? Topic::Source::template_topic : Topic::Source::own;
-    return std::nullopt;
+    if (auto* route = std::get_if<TopicRoute>(&result))
+      return store(topic, std::move(*route), is_template ? Source::template_topic : Source::own);
+    auto& failure = std::get<RouteFailure>(result);
+    // Without the template, the send would fail now.
+    if (is_template && is_unknown(failure) && give_last_chance(topic, deadline))
+      return std::nullopt;
+    return std::move(failure);
   }
 
   /// [SL-16] The queries that the rule makes for a topic without a route.
   std::optional<RouteFailure> update_or_use_template(Topic& topic, Time deadline) {
     std::optional<RouteFailure> failure = update(topic, Query::topic, deadline);
-    if (!failure || failure->kind != RouteQueryFailure::unknown_topic) return failure;
-    return update(topic, Query::template_topic, deadline);
+    return is_unknown(failure) ? update(topic, Query::template_topic, deadline) : failure;
   }
 
   /// [TP-7] Queries each topic that has a route.
@@ -92,12 +86,10 @@ class Routes {
     // A send may add a topic meanwhile, which invalidates no iterator.
     for (auto& [name, topic] : topics_) {
       if (is_closing_) return;
-      const auto source = topic.source;
+      const Source source = topic.source;
       lock.unlock();
       try {
-        const Time deadline = name_servers_.now() + kRefreshTimeout;
-        if (source == Topic::Source::own) update(topic, Query::topic, deadline);
-        if (source == Topic::Source::template_topic) update_or_use_template(topic, deadline);
+        if (source != Source::none) refresh(topic, source);
       } catch (...) {  // NOLINT(bugprone-empty-catch)
         // [TP-13] No send is there to get the hook's exception. The cached route stays [RT-9].
       }
@@ -115,8 +107,42 @@ class Routes {
   }
 
  private:
+  using Source = typename Topic::Source;
+
   /// [TP-7] How long the refresh of one topic may take, as in Java.
   static constexpr Duration kRefreshTimeout = std::chrono::seconds(3);
+
+  static bool is_unknown(const std::optional<RouteFailure>& failure) {
+    return failure && failure->kind == RouteQueryFailure::unknown_topic;
+  }
+
+  std::optional<RouteFailure> store(Topic& topic, TopicRoute route, Source source) {
+    const std::scoped_lock lock(mutex_);
+    // [TP-6] Else another broker would create the topic while its own ones restart.
+    if (source == Source::template_topic && topic.source == Source::own)
+      return RouteFailure{RouteQueryFailure::unknown_topic,
+                          "no name server knows the topic " + topic.name};
+    // The queues come first, because a function of the user may throw.
+    topic.publish_info.set_queues(std::move(route.list));
+    topic.masters = std::move(route.masters);
+    topic.source = source;
+    return std::nullopt;
+  }
+
+  /// [TP-6] Returns whether a slow name server has given the topic its own route.
+  bool give_last_chance(Topic& topic, Time deadline) {
+    std::optional<TopicRoute> route = name_servers_.give_last_chance(topic.name, deadline);
+    if (route) store(topic, std::move(*route), Source::own);
+    return route.has_value();
+  }
+
+  void refresh(Topic& topic, Source source) {
+    const Time deadline = name_servers_.now() + kRefreshTimeout;
+    const std::optional<RouteFailure> failure = update(topic, Query::topic, deadline);
+    if (source == Source::own || !is_unknown(failure)) return;
+    update(topic, Query::template_topic, deadline);
+    give_last_chance(topic, deadline);  // the template may lead to the wrong brokers
+  }
 
   void refresh_periodically(Duration interval) {
     std::unique_lock lock(mutex_);

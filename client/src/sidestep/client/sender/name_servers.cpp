@@ -22,6 +22,9 @@ constexpr Duration kWaitAfterResponse = 1s;
 
 constexpr Duration kAddressLifetime = 10s;
 constexpr Duration kFailedLookupLifetime = 1s;
+/// [PR-4] How long the addresses outlast their name. DNS may have lost it only for a moment, but
+/// later they may belong to another server.
+constexpr Duration kGoneLifetime = 20s;
 
 }  // namespace
 
@@ -148,6 +151,7 @@ NameServers::NameServers(Context& context, const std::vector<Address>& addresses
 awaitable<RouteResponses> NameServers::query(std::string topic, bool is_template) {
   // A query uses the known addresses meanwhile, so a slow DNS server delays only the first one.
   for (Host& host : hosts_) {
+    if (host.gone_since && context_.now() >= *host.gone_since + kGoneLifetime) host.ips.clear();
     if (host.is_resolving || context_.now() < host.expires) continue;
     host.is_resolving = true;
     context_.spawn(resolve(host));
@@ -172,9 +176,10 @@ awaitable<void> NameServers::resolve(Host& host) {
   try {
     dns::Addresses addresses = co_await context_.network.resolve(host.address.host, std::nullopt);
     host.ips = std::move(addresses.ips);
+    host.gone_since.reset();
     host.expires = context_.now() + kAddressLifetime;
   } catch (const std::runtime_error& error) {
-    host.ips.clear();  // [PR-4] they may belong to another server by now
+    host.gone_since = host.gone_since.value_or(context_.now());
     host.failure = error.what();
     host.expires = context_.now() + kFailedLookupLifetime;
   }

@@ -38,6 +38,7 @@ class NameServers {
     std::vector<std::string> ips{};
     std::string failure{};  ///< of the latest lookup
     Time expires{};
+    std::optional<Time> gone_since{};
     bool is_resolving = false;
   };
   class Query;
