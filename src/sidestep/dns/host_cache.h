@@ -8,6 +8,7 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <cerrno>
 #include <chrono>
+#include <cstddef>
 #include <functional>
 #include <future>
 #include <map>
@@ -66,9 +67,12 @@ struct Lookup {
   }
 };
 
-/// Any number of threads may use it at once. It keeps an entry for each host that it has looked up.
+/// Any number of threads may use it at once.
 class HostCache {
  public:
+  /// [TP-17] Beyond this number, the hosts whose latest lookups are the oldest are forgotten.
+  static constexpr std::size_t kMaxHosts = 4096;
+
   /// Runs look_up() on a new thread. Throws std::system_error if the system has none.
   using Start = std::function<PendingAnswer(const std::string& host)>;
 
@@ -77,6 +81,7 @@ class HostCache {
   /// Joins the lookup of this host that is in progress, or else starts one.
   Lookup join_or_start(const std::string& name, Time now) {
     const std::scoped_lock lock(mutex_);
+    if (!hosts_.contains(name)) make_room();
     Host& host = hosts_[name];
     if (has_arrived(host.answer)) {
       const PendingAnswer previous = std::move(host.answer);
@@ -103,6 +108,17 @@ class HostCache {
     PendingAnswer answer;  ///< of the latest lookup, which the members above do not yet reflect
     Time start;            ///< of that lookup
   };
+
+  /// A host whose lookup is in progress stays, or else it could get a second thread.
+  void make_room() {
+    while (hosts_.size() >= kMaxHosts) {
+      const auto oldest = std::ranges::min_element(hosts_, {}, [](const auto& entry) {
+        return has_arrived(entry.second.answer) ? entry.second.start : Time::max();
+      });
+      if (!has_arrived(oldest->second.answer)) return;
+      hosts_.erase(oldest);
+    }
+  }
 
   PendingAnswer start(const std::string& host, Time now) const {
     try {

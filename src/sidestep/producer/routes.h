@@ -1,9 +1,11 @@
 // Step 2 of a send: the cached routes, and the thread that keeps them fresh.
 #pragma once
 
+#include <atomic>
 #include <condition_variable>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <mutex>
 #include <optional>
 #include <string>
@@ -23,9 +25,10 @@ struct CachedTopic {
 
   const std::string name;
   TopicPublishInfo<Rule> publish_info;
-  // The mutex of Routes guards these two.
+  // The mutex of Routes guards these three.
   std::map<std::string, std::string> masters{};
   Source source = Source::none;
+  std::uint64_t query_number = 0;  ///< of the query that has given the route
 };
 
 /// Any number of threads may use it at once. Java: a part of MQClientInstance.
@@ -46,11 +49,12 @@ class Routes {
     if (refresher_.joinable()) refresher_.join();
   }
 
-  /// The entry of a topic, which lasts as long as this object. A new one has no route.
-  Topic& find(const std::string& name) {
+  /// The entry of a topic, which a send holds while it runs. A new one has no route.
+  std::shared_ptr<Topic> find(const std::string& name) {
     const std::scoped_lock lock(mutex_);
     if (const auto found = topics_.find(name); found != topics_.end()) return found->second;
-    return topics_.emplace(name, Topic{name, {strategy_, {}}}).first->second;
+    auto topic = std::make_shared<Topic>(Topic{name, {strategy_, {}}});
+    return topics_.emplace(name, std::move(topic)).first->second;
   }
 
   /// [TP-8] The latest route counts, even if the send has selected from an earlier one. Returns the
@@ -64,9 +68,11 @@ class Routes {
   /// Makes one query, and caches its route. Returns nothing if that has succeeded.
   std::optional<RouteFailure> update(Topic& topic, Query query, Time deadline) {
     const bool is_template = query == Query::template_topic;
+    const Source source = is_template ? Source::template_topic : Source::own;
+    const std::uint64_t number = ++queries_;
     NameServers::Result result = name_servers_.query({topic.name, is_template}, deadline);
     if (auto* route = std::get_if<TopicRoute>(&result))
-      return store(topic, std::move(*route), is_template ? Source::template_topic : Source::own);
+      return store(topic, std::move(*route), source, number);
     auto& failure = std::get<RouteFailure>(result);
     // Without the template, the send would fail now.
     if (is_template && is_unknown(failure) && give_last_chance(topic, deadline))
@@ -80,20 +86,23 @@ class Routes {
     return is_unknown(failure) ? update(topic, Query::template_topic, deadline) : failure;
   }
 
-  /// [TP-7] Queries each topic that has a route.
+  /// [TP-7] Queries each topic that has a route. [TP-17] Forgets the others, unless a send holds
+  /// them.
   void refresh() {
     std::unique_lock lock(mutex_);
-    // A send may add a topic meanwhile, which invalidates no iterator.
-    for (auto& [name, topic] : topics_) {
-      if (is_closing_) return;
+    for (auto entry = topics_.begin(); entry != topics_.end() && !is_closing_;) {
+      Topic& topic = *entry->second;
       const Source source = topic.source;
-      lock.unlock();
-      try {
-        if (source != Source::none) refresh(topic, source);
-      } catch (...) {  // NOLINT(bugprone-empty-catch)
-        // [TP-13] No send is there to get the hook's exception. The cached route stays [RT-9].
+      if (source != Source::none) {
+        lock.unlock();  // the iterator stays valid, because a topic with a route is never erased
+        refresh(topic, source);
+        lock.lock();
+        ++entry;
+      } else if (entry->second.use_count() == 1) {
+        entry = topics_.erase(entry);
+      } else {
+        ++entry;
       }
-      lock.lock();
     }
   }
 
@@ -116,32 +125,39 @@ class Routes {
     return failure && failure->kind == RouteQueryFailure::unknown_topic;
   }
 
-  std::optional<RouteFailure> store(Topic& topic, TopicRoute route, Source source) {
+  std::optional<RouteFailure> store(Topic& topic, TopicRoute route, Source source,
+                                    std::uint64_t query_number) {
     const std::scoped_lock lock(mutex_);
     // [TP-6] Else another broker would create the topic while its own ones restart.
     if (source == Source::template_topic && topic.source == Source::own)
       return RouteFailure{RouteQueryFailure::unknown_topic,
                           "no name server knows the topic " + topic.name};
+    // [TP-8] A query that began later has ended first.
+    if (source == topic.source && query_number < topic.query_number) return std::nullopt;
     // The queues come first, because a function of the user may throw.
     topic.publish_info.set_queues(std::move(route.list));
     topic.masters = std::move(route.masters);
     topic.source = source;
+    topic.query_number = query_number;
     return std::nullopt;
   }
 
   /// [TP-6] Returns whether a slow name server has given the topic its own route.
   bool give_last_chance(Topic& topic, Time deadline) {
+    const std::uint64_t number = ++queries_;
     std::optional<TopicRoute> route = name_servers_.give_last_chance(topic.name, deadline);
-    if (route) store(topic, std::move(*route), Source::own);
+    if (route) store(topic, std::move(*route), Source::own, number);
     return route.has_value();
   }
 
-  void refresh(Topic& topic, Source source) {
+  void refresh(Topic& topic, Source source) try {
     const Time deadline = name_servers_.now() + kRefreshTimeout;
     const std::optional<RouteFailure> failure = update(topic, Query::topic, deadline);
     if (source == Source::own || !is_unknown(failure)) return;
     update(topic, Query::template_topic, deadline);
     give_last_chance(topic, deadline);  // the template may lead to the wrong brokers
+  } catch (...) {                       // NOLINT(bugprone-empty-catch)
+    // [TP-13] No send is there to get the hook's exception. The cached route stays [RT-9].
   }
 
   void refresh_periodically(Duration interval) {
@@ -156,9 +172,10 @@ class Routes {
   MQFaultStrategy<Rule>& strategy_;
   NameServers& name_servers_;
   std::thread refresher_;
+  std::atomic<std::uint64_t> queries_ = 0;  ///< how many have begun
 
-  std::mutex mutex_;                     ///< guards the members below; never held during I/O
-  std::map<std::string, Topic> topics_;  ///< Java: topicPublishInfoTable; it only grows
+  std::mutex mutex_;  ///< guards the members below; never held during I/O
+  std::map<std::string, std::shared_ptr<Topic>> topics_;  ///< Java: topicPublishInfoTable
   bool is_closing_ = false;
   std::condition_variable closing_;
 };
