@@ -54,6 +54,7 @@ def batch(body):
 ENCODINGS = {
     "plain": bytes,
     "empty": lambda body: b"",
+    "oversized": lambda body: body + bytes(4 << 20),
     "zlib": zlib.compress,
     "padded zlib": lambda body: zlib.compress(body) + bytes(8),
     "lz4": lz4,

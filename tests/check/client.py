@@ -388,9 +388,10 @@ class NoKeys(Client):
 
 class RetryAddsAndReordersLabels(Client):
     def labels(self, send):
+        span = {"traceparent": f"00-{send.id}-{len(send.made)}-01"}  # one for each attempt
         if len(send.made) == 1:
-            return {"TAGS": "TagA", "KEYS": "one two", "colour": "blue", "WAIT": "true"}
-        return {"retried": "yes", "colour": "blue", "KEYS": "two one ", "TAGS": "TagA"}
+            return span | {"TAGS": "TagA", "KEYS": "one two", "colour": "blue", "WAIT": "true"}
+        return span | {"retried": "yes", "colour": "blue", "KEYS": "two one ", "TAGS": "TagA"}
 
 
 class NoLabels(Client):

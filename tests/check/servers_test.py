@@ -104,6 +104,15 @@ class Remoting(Altering):
         self.damaged("properties.TAGS", fields={"i": "TAGS\1TagAKEYS\1k"})
         self.accepted(fields={"i": "\2TAGS\1TagA\2KEYS\2UNIQ_KEY\1\2x\1a\1b"})
 
+    def test_a_slip_must_not_lose_the_id_or_the_tag(self):
+        self.damaged("UNIQ_KEY: has no \\x02 before", fields={"i": "WAIT\1trueUNIQ_KEY\1AB\2"})
+        self.damaged("TAGS: has no \\x01 after", fields={"i": "WAIT\1true\2TAGS=TagA\2"})
+        self.damaged("TAGS: is misspelled", fields={"i": "WAIT\1true\2 TAGS\1TagA\2"})
+        self.damaged("TAGS: is misspelled", fields={"i": "tags\1TagA\2"})
+
+    def test_a_property_may_resemble_one_of_rocketmq(self):
+        self.accepted(fields={"i": "order_uniq_key\1x\2KEYS\1uniq_key_17\2HASHTAGS\1y\2keys\1z"})
+
     def test_compressed_bodies_are_read(self):
         for flag, body in (
             (LZ4, "lz4"),
@@ -119,8 +128,8 @@ class Remoting(Altering):
             (LZ4, "zlib", "LZ4 frame"),
             (LZ4, "cut lz4", "LZ4 frame"),
             (LZ4, "linked lz4", "linked LZ4 blocks"),
-            (ZSTD, "zlib", "ZSTD data"),
-            (ZSTD, "cut zstd", "ZSTD data"),
+            (ZSTD, "zlib", "ZSTD frame"),
+            (ZSTD, "cut zstd", "ZSTD frame"),
             (ZLIB, "plain", "zlib data"),
             (str(0x401), "zlib", "compression type 4"),
         ]:
@@ -138,6 +147,7 @@ class Grpc(Altering):
         self.refused(40017, "x-mq-client-id: is missing", metadata={"x-mq-client-id": None})
         self.refused(40009, "message_id: is missing", system={ID: " "})
         self.refused(41302, "body: is empty", body="empty")
+        self.refused(41301, "body: has more than 4 MiB", body="oversized", compresses_calls=True)
         self.refused(40002, "topic.name", query={1: {}})
 
     def test_endpoints_must_be_well_formed(self):

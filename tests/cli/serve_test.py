@@ -51,7 +51,18 @@ class Serve(unittest.TestCase):
             response, _ = ask(broker, frame({"code": 310, "extFields": complete | change}, b"x"))
             self.assertEqual(response["code"], code, response)
             self.assertIn(remark, response.get("remark", ""))
+        response, _ = ask(broker, frame({"code": 310, "extFields": complete}, bytes(5 << 20)))
+        self.assertEqual((response["code"], response["remark"]), (13, "body: has more than 4 MiB"))
         self.assertRegex(server.end()[1], r"a +2\n")
+
+    def test_serve_says_why_it_cannot_read_a_request(self):
+        server = Server()
+        self.addCleanup(server.end)
+        host, port = server.address.split(":")
+        with socket.create_connection((host, int(port)), 20) as peer:
+            peer.sendall(frame({"code": 105}).replace(b"105}", b"10,}"))
+            self.assertEqual(peer.recv(1), b"")
+        self.assertIn("cannot read a request: header: is not valid JSON", server.end()[1])
 
     def test_a_route_query_without_a_topic_finds_none(self):
         server = Server()

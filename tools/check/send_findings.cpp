@@ -144,7 +144,7 @@ std::vector<Finding> findings_of_data_loss(const Record& record) {
   };
   forbid(DataLoss::damaged, "messages go to another topic", is_in_other_topic);
   forbid_for_reason("messages do not reach consumers as sent", damage_of);
-  forbid_for_reason("messages lose something in a retry",
+  forbid_for_reason("messages lose or change something in a retry",
                     [&](const SendRecord& send) { return label_lost_in_retry(record, send); });
   forbid(DataLoss::damaged, "messages arrive with another body",
          has_attempt(std::not_fn(&Attempt::is_intact)));

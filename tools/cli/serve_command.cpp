@@ -10,6 +10,7 @@
 #include <thread>
 
 #include "sidestep/protocol/text.h"
+#include "sidestep/support/json/printable.h"
 #include "sidestep/validation.h"
 #include "tools/cli/commands.h"
 #include "tools/cli/options.h"
@@ -90,14 +91,20 @@ void apply_fault(test_cluster::Cluster& servers, const std::string& fault) {
   cause_fault(servers.broker(broker), fault.substr(2));
 }
 
+void print_unreadable(const protocol::Error& error) {
+  std::cerr << "cannot read a request: " << printable_line(protocol::describe(error)) << "\n";
+}
+
 int run_serve(const ServeArguments& arguments) {
   catch_interrupts(SecondInterrupt::is_ignored);
   const std::unique_ptr<test_cluster::Cluster> cluster = start_cluster(arguments);
   test_cluster::Cluster& servers = *cluster;
   servers.with([&](test_cluster::Cluster& s) {
     s.publish(arguments.topic, arguments.queues);
+    s.name_server().on_unreadable(print_unreadable);
     for (std::size_t i = 0; i < s.size(); ++i) {
       s.broker(i).have_only(arguments.topic, arguments.queues);
+      s.broker(i).on_unreadable(print_unreadable);
       s.broker(i).discard_messages(true);
       s.broker(i).limit(arguments.rate, arguments.busy_after);
     }

@@ -27,6 +27,8 @@ AcceptedSend accept_send(const protocol::Command& command) {
     throw Refusal(kMalformed, "topic: " + *problem);
   if (request.properties.size() > INT16_MAX)
     throw Refusal(kIllegal, "properties: have more than 32767 bytes");
+  if (std::ssize(request.body) > kDefaultMaxMessageSize)
+    throw Refusal(kIllegal, "body: has more than 4 MiB");
   const bool is_delayed = delay_level(request.properties) > 0;
   if (!request.batch) return send;
   if (is_delayed) throw Refusal(kIllegal, "properties.DELAY: a batch cannot be delayed");

@@ -59,7 +59,10 @@ void Server::on_bytes(const Session& session, std::string_view bytes) {
   session->decoder.feed(bytes);
   while (session->socket) {
     const auto next = session->decoder.next();
-    if (!next) return close(session);
+    if (!next) {
+      if (on_unreadable_) on_unreadable_(next.error());
+      return close(session);
+    }
     if (!*next) return;
     session->last_used = now();
     if (!(*next)->response) on_request(session, **next);

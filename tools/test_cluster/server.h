@@ -49,6 +49,10 @@ class Server {
   /// Sets the function that chooses the reaction to each request. If it is empty, the server reacts
   /// as usual.
   void react(React react) { react_ = std::move(react); }
+  /// `notify` learns why the server closes a connection whose request it cannot read.
+  void on_unreadable(std::function<void(const protocol::Error&)> notify) {
+    on_unreadable_ = std::move(notify);
+  }
   /// Behaves like a suspended process: accepts connections and requests, but never responds. After
   /// freeze(false) the server responds to the requests that have arrived in between.
   void freeze(bool frozen);
@@ -97,6 +101,7 @@ class Server {
   std::unique_ptr<Listener> listener_;
   std::set<Session> sessions_;
   React react_;
+  std::function<void(const protocol::Error&)> on_unreadable_;
   bool frozen_ = false;
   std::vector<std::function<void()>> deferred_work_;
   std::shared_ptr<bool> is_running_;  ///< delayed work ends with it

@@ -28,7 +28,7 @@ protocol::Result<std::string> from_zstd(std::string_view body) {
   const auto room = room_for_body();
   const std::size_t size =
       ZSTD_decompress(room.get(), protocol::kFrameLimit, body.data(), body.size());
-  if (ZSTD_isError(size) != 0) return unreadable_body("is not ZSTD data");
+  if (ZSTD_isError(size) != 0) return unreadable_body("is not a whole ZSTD frame");
   return std::string(room.get(), size);
 }
 
@@ -60,26 +60,49 @@ protocol::Result<std::string> plain_body(std::string_view body, std::int32_t fla
   return test_cluster::decompress(body, flags, protocol::kFrameLimit);
 }
 
+/// How an entry of the properties has tried to set the property `name`, which the broker has not
+/// found. Empty if it has not.
+std::string slip_in(const std::string& entry, const std::string& name) {
+  const std::size_t end = entry.find(protocol::kNameEnd);
+  const std::string written =
+      boost::trim_copy_if(entry.substr(0, end), boost::is_space() || boost::is_cntrl());
+  if (end == std::string::npos) {
+    const bool may_be_empty = entry == name && name != property::kUniqueKey;
+    return boost::istarts_with(written, name) && !may_be_empty ? "has no \\x01 after its name" : "";
+  }
+  if (boost::iequals(written, name) && entry.substr(0, end) != name) return "is misspelled";
+  const bool is_in_value = entry.find(name + protocol::kNameEnd, end) != std::string::npos;
+  return is_in_value ? "has no \\x02 before its name" : "";
+}
+
 /// Brokers skip stray separators. So properties count as unreadable only if all are lost, or if
 /// the id, the tag or the keys are.
-std::string damage_of_properties(std::string_view text, protocol::Properties stored) {
-  const std::string id(property::kUniqueKey);
+std::string damage_of_properties(std::string_view text, const protocol::Properties& stored) {
   if (text.find(protocol::kNameEnd) == std::string_view::npos &&
       text.find_first_not_of(protocol::kValueEnd) != std::string_view::npos)
     return "properties: have no \\x01 between name and value";
-  if (boost::icontains(text, id) && !boost::contains(text, id + protocol::kNameEnd))
-    return "properties.UNIQ_KEY: is misspelled, or has no \\x01 after its name";
-  for (const std::string_view name : {property::kUniqueKey, property::kTags, property::kKeys})
-    if (stored[std::string(name)].find(protocol::kNameEnd) != std::string::npos)
-      return "properties." + std::string(name) + ": has no \\x02 after its value";
+  std::vector<std::string> entries;
+  boost::split(entries, text, [](char c) { return c == protocol::kValueEnd; });
+  for (const std::string_view needed : {property::kUniqueKey, property::kTags, property::kKeys}) {
+    const std::string name(needed);
+    const std::string field = "properties." + name + ": ";
+    if (stored.contains(name)) {
+      if (stored.at(name).find(protocol::kNameEnd) == std::string::npos) continue;
+      return field + "has no \\x02 after its value";
+    }
+    for (const std::string& entry : entries)
+      if (const std::string slip = slip_in(entry, name); !slip.empty()) return field + slip;
+  }
   return "";
 }
 
 Labels labels_in(const protocol::Properties& properties) {
   Labels labels;
   for (const auto& [name, value] : properties) {
-    // Clients have properties of their own, such as those for the key that keeps the order.
-    const bool is_of_client = name.starts_with("__") || name == "SHARDING_KEY";
+    // Clients have properties of their own, for the key that keeps the order or for the span of an
+    // attempt.
+    const bool is_of_client =
+        name.starts_with("__") || name == "SHARDING_KEY" || name == "traceparent";
     if (name == property::kTags) labels.emplace(Label::tag, value);
     if (name == property::kKeys) {
       std::vector<std::string> keys;
@@ -94,9 +117,10 @@ Labels labels_in(const protocol::Properties& properties) {
 Arrival arrival_of(std::string_view body, std::string_view properties, std::int32_t flags) {
   protocol::Properties stored = test_cluster::stored_properties(properties);
   Arrival arrival{.body = "",
-                  .id = stored[std::string(property::kUniqueKey)],
+                  .id = "",
                   .labels = labels_in(stored),
                   .damage = damage_of_properties(properties, stored)};
+  arrival.id = stored[std::string(property::kUniqueKey)];
   set_body(arrival, plain_body(body, flags));
   return arrival;
 }

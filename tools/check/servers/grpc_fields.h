@@ -21,6 +21,7 @@ enum Code : std::int32_t {
   kClientIdRequired = 40017,
   kForbidden = 40300,
   kTopicNotFound = 40402,
+  kMessageBodyTooLarge = 41301,
   kMessageBodyEmpty = 41302,
   kTooManyRequests = 42900,
   kMessagePropertiesTooLarge = 43101,

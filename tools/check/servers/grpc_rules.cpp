@@ -106,6 +106,8 @@ Arrival accept_message(const std::string& message, const std::string& topic) {
   const std::string system = field_at(message, {pb::Message::system_properties});
   const std::string body = field_at(message, {pb::Message::body});
   if (body.empty()) throw Refusal(pb::kMessageBodyEmpty, "body: is empty");
+  if (std::ssize(body) > kDefaultMaxMessageSize)
+    throw Refusal(pb::kMessageBodyTooLarge, "body: has more than 4 MiB");
   Arrival arrival{.body = "",
                   .id = field_at(system, {System::message_id}),
                   .labels = accept_labels(message, system)};
