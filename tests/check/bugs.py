@@ -856,6 +856,28 @@ class Crashes(Accident):
         os.kill(os.getpid(), signal.SIGKILL)
 
 
+class CrashesAfterAnOutage(Client):
+    has_given_up = False
+
+    def give_up(self, error):
+        self.has_given_up = True
+        raise error
+
+    def store(self, send, queue):
+        super().store(send, queue)
+        if self.has_given_up:
+            os.kill(os.getpid(), signal.SIGKILL)
+
+
+class FailsSixSends(Client):
+    """The first ones after the warm-up."""
+
+    def send(self, send):
+        if 12 <= int(send.body.removeprefix("msg-")) < 18:
+            raise Failed("the producer is throttled")
+        super().send(send)
+
+
 class Hangs(Accident):
     def accident(self, send):
         signal.pause()

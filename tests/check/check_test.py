@@ -718,6 +718,10 @@ class NoFalsePasses(Checking):
         self.expect_inconclusive("a result cannot be read", *self.own_case(START, SEND), *program)
         self.assertIn("such as: ok msg-3.\n", self.out)
 
+    def test_a_single_error_with_a_comma_is_not_judged(self):
+        program = client("never-retries", "comma-after-a-failed-body")
+        self.expect_inconclusive("a result cannot be read", *only("only-broker-blips"), *program)
+
     @long
     def test_errors_in_another_format_are_not_judged(self):
         for slip, line in [
@@ -814,7 +818,21 @@ class KnownFailures(Checking):
     def test_a_crash_does_not_lower_the_number_of_failed_sends(self):
         known = self.known("one-killed broken failed=40")
         self.check(1, *only("one-killed"), *known, *client("crashes"))
-        self.assertIn("worse than its entry: one-killed broken failed=14", self.out)
+        self.assertIn("worse than its entry: one-killed broken failed=114", self.out)
+
+    def test_a_crash_after_the_faults_is_worse_than_an_entry(self):
+        known = self.known("one-resets broken failed=0")
+        self.check(0, *only("one-resets"), *known, *client("leaks-failed-connections"))
+        program = client("leaks-failed-connections", "crashes-after-an-outage")
+        self.check(1, *only("one-resets"), *known, *program)
+        self.assertIn("worse than its entry: one-resets broken failed=1000", self.out)
+
+    def test_a_short_case_has_a_smaller_margin(self):
+        case = self.own_case(START, SEND | {"count": 6})
+        for figure, code in ("failed=0", 1), ("failed=1", 0):
+            known = self.known(f"own broken {figure}")
+            self.check(code, *case, *known, *client("fails-six-sends"))
+            self.assertIn("own weak failed=6", self.out)
 
     def test_an_unsupported_case_needs_an_entry(self):
         arguments = *only("rare-keys", "pieces"), *self.all_reports(), *client("no-keys")
@@ -839,6 +857,14 @@ class KnownFailures(Checking):
         self.expect_in_all_reports("no message has a tag or key or property any more")
         self.check(0, *self.known(""), *arguments)
         self.expect_in_all_reports("not tested: no message had a tag or key or property")
+        self.check(0, "--write-known-failures", self.path("new"), *arguments)
+        self.assertIn("labels: tag key property\n", content(self.path("new")))
+
+    def test_writing_a_list_keeps_a_link_to_it(self):
+        os.symlink(self.write("list", "# ours\n"), self.path("link"))
+        write = "--write-known-failures", self.path("link")
+        self.check(0, *self.BLIP, *write, *client("never-retries"))
+        self.assertEqual(entries_in(self.path("list")), ["only-broker-blips weak failed=1"])
 
     def test_a_partial_run_keeps_the_other_entries_and_all_comments(self):
         old = "# ours\nkeys  broken # later\nonly-broker-blips weak failed=9  # why\n\n# end\n"

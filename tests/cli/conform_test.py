@@ -745,6 +745,16 @@ class Findings(Ports):
         self.conform(BUGS["moves-on"], "--part=vectors", f"--write-known-failures={file}")
         self.assertRegex(file.read_bytes().decode(), f"^{old}(moves-on .*\r\n)+$")
 
+    def test_an_entry_stays_if_the_run_could_not_find_it(self):
+        file = pathlib.Path(self.folder, "written.txt")
+        file.write_text("avoids isolation wait  # why\nreturns refresh\n")
+        lists = f"--known-failures={file}", f"--write-known-failures={file}"
+        code, out = self.conform([], "--clock", *lists, cases=0)
+        self.assertEqual(code, 0, out)
+        _, out = self.conform([], *lists)
+        self.assertIn("written.txt: returns refresh.", out)
+        self.assertEqual(file.read_text(), "avoids isolation wait  # why\n")
+
     @long
     def test_a_known_failure_hides_no_other_bug(self):
         known = self.known_failures("returns unreachable")

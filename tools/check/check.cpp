@@ -203,7 +203,9 @@ std::string describe_failed_probes(const std::vector<Record>& probes) {
 
 Severity Verdict::severity() const {
   Severity own = severity_of(judgement);
-  if (has_failed()) own.failed_sends = judgement.failed_sends;
+  if (!has_failed()) return own;
+  own.failed_sends = judgement.failed_sends;
+  own.counted_sends = judgement.counted_sends;
   return own;
 }
 

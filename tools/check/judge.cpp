@@ -13,6 +13,8 @@ namespace {
 
 /// No client gives up an attempt so soon, so a busy machine cannot have spoilt a faster send.
 constexpr Millis kMinTimeout = 200;
+/// What a program that stops sending counts as failed: more than a step of a built-in case has.
+constexpr std::size_t kSendsLostForEver = 1000;
 
 /// Whether the run has ended in the start that comes before the first fault of the case.
 bool has_ended_before_the_fault(const Case& c, const Record& record) {
@@ -118,24 +120,33 @@ bool arrives_during(const SendRecord& send, const SendRecord& other) {
   });
 }
 
-/// See Judgement::failed_sends.
-std::size_t failed_sends_of(const Case& c, const Record& record) {
-  const auto fails_in_burst = [](const SendRecord& send) {
-    return send.phase == Phase::burst && !send.is_ok;
+/// Whether the program has crashed or hung, or its sends have not recovered from the faults.
+bool has_stopped_sending(const Record& record) {
+  using enum ProgramFailure::Kind;
+  if (record.failure) return record.failure->kind == crash || record.failure->kind == hang;
+  return record.sends.back().phase == Phase::recovery && record.sends.back().has_failed();
+}
+
+/// Sets Judgement::failed_sends and Judgement::counted_sends.
+Judgement with_counts(Judgement judgement, const Case& c, const Record& record) {
+  const auto count = [&](const SendList& made, std::size_t planned) {
+    const std::size_t sends = std::max(made.size(), planned);
+    judgement.counted_sends += sends;
+    judgement.failed_sends += sends - filter(made, &SendRecord::is_ok).size();
   };
-  std::size_t failed = filter(all_sends(record), fails_in_burst).size();
+  const auto is_in_burst = [](const SendRecord& send) { return send.phase == Phase::burst; };
+  count(filter(all_sends(record), is_in_burst), /*planned=*/0);
   for (std::size_t index = 0; index < c.steps.size() - record.skipped_steps; ++index) {
     const auto* step = std::get_if<SendMessages>(&c.steps[index]);
     if (step == nullptr) continue;
-    const SendList sends = sends_of_step(record, index);
-    const std::size_t successes = filter(sends, &SendRecord::is_ok).size();
     const auto counts = record.steps.find(index);
     if (counts == record.steps.end())  // the run has ended early
-      failed += std::max(sends.size(), static_cast<std::size_t>(step->count)) - successes;
+      count(sends_of_step(record, index), static_cast<std::size_t>(step->count));
     else if (!counts->second.usable.empty() || std::ranges::count(step->expect, Expect::stored) > 0)
-      failed += sends.size() - successes;
+      count(sends_of_step(record, index), /*planned=*/0);
   }
-  return failed;
+  if (has_stopped_sending(record)) count({}, kSendsLostForEver);
+  return judgement;
 }
 
 /// `findings` has the worst first.
@@ -192,13 +203,11 @@ Judgement judge(const Case& c, const Record& record) {
   }
   if (record.sends.empty()) {
     const std::string figure = "the program " + record.failure.value().words;
-    return {.grade = c.at_most,
-            .figures = figure,
-            .violations = {{.requirement = "DL-16", .grade = c.at_most, .figure = figure}},
-            .failed_sends = failed_sends_of(c, record)};
+    const Violation violation{.requirement = "DL-16", .grade = c.at_most, .figure = figure};
+    return with_counts({.grade = c.at_most, .figures = figure, .violations = {violation}}, c,
+                       record);
   }
-  Judgement judgement = judgement_of(findings_of(c, record), record);
-  judgement.failed_sends = failed_sends_of(c, record);
+  Judgement judgement = with_counts(judgement_of(findings_of(c, record), record), c, record);
   if (!has_torn_result(record)) return judgement;
   judgement.suspected = std::max(judgement.suspected, c.at_most);  // the send may also hang
   const std::string figure = "the program " + record.failure->words;

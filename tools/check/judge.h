@@ -32,7 +32,8 @@ struct Judgement {
   /// Of those that could have succeeded. If the program has crashed or hung, the sends that it has
   /// not made count, too.
   std::size_t failed_sends = 0;
-  bool is_unsupported = false;  ///< with the grade `not_judged`: the program lacks a feature
+  std::size_t counted_sends = 0;  ///< the same, with those that have succeeded
+  bool is_unsupported = false;    ///< with the grade `not_judged`: the program lacks a feature
 
   /// That of the worst violation; empty if there is none.
   std::string requirement() const { return violations.empty() ? "" : violations[0].requirement; }

@@ -15,9 +15,12 @@ constexpr std::string_view kUnsupportedWord = "unsupported";
 constexpr std::string_view kFailedPrefix = "failed=";
 
 /// Small numbers vary by a few sends between the runs of one client, and large ones by a share.
-std::size_t most_accepted(std::size_t failed_sends) {
+/// A short case has fewer sends than that margin, so there a large share of them is enough.
+bool is_clearly_more(std::size_t failed, std::optional<std::size_t> counted, std::size_t accepted) {
   constexpr std::size_t kFewSends = 8;
-  return failed_sends + failed_sends / 2 + kFewSends;
+  if (failed > accepted + accepted / 2 + kFewSends) return true;
+  const bool is_a_third = counted && 3 * failed >= *counted;
+  return is_a_third && failed > 4 * accepted + 2;
 }
 
 std::string word_of(DataLoss loss) { return loss == DataLoss::false_ok ? "false-ok" : "damaged"; }
@@ -75,7 +78,8 @@ Severity severity_in(std::span<const std::string> words) {
 
 bool Severity::is_within(const Severity& limit) const {
   if (is_unsupported) return limit.is_unsupported;
-  if (failed_sends && limit.failed_sends && *failed_sends > most_accepted(*limit.failed_sends))
+  if (failed_sends && limit.failed_sends &&
+      is_clearly_more(*failed_sends, counted_sends, *limit.failed_sends))
     return false;
   return grade <= limit.grade && std::ranges::includes(limit.data_loss, data_loss);
 }

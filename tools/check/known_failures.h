@@ -11,8 +11,9 @@ namespace sidestep::check {
 struct Severity {
   Grade grade = Grade::good;
   std::set<DataLoss> data_loss{};
-  std::optional<std::size_t> failed_sends{};  ///< absent: their number is not compared
-  bool is_unsupported = false;                ///< with the grade `good`
+  std::optional<std::size_t> failed_sends{};   ///< absent: their number is not compared
+  std::optional<std::size_t> counted_sends{};  ///< of a run; an entry has no such number
+  bool is_unsupported = false;                 ///< with the grade `good`
 
   /// Whether it is no worse than the limit. A few more failed sends are not worse.
   bool is_within(const Severity& limit) const;

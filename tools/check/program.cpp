@@ -54,7 +54,8 @@ std::optional<ResultLine> parse_result(std::string_view line, const Record& reco
                     .text = printable_line(line, /*max_bytes=*/300),
                     .line = printable_line(whole, kQuotedBytes),
                     .at = record.now(),
-                    .is_torn = body != name_of(*send) && body != record.body_of(*send)};
+                    .is_torn = body != name_of(*send) && body != record.body_of(*send),
+                    .has_punctuation = body.find_first_of(",;.=|") != std::string_view::npos};
 }
 
 }  // namespace
@@ -145,8 +146,11 @@ bool Program::take_result(std::string_view line) {
 void Program::record_result(const ResultLine& result) {
   has_result_ = true;
   guesses_in_a_row_ = result.is_torn ? guesses_in_a_row_ + 1 : 0;
-  if (result.is_torn && result.word != "ok") ++guessed_errors_;
-  if (std::max(guesses_in_a_row_, guessed_errors_) > kMaxGuesses && !record_.failure)
+  const bool is_guessed_error = result.is_torn && result.word != "ok";
+  if (is_guessed_error) ++guessed_errors_;
+  const bool is_slip = std::max(guesses_in_a_row_, guessed_errors_) > kMaxGuesses ||
+                       (is_guessed_error && result.has_punctuation);
+  if (is_slip && !record_.failure)
     record_.failure = {ProgramFailure::Kind::torn_result,
                        "prints results in another format, such as: " + result.line};
   SendRecord& send = record_.sends[result.send];

@@ -17,7 +17,8 @@ struct ResultLine {
   std::string text;
   std::string line;  ///< for a report to quote
   Millis at = 0;
-  bool is_torn = false;  ///< other output is in the midst of it, so the reading is a guess
+  bool is_torn = false;          ///< other output is in the midst of it, so the reading is a guess
+  bool has_punctuation = false;  ///< after the body, which suggests another format and no accident
 };
 
 /// Writes results, logs and faults to the record.

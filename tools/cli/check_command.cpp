@@ -76,10 +76,10 @@ check::Grade mildest_failing_grade(const CheckArguments& arguments) {
 }
 
 /// A case for which the machine was too busy may fail, so the list could lack it.
-void write_known_failures(const std::string& file, const check::FailureList& old_list,
+void write_known_failures(const std::string& file, const check::FailureList& list,
                           const check::Report& report) {
   const auto first_word = [](const std::string& entry) { return entry.substr(0, entry.find(' ')); };
-  write_list(file, check::entries_of(report.updated(old_list)), first_word);
+  write_list(file, check::entries_of(list), first_word);
   for (const check::Verdict& verdict : report.verdicts)
     if (verdict.judgement.discard)
       std::cerr << "The list may be incomplete: " << verdict.definition.id << " was not judged.\n";
@@ -189,8 +189,12 @@ int run_check(const CheckArguments& arguments) {
   if (arguments.out.empty() && report.has_unexpected_result() && !report.problems().empty())
     std::cerr << "--out DIR saves each failure with its whole log.\n";
   if (check::are_runs_interrupted()) return common::exit_code_after(SIGINT);
-  if (!arguments.new_known_failures_file.empty())
-    write_known_failures(arguments.new_known_failures_file, old_list, report);
+  if (!arguments.new_known_failures_file.empty()) {
+    check::FailureList list = report.updated(old_list);
+    // The cases that have not run may have other labels.
+    if (!arguments.only.empty()) list.labels.insert(old_list.labels.begin(), old_list.labels.end());
+    write_known_failures(arguments.new_known_failures_file, list, report);
+  }
   if (report.has_unexpected_result()) return kExitFailure;
   return report.why_inconclusive().empty() ? kExitSuccess : kExitCouldNotRun;
 }

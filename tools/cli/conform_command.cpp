@@ -123,7 +123,7 @@ std::string not_judged(const testing::IsolationRule& rule) {
 /// Only a complete run can show that a known failure no longer occurs.
 bool is_complete(const ConformArguments& arguments, const conform::Verdict& verdict) {
   const auto has_run = [&](const std::string& part) { return arguments.has_part(part); };
-  return std::ranges::all_of(kParts, has_run) && !verdict.was_cut_short;
+  return std::ranges::all_of(kParts, has_run) && arguments.random > 0 && !verdict.was_cut_short;
 }
 
 /// The last paragraph of a run, and its exit code.
@@ -209,7 +209,8 @@ int run_conform(const ConformArguments& arguments) {
   const bool has_judged_selection = verdict.judged.total() > 0;
   if (!arguments.new_known_failures_file.empty() && has_judged_selection) {
     std::set<std::string> entries = entries_for_all_findings(options, verdict);
-    if (!is_complete(arguments, verdict)) entries.merge(old_entries);
+    for (const std::string& entry : old_entries)
+      if (!is_complete(arguments, verdict) || !report.can_find(entry)) entries.insert(entry);
     write_list(arguments.new_known_failures_file, entries);
   }
   return conclusion.exit_code;

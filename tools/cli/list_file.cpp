@@ -67,7 +67,8 @@ void write_list(const std::string& file, const std::set<std::string>& entries,
   }
   for (const auto& [subject, entry] : unwritten) lines.push_back(entry);
   const char* const line_end = old_text.find("\r\n") == std::string::npos ? "\n" : "\r\n";
-  common::save_file(file, support::join(lines, line_end) + line_end);
+  const std::string target = std::filesystem::weakly_canonical(file).string();  // keeps a link
+  common::save_file(target, support::join(lines, line_end) + line_end);
   std::cerr << "known failures written to " << file << "\n";
 }
 

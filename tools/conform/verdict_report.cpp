@@ -66,8 +66,13 @@ std::set<std::string> VerdictReport::entries() const {
 std::vector<std::string> VerdictReport::stale() const {
   std::set<std::string> occurred;
   for (const auto& [entry, guarantee] : verdict_.known) occurred.insert(entry);
-  const std::set<std::string> entries = options_.known_failures.stale(occurred);
+  std::set<std::string> entries = options_.known_failures.stale(occurred);
+  std::erase_if(entries, [this](const std::string& entry) { return !can_find(entry); });
   return {entries.begin(), entries.end()};
+}
+
+bool VerdictReport::can_find(const std::string& entry) const {
+  return options_.has_clock || entry.find(" wait") == std::string::npos;
 }
 
 std::string VerdictReport::tables_text() const {

@@ -21,6 +21,8 @@ class VerdictReport {
   std::set<std::string> entries() const;
   /// The known failures that did not occur.
   std::vector<std::string> stale() const;
+  /// Whether the run could show this known failure: the condition `wait` needs a clock.
+  bool can_find(const std::string& entry) const;
 
   /// Writes the lines of each finding that fails the run to a file NAME.txt, unless the folder has
   /// them. Returns the new files. Throws InvalidInput.
