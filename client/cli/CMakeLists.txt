@@ -4,6 +4,7 @@ add_executable(sidestep-client
   main.cpp
   send_tally.cpp
   ${PROJECT_SOURCE_DIR}/tools/cli/help_formatter.cpp
+  ${PROJECT_SOURCE_DIR}/tools/cli/list_file.cpp
   ${PROJECT_SOURCE_DIR}/tools/cli/options.cpp
   ${PROJECT_SOURCE_DIR}/tools/cli/terminal.cpp)
 target_compile_options(sidestep-client PRIVATE $<$<CONFIG:Release>:-O1>)
