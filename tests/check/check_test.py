@@ -237,8 +237,8 @@ def violations_of(verdict):
 
 
 def entries_in(file):
-    """Those of the cases, with N for a number of failed sends other than 0 and 1."""
-    lines = re.sub(r"failed=(?![01]\b)\d+", "failed=N", content(file)).splitlines()
+    """Those of the cases."""
+    lines = content(file).splitlines()
     return [line for line in lines if not line.startswith(("#", "labels:"))]
 
 
@@ -764,14 +764,17 @@ class KnownFailures(Checking):
 
     def test_a_written_list_accepts_the_client_and_nothing_worse(self):
         cases = [*self.BLIP, *only("one-killed", "no-queue")]
-        self.check(1, *cases, "--write-known-failures", self.path("new"), *client("never-retries"))
+        bugs = "never-retries", "never-avoids-a-broker"  # so exactly a third of the sends fail
+        self.check(1, *cases, "--write-known-failures", self.path("new"), *client(*bugs))
         entries = entries_in(self.path("new"))
-        self.assertEqual(entries, ["one-killed broken failed=N", "only-broker-blips weak failed=1"])
+        self.assertEqual(
+            entries, ["one-killed broken failed=48", "only-broker-blips weak failed=1"]
+        )
         known = "--known-failures", self.path("new")
-        self.check(0, *cases, *known, *self.all_reports(), *client("never-retries"))
+        self.check(0, *cases, *known, *self.all_reports(), *client(*bugs))
         self.assertIn("weak (known): only-broker-blips", self.out)
         self.assertIn("<skipped", content(self.path("junit")))
-        self.check(1, *cases, *known, *client("never-retries", "empty-list-divides-by-zero"))
+        self.check(1, *cases, *known, *client(*bugs, "empty-list-divides-by-zero"))
         self.assertIn("weak: a topic is unknown", self.out)
 
     def test_a_grade_accepts_no_worse_one(self):
