@@ -821,7 +821,7 @@ class KnownFailures(Checking):
     def test_a_crash_does_not_lower_the_number_of_failed_sends(self):
         known = self.known("one-killed broken failed=40")
         self.check(1, *only("one-killed"), *known, *client("crashes"))
-        self.assertIn("worse than its entry: one-killed broken failed=114", self.out)
+        self.assertIn("worse than its entry: one-killed broken failed=1144 ", self.out)
 
     def test_a_crash_after_the_faults_is_worse_than_an_entry(self):
         known = self.known("one-resets broken failed=0")
