@@ -50,6 +50,7 @@ std::optional<protocol::Command> Broker::serve(const protocol::Command& request)
   if (is_send(request)) {
     protocol::Command response = store(request);
     if (request.oneway) return std::nullopt;
+    response.version = version_;
     return response;
   }
   switch (protocol::RequestCode{request.code}) {
@@ -60,7 +61,9 @@ std::optional<protocol::Command> Broker::serve(const protocol::Command& request)
                          "this test broker only stores messages");
   }
   if (request.oneway) return std::nullopt;
-  return response_to(request, protocol::ResponseCode::success);
+  protocol::Command response = response_to(request, protocol::ResponseCode::success);
+  response.version = version_;
+  return response;
 }
 
 void Broker::require_queue(const protocol::SendRequest& message) const {

@@ -44,6 +44,8 @@ class Broker final : public Server {
   }
   /// The broker stores and confirms each message after this delay in ms.
   void slow_down(Millis delay) { delay_ = delay; }
+  /// The protocol::Command::version of its confirmations and of its responses to heartbeats.
+  void set_version(std::int32_t version) { version_ = version; }
 
   // The queue of limit(). A function given to react() bypasses it, unless it calls these.
 
@@ -73,6 +75,7 @@ class Broker final : public Server {
   std::map<std::pair<std::string, std::int32_t>, std::int64_t> offsets_;
   std::size_t count_ = 0, heartbeats_ = 0, unregistrations_ = 0;
   bool discards_ = false;
+  std::int32_t version_ = 0;
   double rate_ = 0;
   Millis max_wait_ = kMaxQueueWait, delay_ = 0;
   double idle_at_ = 0;  ///< when the broker has stored all messages that have arrived, in ms

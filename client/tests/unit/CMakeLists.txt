@@ -20,6 +20,7 @@ add_executable(client_test
   linger_test.cpp
   messages_test.cpp
   monitoring_test.cpp
+  old_brokers_test.cpp
   proxy_test.cpp
   routes_test.cpp
   send_queue_test.cpp

@@ -42,7 +42,9 @@ void SimProxy::handle(const Session& client, const protocol::Command& request,
 
 /// The proxy itself responds to heartbeats, also while the brokers are down.
 std::optional<protocol::Command> SimProxy::serve(const protocol::Command& request) {
-  return test_cluster::response_to(request, protocol::ResponseCode::success);
+  protocol::Command response = test_cluster::response_to(request, protocol::ResponseCode::success);
+  response.version = protocol::kVersion;
+  return response;
 }
 
 void SimProxy::forward(const Address& server, const Forwarded& forwarded) {

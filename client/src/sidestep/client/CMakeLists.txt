@@ -7,6 +7,7 @@ sidestep_library(client
   sender/connection.cpp
   sender/connector.cpp
   sender/name_servers.cpp
+  sender/old_brokers.cpp
   sender/outcome.cpp
   sender/pool.cpp
   sender/request.cpp

@@ -26,7 +26,7 @@ struct Message {
   std::vector<std::string> keys{};  ///< search keys; each is one word
 
   /// 0: no delay; from 1 on: one of the broker's delay levels. Set at most one of `delay_level`,
-  /// `delay` and `deliver_at`. Brokers before 5.0 know only the first.
+  /// `delay` and `deliver_at`. The last two need a broker from 5.0 on [PR-155].
   std::int32_t delay_level = 0;
   Duration delay{};                                    ///< until consumers get the message
   std::chrono::system_clock::time_point deliver_at{};  ///< an absolute delivery time

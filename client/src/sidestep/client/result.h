@@ -72,7 +72,7 @@ struct AttemptRecord {
 struct SendResult {
   std::optional<SendError> error{};
   /// After an error: an attempt reached a broker and got no valid response, or code 1 (system
-  /// error), so a resend may create a duplicate [PR-31].
+  /// error), so a resend may create a duplicate [PR-31]. For a timed message, see also [PR-155].
   bool may_be_stored = false;
   /// After an error: the message of the call, or those of its batch, for another send. They keep
   /// their ids, so that consumers can deduplicate [PR-68].

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "attempt_records.h"
+#include "old_brokers.h"
 #include "sidestep/support/json/printable.h"
 
 namespace sidestep::client {
@@ -60,6 +61,7 @@ void Attempts::start(const Step& step) {
   attempt.number = step.attempt;
   attempt.record = {.queue = *step.queue, .started = age()};
   attempt.endpoint.broker = step.broker;
+  attempt.endpoint.is_timed = submission_.is_timed();
   const auto master = topic_.route.masters.find(step.broker);
   if (master == topic_.route.masters.end())
     return handle_.mailbox.post({Event::request, step.attempt, AttemptOutcome::no_address});
@@ -177,6 +179,10 @@ bool Attempts::withdraw() {
 }
 
 SendResult Attempts::finish(const core::SendSummary& end) {
+  if (has_stopped_at_old_broker()) {
+    result_.error = refusal_;
+    return std::move(result_);
+  }
   while (!open_.empty()) {
     // An attempt that was overtaken by a later one has timed out, too.
     const std::int32_t number = open_.front().number;
@@ -185,7 +191,7 @@ SendResult Attempts::finish(const core::SendSummary& end) {
     abandon(open_.begin(), is_cut_short ? AttemptOutcome::cancelled : AttemptOutcome::timed_out);
   }
   if (is_delivered_)  // [PR-59]
-    result_.may_be_stored = false;
+    result_.may_be_stored = result_.error.has_value();
   else
     result_.error = error_at(end);
   return std::move(result_);
@@ -225,6 +231,9 @@ Outcome Attempts::read_outcome(Attempt& attempt, AttemptOutcome what) {
       .has_worked_through_proxy = topic_.route.is_from_proxy && topic_.has_stored};
   Outcome outcome = outcome_of(response, circumstances);
   if (response) record_confirmation(record.queue.broker_name, std::move(*response));
+  // [PR-155] Behind a proxy, only this response shows the broker's release.
+  if (response && attempt.endpoint.is_timed && is_from_old_broker(exchange.response))
+    result_.error = old_broker_error(submission_, attempt.endpoint.broker);
   return outcome;
 }
 
@@ -252,8 +261,11 @@ void Attempts::close(Open::iterator attempt, const Outcome& outcome) {
   result_.may_be_stored |= outcome.may_be_stored;
   if (outcome.may_be_stored) ++possible_copies_;
 
+  const bool is_too_old = outcome.what == AttemptOutcome::bad_argument &&
+                          attempt->exchange->connection->has_old_broker();
+
   // [PR-140] What the attempt says about the master helps to choose among routes.
-  if (outcome.what == AttemptOutcome::response || outcome.counts_as == core::kMessageIllegal)
+  if (outcome.what == AttemptOutcome::response || code == core::kMessageIllegal || is_too_old)
     routes_.on_confirmed(endpoint.address);
   else if (core::connect_failed(outcome.what) || outcome.counts_as == core::kServiceNotAvailable)
     routes_.suspect(endpoint.address, context_.now());
@@ -263,7 +275,10 @@ void Attempts::close(Open::iterator attempt, const Outcome& outcome) {
     std::string place = "broker " + endpoint.broker;
     if (attempt->exchange) place += " at " + text(endpoint.address);
     reason = printable_line(place + ": " + describe_failure(outcome));
-    record_error(*attempt, outcome, {kind_of(outcome.what), code, "", reason});
+    if (is_too_old)
+      refusal_ = old_broker_error(submission_, endpoint.broker);
+    else
+      record_error(*attempt, outcome, {kind_of(outcome.what), code, "", reason});
   }
   context_.observer.on_attempt(endpoint.broker, record, reason);
   add_record(std::move(record));

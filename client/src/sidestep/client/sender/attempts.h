@@ -59,6 +59,12 @@ class Attempts {
   /// Takes back all requests, or returns false if a broker may have the message.
   bool withdraw();
 
+  /// [PR-155] Whether the rule has given up because it had chosen an old broker.
+  bool has_stopped_at_old_broker() const { return refusal_ && open_.empty() && !is_delivered_; }
+  /// Lets the send go on after that, with a new strict::Send.
+  void resume() { refusal_.reset(); }
+  std::int32_t possible_copies() const { return possible_copies_; }
+
   /// Gives up the open attempts, and returns the result of the send.
   SendResult finish(const core::SendSummary& end);
 
@@ -99,6 +105,7 @@ class Attempts {
   SendResult result_;
   std::int32_t possible_copies_ = 0;  ///< from the attempts that have failed
   bool is_delivered_ = false;
+  std::optional<SendError> refusal_;       ///< by the connection to an old broker
   std::optional<SendError> latest_error_;  ///< see record_error()
   bool has_missed_server_ = false;         ///< that error is of a connect that nobody has accepted
   std::string latest_cause_;               ///< the text of the latest error that is not a timeout

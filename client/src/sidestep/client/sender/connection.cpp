@@ -63,7 +63,7 @@ Connection::Ptr Connection::renew() {
 /// message on such a connection would count as a possible duplicate.
 bool Connection::is_in_doubt() const {
   const Phase latest = is_closed() ? closure_.previous_phase : phase_;
-  return has_seen_loss_ || latest == Phase::awaiting_ping;
+  return has_seen_loss_ || (latest == Phase::awaiting_ping && !endpoint_.is_timed);
 }
 
 void Connection::doubt() {
@@ -148,7 +148,17 @@ void Connection::send(Exchange& exchange, protocol::Result<std::string>&& head) 
   exchange.head = std::move(*head);
   exchanges_.emplace_hint(exchanges_.end(), exchange.opaque, &exchange);
   expected_bytes_ += exchange.response_bytes;
+  if (has_old_broker_) return refuse_unsent();
   writer_.notify();
+}
+
+/// [PR-155] The outcome is a local error, which the rule does not hold against the broker.
+void Connection::refuse_unsent() {
+  while (!exchanges_.empty() && !exchanges_.rbegin()->second->was_sent) {
+    const auto last = std::prev(exchanges_.end());
+    last->second->fail(AttemptOutcome::bad_argument, "it is too old for timed messages");
+    remove(last);
+  }
 }
 
 bool Connection::withdraw(const Exchange& exchange) {
@@ -178,7 +188,8 @@ awaitable<void> Connection::connect_and_write(Ptr self, Phase after_connect) {
     if (is_closed()) co_return;
     has_reached_server_ = true;
     // [PR-73] A sibling may have been lost during the connect.
-    enter(std::exchange(has_seen_loss_, false) ? Phase::awaiting_ping : after_connect);
+    const bool needs_ping = std::exchange(has_seen_loss_, false) || endpoint_.is_timed;
+    enter(needs_ping ? Phase::awaiting_ping : after_connect);
     context_.spawn(read(self));
     if (phase_ == Phase::awaiting_ping || group_.ping.is_heartbeat) send_ping();
 
@@ -290,6 +301,11 @@ void Connection::deliver(protocol::Command&& command, protocol::ResponseFields&&
   if (phase_ == Phase::awaiting_ping) enter(Phase::ready);
   // [PR-8] The server is about to stop, but still responds to the open requests.
   if (phase_ == Phase::ready && command.code == core::kGoAway) enter(Phase::draining);
+  // [PR-155] A proxy answers a ping with its own version, and a send with that of the broker.
+  if (endpoint_.is_timed && is_from_old_broker(command)) {
+    has_old_broker_ = true;
+    refuse_unsent();
+  }
 
   if (const auto entry = exchanges_.find(command.opaque); entry != exchanges_.end()) {
     Exchange& exchange = *entry->second;

@@ -30,6 +30,9 @@ struct Endpoint {
   /// must not hold up the others.
   std::string broker{};
   int batch_channel = 0;  ///< from 1 on for the connections of Pool::for_batch()
+  /// [PR-155] Timed messages wait until a ping has shown the broker's release. They have their own
+  /// connection, so that no other message waits behind them.
+  bool is_timed = false;
 
   /// Whether both are different connections to one proxy.
   bool is_sibling_of(const Endpoint& other) const {
@@ -46,6 +49,12 @@ struct Ping {
 
 /// [PR-142] A proxy drops responses while more than so many bytes of them wait for one connection.
 constexpr std::size_t kProxyBuffer = 65536;
+
+/// [PR-155] Whether a response comes from a broker before 5.0. Version 0 names no release.
+inline bool is_from_old_broker(const protocol::Command& response) {
+  constexpr std::int32_t kFirstVersionWithTimer = 413;
+  return response.version > 0 && response.version < kFirstVersionWithTimer;
+}
 
 /// One request. Its sender owns it, and destroys it to give up: an unsent request then stays
 /// unsent, and a response is dropped.
@@ -139,6 +148,8 @@ class Connection : public std::enable_shared_from_this<Connection> {
   std::size_t expected_bytes() const { return expected_bytes_; }
   /// Whether the server must respond to a ping before it gets further messages.
   bool is_in_doubt() const;
+  /// [PR-155] Whether it is for timed messages, and refuses them because of the broker's release.
+  bool has_old_broker() const { return has_old_broker_; }
 
  private:
   using Exchanges = std::map<std::int32_t, Exchange*>;
@@ -176,6 +187,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   awaitable<void> read(Ptr self);
   void deliver(protocol::Command&& command, protocol::ResponseFields&& fields);
   void remove(Exchanges::iterator entry);
+  void refuse_unsent();
 
   // Timeouts, heartbeats and silence.
   awaitable<void> watch(Ptr self);
@@ -194,6 +206,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
 
   Phase phase_ = Phase::connecting;
   bool has_reached_server_ = false;
+  bool has_old_broker_ = false;
   bool has_responded_ = false;  ///< to any request or ping
   bool has_seen_loss_ = false;  ///< of this connection, or of another one to the same proxy
   Closure closure_;             ///< in the phase `closed`

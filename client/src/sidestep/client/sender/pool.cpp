@@ -48,6 +48,14 @@ Connection& Pool::for_batch(Endpoint endpoint, std::size_t response_bytes) {
   return *least_busy;
 }
 
+bool Pool::has_old_broker(const Endpoint& endpoint) const {
+  // Otherwise a send would spin at an old broker that closes each connection after the ping.
+  constexpr Duration kMemoryAfterClose = 100ms;
+  const auto known = current_.find(endpoint);
+  return known != current_.end() && known->second->has_old_broker() &&
+         !known->second->was_closed_before(context_.now() - kMemoryAfterClose);
+}
+
 /// [PR-73] A proxy that stops closes its connections one by one, and each would cost a retry.
 void Pool::doubt_siblings(const Endpoint& lost) {
   for (const auto& [endpoint, connection] : current_) {

@@ -144,6 +144,8 @@ void check_envelope(const Submission& submission, const std::string& body,
 
 }  // namespace
 
+bool Submission::is_timed() const { return has_timed_delivery(*parts.front().message); }
+
 std::string_view Request::body(const Submission& submission) const {
   if (submission.is_batch) return batch;
   if (!submission.compressed.empty()) return submission.compressed;
@@ -184,8 +186,7 @@ std::optional<SendError> check_batchable(const Message& message) {
   if (message.topic.starts_with("%RETRY%"))
     return invalid("topic", "takes no batches; send the messages one by one");
   if (message.delay_level != 0) return invalid("delay_level", remedy);
-  if (has_timed_delivery(message))
-    return invalid(message.delay == Duration::zero() ? "deliver_at" : "delay", remedy);
+  if (has_timed_delivery(message)) return invalid(timed_member(message), remedy);
   for (const auto& [name, value] : message.properties) {
     if (name == property::kLiteTopic || name == property::kPriority ||
         name == property::kLightQueues)
@@ -197,6 +198,10 @@ std::optional<SendError> check_batchable(const Message& message) {
 bool has_timed_delivery(const Message& message) {
   return message.delay != Duration::zero() ||
          message.deliver_at != std::chrono::system_clock::time_point();
+}
+
+const char* timed_member(const Message& message) {
+  return message.delay == Duration::zero() ? "deliver_at" : "delay";
 }
 
 SendError invalid(std::string part, const std::string& problem) {

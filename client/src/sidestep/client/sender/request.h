@@ -40,6 +40,8 @@ struct Submission {
   Duration timeout{};  ///< [PR-1] counts from `called_at`
 
   Time deadline() const { return called_at + timeout; }
+  /// Whether its message has `delay` or `deliver_at`. No valid batch has such a message.
+  bool is_timed() const;
 };
 
 /// All that the attempts of a send have in common.
@@ -65,6 +67,8 @@ std::optional<SendError> check_batchable(const Message& message);
 
 /// Whether the message has `delay` or `deliver_at`, so that it can be recalled.
 bool has_timed_delivery(const Message& message);
+/// Which of the two such a message has.
+const char* timed_member(const Message& message);
 
 /// The error `invalid_message`, whose text begins with the invalid part.
 SendError invalid(std::string part, const std::string& problem);

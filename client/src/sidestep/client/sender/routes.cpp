@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "old_brokers.h"
 #include "sidestep/client/assertion.h"
 
 namespace sidestep::client {
@@ -81,6 +82,7 @@ void Routes::forget_idle_topics() {
       ++next;
     } else {
       rule_.remove_topic(entry.topic.name);
+      rule_.remove_topic(timed_list_name(entry.topic.name));
       next = entries_.erase(next);
     }
   }
@@ -184,6 +186,8 @@ void Routes::apply(Entry& entry, std::span<TopicRoute> offers) {
   topic.route = chosen;
   // [RT-1] [PR-52] This also lets the rule forget the brokers that have left.
   rule_.set_queues(topic.name, chosen.list);
+  rule_.remove_topic(timed_list_name(topic.name));  // [PR-155] until a timed send needs it
+  topic.timed_list_lacks.reset();
   context_.observer.on_route_change(topic.name, chosen);
   if (on_change) on_change(topic);
 }

@@ -20,8 +20,7 @@ inline Duration hedge_delay(const Settings& settings, const Submission& submissi
   constexpr milliseconds kMaxAsyncDelay{1000};
   const milliseconds timeout(in_ms(submission.timeout));
   // [PR-113] A recall handle names only one copy, and nobody waits for a timed message yet.
-  if (has_timed_delivery(*submission.parts.front().message))
-    return std::max<Duration>(timeout / 2, settings.attempt_timeout);
+  if (submission.is_timed()) return std::max<Duration>(timeout / 2, settings.attempt_timeout);
   if (settings.attempt_timeout > Duration::zero()) return settings.attempt_timeout;
   if (submission.mode == core::strict::Mode::async) return std::min(timeout / 3, kMaxAsyncDelay);
   return timeout / core::strict::strict_attempts(submission.mode, settings.retries);
@@ -31,7 +30,7 @@ inline Duration hedge_delay(const Settings& settings, const Submission& submissi
 inline strict::SendParameters parameters_of(const Settings& settings, const Submission& submission,
                                             Time now) {
   const bool is_async = submission.mode == core::strict::Mode::async;
-  return {.timeout = milliseconds(in_ms(submission.deadline() - now)),
+  return {.timeout = milliseconds(in_ms(clamped(submission.deadline() - now))),
           .retries = is_async ? settings.async_retries : settings.retries,
           .blocking = false,  // the producer can hedge even while its caller waits
           .attempt_timeout = milliseconds(in_ms(hedge_delay(settings, submission))),

@@ -4,6 +4,7 @@
 #include <utility>
 #include <variant>
 
+#include "old_brokers.h"
 #include "registration.h"
 
 namespace sidestep::client {
@@ -33,14 +34,22 @@ awaitable<SendResult> Sender::send(const Submission& submission, SendHandle& han
                     handle);
   if (mailbox.is_cancelled()) co_return attempts.finish({SendOutcome::cancelled});
   if (now >= submission.deadline()) co_return attempts.finish({SendOutcome::call_timeout});
+  if (auto error = check_brokers(submission, *topic, brokers_)) co_return SendResult{*error};
 
   // 3. Select a queue. The rule does so at the start, and again for each retry.
-  strict::Send rule(rule_, submission.topic, parameters_of(context_.settings, submission, now));
+  strict::Send rule = make_rule(submission, *topic, attempts, now);
   Step step = rule.start(now);
 
   // 4. Send and retry: carry out the rule's step, and report the next event to it. The rule
   // updates its fault table, and returns another step.
   while (true) {
+    // [PR-155] Each outcome that the rule would retry is a fault of the broker, so it starts anew.
+    if (step.end && attempts.has_stopped_at_old_broker() && can_try_others(submission, *topic)) {
+      attempts.resume();
+      const Time resumed_at = context_.now();
+      rule = make_rule(submission, *topic, attempts, resumed_at);
+      step = rule.start(resumed_at);
+    }
     if (handle.is_withdrawing()) handle.withdraw();  // the latest attempt may have stored nothing
     // An event may come before a cancellation, but must not start another attempt.
     if (step.queue && mailbox.is_cancelled()) step = rule.cancel(context_.now());
@@ -56,6 +65,7 @@ awaitable<SendResult> Sender::send(const Submission& submission, SendHandle& han
     while (!next) {
       const Time until = std::min(step.deadline, attempts.held_until());
       const Event event = co_await mailbox.receive(until);
+      if (uses_timed_list(submission)) update_timed_list(rule_, *topic, brokers_);
       if (event.kind == Event::deadline && until < step.deadline)
         attempts.release_held();
       else
@@ -63,6 +73,21 @@ awaitable<SendResult> Sender::send(const Submission& submission, SendHandle& han
     }
     step = std::move(*next);
   }
+}
+
+/// The rule gets the time and the retries that the send has left.
+strict::Send Sender::make_rule(const Submission& submission, Topic& topic, const Attempts& attempts,
+                               Time now) {
+  strict::SendParameters parameters = parameters_of(context_.settings, submission, now);
+  parameters.retries -= attempts.possible_copies();
+  if (!uses_timed_list(submission)) return {rule_, submission.topic, parameters};
+  update_timed_list(rule_, topic, brokers_);
+  return {rule_, timed_list_name(topic.name), parameters};
+}
+
+/// [PR-155] Whether a timed message that has met an old broker has another one to go to.
+bool Sender::can_try_others(const Submission& submission, const Topic& topic) const {
+  return uses_timed_list(submission) && !check_brokers(submission, topic, brokers_);
 }
 
 /// Returns the rule's next step, or nothing if the event does not concern the rule.

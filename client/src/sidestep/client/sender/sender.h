@@ -31,6 +31,9 @@ class Sender {
   Routes& routes() { return routes_; }
 
  private:
+  strict::Send make_rule(const Submission& submission, Topic& topic, const Attempts& attempts,
+                         Time now);
+  bool can_try_others(const Submission& submission, const Topic& topic) const;
   std::optional<Step> report(const Event& event, const Topic& topic, Attempts& attempts,
                              strict::Send& rule) const;
 

@@ -32,6 +32,8 @@ struct Topic {
   bool has_stored = false;   ///< a broker has confirmed one of its messages
   /// [PR-19] Where requests stay although the route names another master.
   std::set<Address> worth_waiting{};
+  /// [PR-155] The brokers that update_timed_list() has left out. Unset: the rule has no such list.
+  std::optional<std::set<std::string>> timed_list_lacks{};
 };
 
 }  // namespace sidestep::client
