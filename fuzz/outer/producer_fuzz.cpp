@@ -89,7 +89,8 @@ void send_until_the_input_ends(std::uint8_t flags, std::string_view lines) {
     const Time before_refresh = servers->time += 15s;
     if (i % 2 == 0) producer.refresh_routes();
     const Time start = servers->time;
-    require(start - before_refresh <= 3s, "a refresh takes too long");
+    // [TP-7] Two name servers may each be asked for the topic and for the template.
+    require(start - before_refresh <= 2 * 2 * 3s, "a refresh takes too long");
     try {
       const SendResult result = (flags & 8) != 0    ? producer.send(message, {"a", 0})
                                 : (flags & 16) != 0 ? producer.send_by_key(message, "key")

@@ -1,4 +1,4 @@
-// The producer against its model: both make the same queries and send requests, and get the same
+// The producer against its model: both make the same send requests, and get the same
 // results, while routes, owners and addresses change. The first four bytes choose the rule, the
 // settings, a route and the number of name servers, and each further four are a round with a send.
 #include "fuzz/support/harness.h"

@@ -41,20 +41,31 @@ RouteData route_data_of(const PublishedRoute& published, const std::string& doma
   return route;
 }
 
-WireRequest request_of(const ScriptedServers::Call& call, std::string subject) {
-  return {call.host, std::move(subject), in_ms(call.start), in_ms(call.deadline),
-          call.reuse == producer::Transport::Reuse::no};
+/// Takes the queries out of the servers' records.
+Queries take_queries(ScriptedServers& servers) {
+  const std::vector<ScriptedServers::Call> calls = std::exchange(servers.queries, {});
+  if (calls.empty()) return {};
+  Queries queries{.were_made = true};
+  for (const ScriptedServers::Call& call : calls) {
+    const Reply& reply = servers.faults.at(call.host);
+    const Time end = std::min(call.start + milliseconds(reply.latency), call.deadline);
+    queries.duration = in_ms(end) - in_ms(calls.front().start);
+    if (reply.what == AttemptOutcome::response && end < call.deadline &&
+        call.request.ext.at("topic") == "T")
+      queries.got_route = true;
+  }
+  return queries;
 }
 
-/// Takes the calls out of the servers' records.
+/// Takes the calls of a send out of the servers' records.
 Observation observe(ScriptedServers& servers, const SendEnd& end) {
   Observation seen;
-  for (const ScriptedServers::Call& call : std::exchange(servers.queries, {}))
-    seen.requests.push_back(request_of(call, call.request.ext.at("topic")));
+  seen.of_send = take_queries(servers);
   for (const ScriptedServers::Call& call : std::exchange(servers.sends, {})) {
     const protocol::SendRequest message = call.message();
     const std::string queue = message.broker_name.value() + "/" + std::to_string(message.queue_id);
-    seen.requests.push_back(request_of(call, queue));
+    seen.requests.push_back({call.host, queue, in_ms(call.start), in_ms(call.deadline),
+                             call.reuse == producer::Transport::Reuse::no});
   }
   if (const auto* error = std::get_if<producer::SendError>(&end)) {
     seen.outcome = error->end->outcome;
@@ -89,11 +100,13 @@ auto Comparison<Rule>::play(const Round& round) -> Both {
     servers.faults[kNameServers[i]] = round.name_servers[i];
   servers.script = round.replies;
   servers.time += milliseconds(round.pause);
-  Observation expected = model_.play(round, route_, in_ms(servers.time));
+  const core::Millis start = in_ms(servers.time);
 
   if (round.refreshes) scripted_.producer.refresh_routes();
-  const SendEnd end = send_to(scripted_.producer, round.destination);
-  return {std::move(expected), observe(servers, end)};
+  const Queries of_refresh = take_queries(servers);
+  Observation actual = observe(servers, send_to(scripted_.producer, round.destination));
+  actual.of_refresh = of_refresh;
+  return {model_.play(round, route_, start, actual), actual};
 }
 
 template class Comparison<Classic>;

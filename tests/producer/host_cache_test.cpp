@@ -31,5 +31,59 @@ TEST(HostCache, ForgetsTheOldestHostUnlessItsLookupIsInProgress) {
   EXPECT_TRUE(look_up("host0").known_ips.empty());
 }
 
+/// A cache on DNS that answers at once. Its answers are so old that connections do not rely on
+/// them.
+struct CheckedHost : testing::Test {
+  Addresses connect() { return cache.addresses(cache.join_or_start("host", Time::clock::now())); }
+
+  Answer answer{.ips = {"old"}, .time = Time::clock::now() - std::chrono::minutes(1)};
+  int lookups = 0;
+  HostCache cache{[this](const std::string&) {
+    ++lookups;
+    std::promise<Answer> promise;
+    promise.set_value(answer);
+    return promise.get_future().share();
+  }};
+};
+
+// [TP-11] Each sequence of three checks.
+TEST_F(CheckedHost, IsOutdatedExactlyIfTheLatestAddressesLackItsOwn) {
+  namespace error = boost::asio::error;
+  const std::vector<Answer> answers{{.ips = {"old"}},
+                                    {.ips = {"new"}},
+                                    {.ips = {"new", "old"}},
+                                    {.error = error::host_not_found},
+                                    {.error = error::host_not_found_try_again}};
+  const Answer first = answer;
+  for (std::size_t sequence = 0; sequence < 125; ++sequence) {
+    answer = first;
+    const Addresses connection = connect();
+    bool has_moved = false;
+    for (const std::size_t kind : {sequence % 5, sequence / 5 % 5, sequence / 25}) {
+      answer = answers[kind];
+      cache.check_all(Time::clock::now());
+      if (kind < 3) has_moved = kind == 1;
+    }
+    EXPECT_EQ(connection.are_outdated(), has_moved) << sequence;
+  }
+}
+
+// [TP-11] The host has no connection when it moves.
+TEST_F(CheckedHost, FallsBackOnTheAddressesOfTheLatestCheck) {
+  connect();
+  answer.ips = {"new"};
+  cache.check_all(Time::clock::now());
+  answer = {.error = boost::asio::error::host_not_found_try_again};
+  EXPECT_EQ(connect().ips, std::vector<std::string>{"new"});
+}
+
+// [TP-17]
+TEST_F(CheckedHost, IsNoLongerLookedUpAfterADayWithoutUse) {
+  connect();
+  for (const int hours : {23, 25, 26})
+    cache.check_all(Time::clock::now() + std::chrono::hours(hours));
+  EXPECT_EQ(lookups, 2);
+}
+
 }  // namespace
 }  // namespace sidestep::dns

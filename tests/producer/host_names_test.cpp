@@ -34,6 +34,15 @@ class HostNames : public Tcp {
     return false;
   }
 
+  /// Waits for a lookup that no call has asked for, and for its answer to leave its thread.
+  bool is_looked_up_within(Duration limit) {
+    const int before = dns_.lookups();
+    const Time end = transport_->now() + limit;
+    while (dns_.lookups() == before && transport_->now() < end) std::this_thread::sleep_for(10ms);
+    std::this_thread::sleep_for(1s);
+    return dns_.lookups() > before;
+  }
+
   test::ScriptedDns dns_{{kListening}};
 };
 
@@ -92,14 +101,14 @@ TEST_F(HostNames, AWithdrawnAddressIsNotUsedIfDnsIsOnlySlow) {
   answer.wait();
 }
 
-TEST_F(HostNames, IfTheRememberedAddressFailsTheConnectWaitsForTheNewOne) {
+TEST_F(HostNames, IfTheRememberedAddressFailsALaterConnectGetsTheNewOne) {
   dns_.set({kRefusing});
   EXPECT_EQ(connect(), AttemptOutcome::connect_refused);
   dns_.hang();
   EXPECT_EQ(connect(3s), AttemptOutcome::connect_refused);  // uses up the lookup's 2 s
-  const auto answer = answer_after(300ms, {kListening});
-  EXPECT_EQ(connect(), AttemptOutcome::response);
-  answer.wait();
+  dns_.set({kListening});
+  dns_.hang();
+  EXPECT_TRUE(calls_end_with(AttemptOutcome::response));
 }
 
 TEST_F(HostNames, ANameThatIsGoneIsForgotten) {
@@ -119,6 +128,38 @@ TEST_F(HostNames, ALateAnswerThatWithdrawsAnAddressEndsTheConnectionsThatRestOnI
   EXPECT_EQ(call(), AttemptOutcome::response);
   dns_.set({kRefusing});
   EXPECT_TRUE(calls_end_with(AttemptOutcome::connect_refused));
+}
+
+// The connection was made during an outage, and is idle when DNS returns.
+TEST_F(HostNames, AfterAtMost30SecondsNoRequestGoesToAFormerAddress) {
+  EXPECT_EQ(call(), AttemptOutcome::response);
+  dns_.fail();
+  EXPECT_EQ(connect(), AttemptOutcome::response);
+  dns_.set({kRefusing});
+  ASSERT_TRUE(is_looked_up_within(29s));
+  EXPECT_EQ(call(), AttemptOutcome::connect_refused);
+}
+
+TEST_F(HostNames, ACheckThatHangsOrFailsLeavesAConnectionAlone) {
+  EXPECT_EQ(call(), AttemptOutcome::response);
+  dns_.hang();
+  ASSERT_TRUE(is_looked_up_within(29s));
+  EXPECT_EQ(call(), AttemptOutcome::response);
+  dns_.set({});
+  EXPECT_EQ(connect(), AttemptOutcome::name_not_resolved);
+  EXPECT_EQ(call(), AttemptOutcome::response);
+  EXPECT_TRUE(has_connections(1));
+}
+
+TEST_F(HostNames, AnswersThatAlternateDoNotEndEachOthersConnections) {
+  for (const char* other : {"127.0.0.3", "127.0.0.4"}) {
+    dns_.set({kListening, other});
+    EXPECT_EQ(connect(), AttemptOutcome::response);
+  }
+  dns_.set({kRefusing});
+  EXPECT_EQ(connect(), AttemptOutcome::connect_refused);
+  EXPECT_EQ(call(), AttemptOutcome::response);
+  EXPECT_TRUE(has_connections(2));
 }
 
 TEST_F(HostNames, AConnectTriesTheNextAddressIfOneRefuses) {

@@ -67,8 +67,9 @@ class ScriptedServers final : public Transport {
   std::map<std::string, RouteData> routes{{"T", route_of({{"a", 2}, {"b", 2}, {"c", 2}})}};
   /// By host: the routes of a name server that does not have those above.
   std::map<std::string, std::map<std::string, RouteData>> other_routes;
-  std::map<std::string, Reply> faults;  ///< by host: its reply to every call
-  std::deque<Reply> script;             ///< the next replies of the other brokers
+  std::map<std::string, Reply> faults;        ///< by host: its reply to every call
+  std::map<std::string, Reply> later_faults;  ///< by host: its fault after one more call
+  std::deque<Reply> script;                   ///< the next replies of the other brokers
   std::function<void()> during_next_call;
   Duration pause_after_call{};  ///< the process stalls after it has got a reply
 
@@ -83,6 +84,7 @@ class ScriptedServers final : public Transport {
     const bool is_query = server.host.starts_with("ns");
     (is_query ? queries : sends).push_back(made);
     const Reply reply = next_reply(server.host, is_query);
+    if (const auto later = later_faults.extract(server.host)) faults[server.host] = later.mapped();
     if (during_next_call) std::exchange(during_next_call, {})();
 
     const bool is_late = time + milliseconds(reply.latency) >= deadline;

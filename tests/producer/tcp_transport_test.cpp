@@ -12,6 +12,7 @@
 #include <boost/asio/write.hpp>
 #include <csignal>
 #include <filesystem>
+#include <future>
 #include <thread>
 
 #include "scripted_dns.h"
@@ -95,6 +96,21 @@ TEST_F(Tcp, TheServerWithTheMostIdleConnectionsLosesThoseBeyond256) {
   for (int i = 0; i < 300; ++i) call(kAmple, Transport::Reuse::no);
   EXPECT_TRUE(has_connections(254));
   other.with([](Cluster& servers) { EXPECT_EQ(servers.broker(0).connections(), 2U); });
+}
+
+// [TP-10] The broker is so slow that all calls overlap.
+TEST_F(Tcp, AWaveOfCallsLeavesItsConnectionsToTheNextOne) {
+  react({.delay = 5000});
+  std::vector<std::future<protocol::Command>> calls(400);
+  for (auto& each : calls) {
+    each = std::async(std::launch::async, [this] {
+      return transport_->call(server_, request_, transport_->now() + kAmple, Transport::Reuse::yes);
+    });
+  }
+  for (auto& each : calls) each.get();
+  react({});
+  EXPECT_EQ(call(), AttemptOutcome::response);
+  EXPECT_TRUE(has_connections(calls.size()));
 }
 
 // [TP-10] [TP-12]
@@ -199,6 +215,30 @@ TEST_F(Tcp, AConnectionTakesOneFileDescriptor) {
   const auto before = count();
   call(kAmple, Transport::Reuse::no);
   EXPECT_EQ(count() - before, 1 + 1) << "with the server's end";
+}
+
+// [TP-10] The server's ends take descriptors, too, so a few spare ones keep low numbers free.
+TEST_F(Tcp, AConnectReplacesAnIdleConnectionIfAllTransportsHaveHalfOfTheDescriptors) {
+  const DeafServer deaf;
+  std::vector<int> spare(4);
+  for (int& descriptor : spare) descriptor = dup(STDERR_FILENO);
+  const std::array transports{make_tcp_transport(), make_tcp_transport()};
+  for (const auto& transport : transports) {
+    transport_ = transport;
+    for (int i = 0; i < 50; ++i) call(kAmple, Transport::Reuse::no);
+  }
+  for (const int descriptor : spare) close(descriptor);
+
+  server_ = deaf.address;
+  rlimit usual{};
+  getrlimit(RLIMIT_NOFILE, &usual);
+  for (const auto& [limit, connections] : {std::pair{202U, 100U}, {200U, 99U}}) {
+    const rlimit low{limit, usual.rlim_max};
+    setrlimit(RLIMIT_NOFILE, &low);
+    call(kShort);
+    setrlimit(RLIMIT_NOFILE, &usual);
+    EXPECT_TRUE(has_connections(connections)) << limit;
+  }
 }
 
 // [TP-10] The deaf server needs no descriptor for a connection.

@@ -74,15 +74,15 @@ TEST_F(Connections, EachConnectResolvesTheHostAgain) {
 }
 
 // [PR-4]
-TEST_F(Connections, AConnectionToAnAddressThatALateAnswerWithdrawsGetsNoFurtherMessage) {
-  std::promise<dns::Answer> answer;
-  sim.environment.set_late_answer(answer.get_future());
+TEST_F(Connections, AConnectionToAWithdrawnAddressGetsNoFurtherMessage) {
+  const auto is_withdrawn = std::make_shared<bool>(false);
+  sim.environment.set_withdrawal([is_withdrawn] { return *is_withdrawn; });
   EXPECT_TRUE(sim.send_sync().ok());
   const test_cluster::Broker moved(sim.environment, "a", {"moved", 10911});
   sim.environment.set_host("host-a", {"moved"});
   EXPECT_TRUE(sim.send_sync().ok());
-  answer.set_value({.ips = {"moved"}});
-  sim.environment.set_late_answer({});
+  *is_withdrawn = true;
+  sim.environment.set_withdrawal({});
   EXPECT_TRUE(sim.send_sync().ok());
   EXPECT_EQ(broker.count(), 2U);
   EXPECT_EQ(moved.count(), 1U);

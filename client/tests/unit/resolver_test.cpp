@@ -40,8 +40,6 @@ TEST(Resolver, AHungLookupBlocksNoOtherAndIsShared) {
 /// A resolver that has found the host at 10.0.0.1. Its next lookup ends when the test answers.
 class KnownHost : public testing::Test {
  protected:
-  KnownHost() { resolve(); }
-
   dns::Addresses resolve() {
     const Time deadline = Time::clock::now() + std::chrono::seconds(3);
     auto result = co_spawn(context_, resolver_.resolve("host", deadline), boost::asio::use_future);
@@ -61,6 +59,7 @@ class KnownHost : public testing::Test {
   std::promise<dns::Answer> answer_;
   const dns::PendingAnswer later_ = answer_.get_future();
   client::Resolver resolver_{context_.get_executor(), [this](const auto&) { return look_up(); }};
+  const dns::Addresses first_ = resolve();
 };
 
 // [PR-4]
@@ -70,9 +69,17 @@ TEST_F(KnownHost, StaysUsableWhileDnsIsMute) {
   EXPECT_EQ(resolve().ips.at(0), "10.0.0.1");
   EXPECT_EQ(lookups_, 2);
   answer_.set_value({.error = boost::asio::error::host_not_found_try_again});
-  addresses.late_answer.wait();
-  EXPECT_FALSE(addresses.are_outdated());
   EXPECT_EQ(resolve().ips.at(0), "10.0.0.1");
+  EXPECT_FALSE(addresses.are_outdated());
+}
+
+// [PR-4] Nothing connects or sends meanwhile.
+TEST_F(KnownHost, LosesItsFormerAddressWithin30Seconds) {
+  const Time end = Time::clock::now() + std::chrono::seconds(30);
+  answer_.set_value({.ips = {"10.0.0.2"}});
+  while (!first_.are_outdated() && Time::clock::now() < end)
+    std::this_thread::sleep_for(std::chrono::milliseconds(10));
+  EXPECT_TRUE(first_.are_outdated());
 }
 
 // [PR-4]

@@ -217,7 +217,7 @@ class SimEnvironment::Network final : public client::Network {
     const auto hosts = environment_.hosts_.find(host);
     dns::Addresses addresses;
     addresses.ips = hosts == environment_.hosts_.end() ? std::vector(1, host) : hosts->second;
-    addresses.late_answer = environment_.late_answer_;
+    if (environment_.withdrawal_) addresses.are_outdated = environment_.withdrawal_;
     co_return addresses;
   }
 

@@ -77,8 +77,8 @@ class SimEnvironment final : public test_cluster::Environment {
   void capture(std::function<void(std::string_view)> on_write) { on_write_ = std::move(on_write); }
   /// The clients' streams that are not closed.
   std::size_t open_streams() const { return open_streams_; }
-  /// From now on, addresses count as the last known ones, while this answer of DNS is pending.
-  void set_late_answer(dns::PendingAnswer answer) { late_answer_ = std::move(answer); }
+  /// From now on, the addresses of each lookup count as withdrawn once this returns true.
+  void set_withdrawal(std::function<bool()> has_happened) { withdrawal_ = std::move(has_happened); }
   /// Lets a host name stand for several hosts. Any other name stands for itself.
   void set_host(const std::string& name, std::vector<std::string> hosts) {
     hosts_[name] = std::move(hosts);
@@ -114,7 +114,7 @@ class SimEnvironment final : public test_cluster::Environment {
   std::function<void(std::string_view)> on_write_;
   std::size_t open_streams_ = 0;
   std::map<std::string, std::vector<std::string>> hosts_;
-  dns::PendingAnswer late_answer_;
+  std::function<bool()> withdrawal_;
   bool is_closing_ = false;
   std::unique_ptr<Context> context_;  ///< runs the producers' handlers between two events
 };

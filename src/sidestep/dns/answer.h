@@ -1,8 +1,8 @@
 // What DNS has said about a host name, and the addresses to connect to.
 #pragma once
 
-#include <algorithm>
 #include <boost/asio/error.hpp>
+#include <functional>
 #include <future>
 #include <string>
 #include <vector>
@@ -35,15 +35,9 @@ inline bool has_arrived(const PendingAnswer& answer) {
 struct Addresses {
   std::vector<std::string> ips{};
   boost::system::error_code error{};  ///< if there are none: why; `timed_out` without an answer
-  PendingAnswer late_answer{};        ///< set if they are from an earlier lookup than this one
-
-  /// Whether the late answer has withdrawn one of them. It may belong to another server by now, so
-  /// a connection that was made with them must get no further request.
-  bool are_outdated() const {
-    if (!has_arrived(late_answer) || !late_answer.get().is_definite()) return false;
-    return std::ranges::any_of(
-        ips, [this](const auto& ip) { return std::ranges::count(late_answer.get().ips, ip) == 0; });
-  }
+  /// Whether DNS has withdrawn one of them since. It may belong to another server by now, so a
+  /// connection that was made with them must get no further request. It does not wait for DNS.
+  std::function<bool()> are_outdated = [] { return false; };
 };
 
 }  // namespace sidestep::dns

@@ -36,9 +36,11 @@ constexpr Duration kConnectDelay = 250ms;
 constexpr int kConnectInProgress = WSAEWOULDBLOCK;
 error_code last_error() { return {WSAGetLastError(), boost::system::system_category()}; }
 int poll(pollfd* sockets, ULONG count, int millis) { return WSAPoll(sockets, count, millis); }
+long max_descriptors() { return -1; }
 #else
 constexpr int kConnectInProgress = EINPROGRESS;
 error_code last_error() { return {errno, boost::system::system_category()}; }
+long max_descriptors() { return sysconf(_SC_OPEN_MAX); }
 #endif
 
 /// Waits until a socket is ready or has failed. Returns false if the deadline comes first.
@@ -146,6 +148,11 @@ Connection::Connection(asio::io_context& io, dns::Addresses addresses, std::uint
     : addresses_(std::move(addresses)),
       socket_(connect_to_any(io, addresses_.ips, port, deadline)),
       decoder_(kMaxResponseSize) {}
+
+bool Connection::take_half_of_the_descriptors() {
+  const long limit = max_descriptors();  // negative if there is none
+  return limit > 0 && Count::in_process >= limit / 2;
+}
 
 /// Anything to read is the end of the stream, or bytes that no request has asked for.
 bool Connection::is_usable() {

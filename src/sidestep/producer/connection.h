@@ -1,6 +1,7 @@
 // One TCP connection, whose operations block until a deadline [TP-11].
 #pragma once
 
+#include <atomic>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <cstddef>
@@ -23,6 +24,9 @@ class Connection {
   Connection(boost::asio::io_context& io, dns::Addresses addresses, std::uint16_t port,
              Time deadline);
 
+  /// [TP-10] Whether the connections of this process together take half of what it may open.
+  static bool take_half_of_the_descriptors();
+
   /// Whether the idle connection can take another request.
   bool is_usable();
 
@@ -33,6 +37,15 @@ class Connection {
   void read(std::size_t max_size);
   std::optional<protocol::Command> find_response(std::int32_t opaque);
 
+  /// Counts a connection from before its connect, so that a wave of connects sees itself.
+  struct Count {
+    Count() { ++in_process; }
+    Count(Count&&) = delete;
+    ~Count() { --in_process; }
+    static inline std::atomic<long> in_process = 0;
+  };
+
+  const Count count_;
   const dns::Addresses addresses_;
   boost::asio::ip::tcp::socket socket_;
   protocol::Decoder decoder_;

@@ -1,7 +1,6 @@
 #include "sidestep/producer/name_servers.h"
 
 #include <algorithm>
-#include <optional>
 #include <utility>
 
 #include "sidestep/protocol/requests.h"
@@ -11,26 +10,11 @@
 namespace sidestep::producer {
 namespace {
 
-using namespace std::chrono_literals;
+/// [TP-7] How long a refresh waits for a name server. It is what Java gives one.
+constexpr Duration kRefreshTimeout = std::chrono::seconds(3);
 
-/// How long a name server may take while another one is left to ask.
-constexpr Duration kUsualTimeout = 1s;
-/// The same if the name servers are slow. It is what Java gives a name server.
-constexpr Duration kSlowTimeout = 3s;
-/// How long a name server counts as hung after a timeout.
-constexpr Duration kHungTime = 10s;
-/// How long it may then take to contradict another one.
-constexpr Duration kHungTimeout = 100ms;
-
-Duration fraction_of(Duration time, int numerator, int denominator) {
-  return std::chrono::floor<std::chrono::milliseconds>(time) * numerator / denominator;
-}
-
-/// Whether the server has said what it knows.
-bool is_answer(const NameServers::Result& result) {
-  const auto* failure = std::get_if<RouteFailure>(&result);
-  return !failure || failure->kind == RouteQueryFailure::unknown_topic;
-}
+/// The shares of a send's time that stay free for the template's query and for the attempts.
+constexpr std::size_t kSharesAfterUnknown = 2;
 
 }  // namespace
 
@@ -38,115 +22,57 @@ NameServers::NameServers(Remoting& remoting, std::vector<protocol::Address> addr
                          std::int32_t default_topic_queue_nums)
     : remoting_(remoting),
       addresses_(std::move(addresses)),
-      default_topic_queue_nums_(default_topic_queue_nums),
-      hung_until_(addresses_.size()) {}
+      default_topic_queue_nums_(default_topic_queue_nums) {}
 
-/// Asks the servers in turn until one answers. Java: updateTopicRouteInfoFromNameServer.
-auto NameServers::query(const Question& question, Time deadline) -> Result {
-  const Duration usual_timeout = std::min(kUsualTimeout, fraction_of(deadline - now(), 1, 2));
-  const Duration timeout = std::max(usual_timeout, expected_latency_.load());
-  Result result =
-      RouteFailure{RouteQueryFailure::timed_out, "no time is left to ask a name server"};
-  bool has_timed_out = false;
-  std::size_t server = preferred_;
-  for (std::size_t left = addresses_.size(); left > 0 && now() < deadline; --left) {
-    const Time start = now();
-    const Time limit = left == 1 ? deadline : std::min(deadline, start + timeout);
-    result = ask(server, question, limit);
-    if (is_answer(result)) {
-      prefer(server, start);
-      if (std::holds_alternative<TopicRoute>(result)) return result;
-      const Time end = deadline - (now() - start);  // the template's query will take as long
-      return ask_the_others(next(server), left - 1, question, end).value_or(std::move(result));
-    }
-    has_timed_out = has_timed_out || now() >= limit;
-    // If a slow server got only the rest of the time, ask it first next time, so it is not starved.
-    const bool was_cut_short = left < addresses_.size() && now() >= deadline;
-    if (timeout == kSlowTimeout && was_cut_short) break;
-    server = next(server);
-    preferred_ = server;
-  }
-  if (!has_timed_out) return result;
-  // The servers may only be slow, and then the usual timeout would fail each later query, too.
-  expected_latency_ = kSlowTimeout;
-  return ask_the_hung_ones(question, deadline).value_or(std::move(result));
-}
+/// Asks the servers in turn until one has a route. One that has just restarted knows no topic, so
+/// its "unknown" does not end the query. Java: updateTopicRouteInfoFromNameServer.
+auto NameServers::query(const Question& question, QuerySeries& series) -> Result {
+  const std::size_t count = addresses_.size();
+  const std::size_t first = preferred_;
+  RouteFailure failure{RouteQueryFailure::timed_out, "no time is left to ask a name server"};
+  Duration fastest_unknown = Duration::max();
+  for (std::size_t asked = 0; asked < count && !is_stopped_; ++asked) {
+    const std::size_t server = (first + asked) % count;
+    // Otherwise a hung one would delay a refresh again for each deleted topic.
+    const bool was_called_unknown = failure.is_unknown() || question.is_template;
+    if (was_called_unknown && series.timed_out.contains(server)) continue;
 
-std::optional<TopicRoute> NameServers::give_last_chance(const std::string& topic, Time deadline) {
-  if (now() < next_last_chance_.load()) return std::nullopt;
-  std::optional<Result> result = ask_the_hung_ones({topic, /*is_template=*/false}, deadline);
-  if (!result) return std::nullopt;
-  if (auto* route = std::get_if<TopicRoute>(&*result)) return std::move(*route);
-  if (!is_answer(*result)) next_last_chance_ = now() + kHungTime;
-  return std::nullopt;
-}
-
-/// A name server that has just restarted knows no topic, so its word alone does not count. Returns
-/// the first route that one of the `left` servers from `server` on has.
-auto NameServers::ask_the_others(std::size_t server, std::size_t left, const Question& question,
-                                 Time deadline) -> std::optional<Result> {
-  for (; left > 0 && now() < deadline; --left, server = next(server)) {
-    // It may know the topic itself, and then its template would lead to the wrong brokers.
-    if (question.is_template && is_hung(server)) continue;
-    const Time start = now();
+    const Time start = remoting_.now();
+    const std::size_t shares = count - asked + (failure.is_unknown() ? kSharesAfterUnknown : 0);
     const Duration timeout =
-        is_hung(server) ? kHungTimeout : std::max(kUsualTimeout, expected_latency_.load());
-    const Duration share = fraction_of(deadline - start, 2, 3);  // the attempts need time, too
-    Result result = ask(server, question, start + std::min(timeout, share));
+        series.deadline ? (*series.deadline - start) / Duration::rep(shares) : kRefreshTimeout;
+    if (timeout <= Duration::zero()) break;
+    Result result = ask(server, question, start + timeout);
     if (std::holds_alternative<TopicRoute>(result)) {
-      prefer(server, start);
+      preferred_ = server;
       return result;
     }
-  }
-  return std::nullopt;
-}
 
-/// Gives the rest of the time to the servers that count as hung, until one answers. Returns the
-/// result of the last one that it has asked.
-auto NameServers::ask_the_hung_ones(const Question& question, Time deadline)
-    -> std::optional<Result> {
-  std::optional<Result> result;
-  for (std::size_t server = 0; server < addresses_.size() && now() < deadline; ++server) {
-    if (!is_hung(server)) continue;
-    const Time start = now();
-    result = ask(server, question, deadline);
-    if (is_answer(*result)) {
-      prefer(server, start);
-      break;
+    const Duration latency = remoting_.now() - start;
+    if (latency >= timeout) series.timed_out.insert(server);
+    const auto& latest = std::get<RouteFailure>(result);
+    if (latest.is_unknown() && latency < fastest_unknown) {
+      fastest_unknown = latency;
+      preferred_ = server;
     }
+    const std::string who = "name server " + text(addresses_[server]) + ": ";
+    if (!failure.is_unknown()) failure = {latest.kind, printable_line(who + latest.reason)};
   }
-  return result;
-}
-
-/// The server has just answered a request that began at `start`. Its next answer may take longer.
-void NameServers::prefer(std::size_t server, Time start) {
-  preferred_ = server;
-  expected_latency_ = std::min(kSlowTimeout, fraction_of(now() - start, 3, 2));
+  if (!failure.is_unknown()) preferred_ = first + 1;
+  return failure;
 }
 
 auto NameServers::ask(std::size_t server, const Question& question, Time deadline) -> Result {
   const protocol::RouteRequest request{question.is_template ? core::kTemplateTopic
                                                             : question.topic};
-  const bool was_hung = is_hung(server);
-  Result result;
   try {
-    result =
-        read(remoting_.invoke_sync(addresses_[server], to_command(request), deadline), question);
+    const protocol::Address& address = addresses_[server];
+    return read(remoting_.invoke_sync(address, to_command(request), deadline), question);
   } catch (const TransportError& error) {
     using enum RouteQueryFailure;
     const bool is_late = error.outcome == AttemptOutcome::timed_out;
-    result = RouteFailure{is_late ? timed_out : connect_failed, error.what()};
+    return RouteFailure{is_late ? timed_out : connect_failed, error.what()};
   }
-  if (is_answer(result) || now() < deadline) {
-    hung_until_[server] = Time();
-  } else if (!was_hung) {  // or else the short timeout would keep a slow server hung
-    hung_until_[server] = now() + kHungTime;
-  }
-  if (auto* failure = std::get_if<RouteFailure>(&result)) {
-    failure->reason =
-        printable_line("name server " + text(addresses_[server]) + ": " + failure->reason);
-  }
-  return result;
 }
 
 auto NameServers::read(const protocol::Command& response, const Question& question) const

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <variant>
 #include <vector>
@@ -24,6 +25,14 @@ struct TopicRoute {
 struct RouteFailure {
   RouteQueryFailure kind{};
   std::string reason;
+
+  bool is_unknown() const { return kind == RouteQueryFailure::unknown_topic; }
+};
+
+/// What the queries of one send, or of one refresh, have in common.
+struct QuerySeries {
+  std::optional<Time> deadline{};     ///< of the send; a refresh has none
+  std::set<std::size_t> timed_out{};  ///< the name servers that have timed out in one of them
 };
 
 /// Any number of threads may use it at once.
@@ -39,33 +48,21 @@ class NameServers {
   NameServers(Remoting& remoting, std::vector<protocol::Address> addresses,
               std::int32_t default_topic_queue_nums);
 
-  Result query(const Question& question, Time deadline);
+  Result query(const Question& question, QuerySeries& series);
 
-  /// For a topic that a query has found unknown. A server that counts as hung may only be slow, so
-  /// this asks it again, with all the time that is left. After a failure, it pauses for a while.
-  std::optional<TopicRoute> give_last_chance(const std::string& topic, Time deadline);
-
-  Time now() const { return remoting_.now(); }
+  /// From now on, no query begins another request.
+  void stop() { is_stopped_ = true; }
 
  private:
-  std::optional<Result> ask_the_others(std::size_t server, std::size_t left,
-                                       const Question& question, Time deadline);
-  std::optional<Result> ask_the_hung_ones(const Question& question, Time deadline);
-  void prefer(std::size_t server, Time start);
   Result ask(std::size_t server, const Question& question, Time deadline);
   Result read(const protocol::Command& response, const Question& question) const;
-  bool is_hung(std::size_t server) const { return now() < hung_until_[server].load(); }
-  std::size_t next(std::size_t server) const { return (server + 1) % addresses_.size(); }
 
   Remoting& remoting_;
   const std::vector<protocol::Address> addresses_;
   const std::int32_t default_topic_queue_nums_;
 
-  std::atomic<std::size_t> preferred_ = 0;  ///< the server that a query asks first
-  /// How long a server may need, to judge by the latest query.
-  std::atomic<Duration> expected_latency_{};
-  std::vector<std::atomic<Time>> hung_until_;  ///< by server
-  std::atomic<Time> next_last_chance_{};
+  std::atomic<std::size_t> preferred_ = 0;  ///< the first server to ask, modulo their number
+  std::atomic<bool> is_stopped_ = false;
 };
 
 }  // namespace sidestep::producer

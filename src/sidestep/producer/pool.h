@@ -35,8 +35,15 @@ class Pool {
     const std::scoped_lock lock(mutex_);
     idle_[server].push_back({Time::clock::now(), std::move(connection)});
     ++size_;
-    // Each server keeps one. Otherwise, with more servers than kMaxSize, each send would connect.
-    if (size_ > kMaxSize && longest_list().size() > 1) close_oldest(longest_list());
+  }
+
+  /// Before a connect: if there are many connections, the new one replaces an idle one. Closing
+  /// them when they become idle instead would make each wave of sends connect again.
+  void make_room() {
+    const std::scoped_lock lock(mutex_);
+    const bool is_full = size_ >= kManyIdle || Connection::take_half_of_the_descriptors();
+    // Each server keeps one. Otherwise, with very many servers, each send would connect.
+    if (is_full && size_ > 0 && longest_list().size() > 1) close_oldest(longest_list());
   }
 
   void close(const protocol::Address& server) {
@@ -54,7 +61,7 @@ class Pool {
   }
 
  private:
-  static constexpr std::size_t kMaxSize = 256;
+  static constexpr std::size_t kManyIdle = 256;
 
   struct Idle {
     Time since;

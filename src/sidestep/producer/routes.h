@@ -2,7 +2,6 @@
 #pragma once
 
 #include <atomic>
-#include <condition_variable>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -10,11 +9,11 @@
 #include <optional>
 #include <string>
 #include <system_error>
-#include <thread>
 #include <utility>
 
 #include "sidestep/fault_strategy.h"
 #include "sidestep/producer/name_servers.h"
+#include "sidestep/support/periodic_thread.h"
 
 namespace sidestep::producer {
 
@@ -25,10 +24,11 @@ struct CachedTopic {
 
   const std::string name;
   TopicPublishInfo<Rule> publish_info;
-  // The mutex of Routes guards these three.
+  // The mutex of Routes guards these four.
   std::map<std::string, std::string> masters{};
   Source source = Source::none;
   std::uint64_t query_number = 0;  ///< of the query that has given the route
+  bool has_timed_out = false;      ///< a name server has, in a send since the latest refresh
 };
 
 /// Any number of threads may use it at once. Java: a part of MQClientInstance.
@@ -40,14 +40,8 @@ class Routes {
   Routes(MQFaultStrategy<Rule>& strategy, NameServers& name_servers)
       : strategy_(strategy), name_servers_(name_servers) {}
 
-  ~Routes() {
-    {
-      const std::scoped_lock lock(mutex_);
-      is_closing_ = true;
-    }
-    closing_.notify_one();
-    if (refresher_.joinable()) refresher_.join();
-  }
+  /// [TP-7] So the background thread ends after its current request.
+  ~Routes() { name_servers_.stop(); }
 
   /// The entry of a topic, which a send holds while it runs. A new one has no route.
   std::shared_ptr<Topic> find(const std::string& name) {
@@ -66,36 +60,55 @@ class Routes {
   }
 
   /// Makes one query, and caches its route. Returns nothing if that has succeeded.
-  std::optional<RouteFailure> update(Topic& topic, Query query, Time deadline) {
+  std::optional<RouteFailure> update(Topic& topic, Query query, QuerySeries& series) {
     const bool is_template = query == Query::template_topic;
-    const Source source = is_template ? Source::template_topic : Source::own;
+    const bool is_send = series.deadline.has_value();
+    const bool is_for_first_queues = is_send || !topic.publish_info.ok();
     const std::uint64_t number = ++queries_;
-    NameServers::Result result = name_servers_.query({topic.name, is_template}, deadline);
-    if (auto* route = std::get_if<TopicRoute>(&result))
-      return store(topic, std::move(*route), source, number);
-    auto& failure = std::get<RouteFailure>(result);
-    // Without the template, the send would fail now.
-    if (is_template && is_unknown(failure) && give_last_chance(topic, deadline))
-      return std::nullopt;
-    return std::move(failure);
+    NameServers::Result result = name_servers_.query({topic.name, is_template}, series);
+
+    const std::scoped_lock lock(mutex_);
+    // [TP-8] Another thread was faster. If it has the template's route, its message has created the
+    // topic on one broker. With that broker as its route, the topic would never reach the others.
+    if (is_for_first_queues && topic.publish_info.ok()) return std::nullopt;
+    if (is_send && !series.timed_out.empty()) topic.has_timed_out = true;
+    if (auto* failure = std::get_if<RouteFailure>(&result)) return std::move(*failure);
+    // [TP-8] Else another broker would create the topic while its own ones restart.
+    if (is_template && topic.source == Source::own)
+      return RouteFailure{RouteQueryFailure::unknown_topic,
+                          "no name server knows the topic " + topic.name};
+    const Source source = is_template ? Source::template_topic : Source::own;
+    // [TP-8] A query that began later has ended first.
+    if (source == topic.source && number < topic.query_number) return std::nullopt;
+
+    // The queues come first, because a function of the user may throw.
+    auto& route = std::get<TopicRoute>(result);
+    topic.publish_info.set_queues(std::move(route.list));
+    topic.masters = std::move(route.masters);
+    topic.source = source;
+    topic.query_number = number;
+    return std::nullopt;
   }
 
   /// [SL-16] The queries that the rule makes for a topic without a route.
-  std::optional<RouteFailure> update_or_use_template(Topic& topic, Time deadline) {
-    std::optional<RouteFailure> failure = update(topic, Query::topic, deadline);
-    return is_unknown(failure) ? update(topic, Query::template_topic, deadline) : failure;
+  std::optional<RouteFailure> update_or_use_template(Topic& topic, QuerySeries& series) {
+    std::optional<RouteFailure> failure = update(topic, Query::topic, series);
+    if (failure && failure->is_unknown()) return update(topic, Query::template_topic, series);
+    return failure;
   }
 
-  /// [TP-7] Queries each topic that has a route. [TP-17] Forgets the others, unless a send holds
-  /// them.
+  /// [TP-7] Queries each topic that has a route, or may only lack one because a name server is
+  /// slow. [TP-17] Forgets the others, unless a send holds them.
   void refresh() {
+    QuerySeries series;
     std::unique_lock lock(mutex_);
-    for (auto entry = topics_.begin(); entry != topics_.end() && !is_closing_;) {
-      Topic& topic = *entry->second;
-      const Source source = topic.source;
-      if (source != Source::none) {
-        lock.unlock();  // the iterator stays valid, because a topic with a route is never erased
-        refresh(topic, source);
+    for (auto entry = topics_.begin(); entry != topics_.end();) {
+      const Source source = entry->second->source;
+      const bool has_timed_out = std::exchange(entry->second->has_timed_out, false);
+      if (source != Source::none || has_timed_out) {
+        const std::shared_ptr<Topic> held = entry->second;  // so that the iterator stays valid
+        lock.unlock();
+        refresh(*held, source, series);
         lock.lock();
         ++entry;
       } else if (entry->second.use_count() == 1) {
@@ -109,7 +122,7 @@ class Routes {
   /// [TP-7] Starts the background thread, which pauses for `interval` before each refresh.
   void start_refreshing(Duration interval) {
     try {
-      refresher_ = std::thread([this, interval] { refresh_periodically(interval); });
+      refresher_.emplace(interval, [this] { refresh(); });
     } catch (const std::system_error& error) {
       throw std::system_error(error.code(), "the producer cannot start its background thread");
     }
@@ -118,66 +131,22 @@ class Routes {
  private:
   using Source = typename Topic::Source;
 
-  /// [TP-7] How long the refresh of one topic may take, as in Java.
-  static constexpr Duration kRefreshTimeout = std::chrono::seconds(3);
-
-  static bool is_unknown(const std::optional<RouteFailure>& failure) {
-    return failure && failure->kind == RouteQueryFailure::unknown_topic;
-  }
-
-  std::optional<RouteFailure> store(Topic& topic, TopicRoute route, Source source,
-                                    std::uint64_t query_number) {
-    const std::scoped_lock lock(mutex_);
-    // [TP-6] Else another broker would create the topic while its own ones restart.
-    if (source == Source::template_topic && topic.source == Source::own)
-      return RouteFailure{RouteQueryFailure::unknown_topic,
-                          "no name server knows the topic " + topic.name};
-    // [TP-8] A query that began later has ended first.
-    if (source == topic.source && query_number < topic.query_number) return std::nullopt;
-    // The queues come first, because a function of the user may throw.
-    topic.publish_info.set_queues(std::move(route.list));
-    topic.masters = std::move(route.masters);
-    topic.source = source;
-    topic.query_number = query_number;
-    return std::nullopt;
-  }
-
-  /// [TP-6] Returns whether a slow name server has given the topic its own route.
-  bool give_last_chance(Topic& topic, Time deadline) {
-    const std::uint64_t number = ++queries_;
-    std::optional<TopicRoute> route = name_servers_.give_last_chance(topic.name, deadline);
-    if (route) store(topic, std::move(*route), Source::own, number);
-    return route.has_value();
-  }
-
-  void refresh(Topic& topic, Source source) try {
-    const Time deadline = name_servers_.now() + kRefreshTimeout;
-    const std::optional<RouteFailure> failure = update(topic, Query::topic, deadline);
-    if (source == Source::own || !is_unknown(failure)) return;
-    update(topic, Query::template_topic, deadline);
-    give_last_chance(topic, deadline);  // the template may lead to the wrong brokers
-  } catch (...) {                       // NOLINT(bugprone-empty-catch)
+  void refresh(Topic& topic, Source source, QuerySeries& series) try {
+    if (source == Source::own)
+      update(topic, Query::topic, series);
+    else
+      update_or_use_template(topic, series);
+  } catch (...) {  // NOLINT(bugprone-empty-catch)
     // [TP-13] No send is there to get the hook's exception. The cached route stays [RT-9].
-  }
-
-  void refresh_periodically(Duration interval) {
-    std::unique_lock lock(mutex_);
-    while (!closing_.wait_for(lock, interval, [this] { return is_closing_; })) {
-      lock.unlock();
-      refresh();
-      lock.lock();
-    }
   }
 
   MQFaultStrategy<Rule>& strategy_;
   NameServers& name_servers_;
-  std::thread refresher_;
   std::atomic<std::uint64_t> queries_ = 0;  ///< how many have begun
 
-  std::mutex mutex_;  ///< guards the members below; never held during I/O
+  std::mutex mutex_;                                      ///< never held during I/O
   std::map<std::string, std::shared_ptr<Topic>> topics_;  ///< Java: topicPublishInfoTable
-  bool is_closing_ = false;
-  std::condition_variable closing_;
+  std::optional<support::PeriodicThread> refresher_;  ///< the last member, so that it ends first
 };
 
 }  // namespace sidestep::producer

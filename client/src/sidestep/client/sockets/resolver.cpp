@@ -15,11 +15,7 @@ namespace sidestep::client {
 Resolver::Resolver(asio::any_io_executor executor, LookUp look_up)
     : executor_(std::move(executor)),
       look_up_(std::move(look_up)),
-      hosts_(std::bind_front(&Resolver::start, this)) {}
-
-Resolver::~Resolver() {
-  for (Worker& worker : workers_) worker.thread.join();
-}
+      hosts_(std::bind_front(&Resolver::start, this), start_thread) {}
 
 awaitable<dns::Addresses> Resolver::resolve(std::string host, std::optional<Time> deadline) {
   constexpr Duration kFirstPause = 250us;
@@ -41,28 +37,25 @@ awaitable<dns::Addresses> Resolver::resolve(std::string host, std::optional<Time
     timer.expires_after(pause);
     co_await timer.async_wait(asio::use_awaitable);
   }
-  join_ended_workers();
-  addresses = lookup.addresses();
+  addresses = hosts_.addresses(lookup);
   if (addresses.ips.empty())
     throw std::runtime_error("host not found: " + addresses.error.message());
   co_return addresses;
 }
 
 dns::PendingAnswer Resolver::start(const std::string& host) {
+  workers_.remove_if([](const Worker& worker) { return dns::has_arrived(worker.answer); });
   const auto task =
       std::make_shared<std::packaged_task<dns::Answer()>>(std::bind_front(look_up_, host));
-  std::list<Worker> added(1);  // nothing may throw while the thread has no owner that joins it
+  std::list<Worker> added(1);  // if the thread cannot start, no worker stays
   added.front().answer = task->get_future();
   added.front().thread = start_thread([task] { (*task)(); });
   workers_.splice(workers_.end(), added);
   return workers_.back().answer;
 }
 
-void Resolver::join_ended_workers() {
-  for (Worker& worker : workers_) {
-    if (dns::has_arrived(worker.answer)) worker.thread.join();
-  }
-  std::erase_if(workers_, [](const Worker& worker) { return !worker.thread.joinable(); });
+Resolver::Worker::~Worker() {
+  if (thread.joinable()) thread.join();
 }
 
 }  // namespace sidestep::client

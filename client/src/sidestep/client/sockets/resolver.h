@@ -21,24 +21,24 @@ class Resolver {
 
   explicit Resolver(asio::any_io_executor executor, LookUp look_up = dns::look_up);
   Resolver(Resolver&&) = delete;
-  ~Resolver();
 
   /// See Network::resolve(). Concurrent calls for one host share a lookup.
   awaitable<dns::Addresses> resolve(std::string host, std::optional<Time> deadline);
 
  private:
   struct Worker {
+    ~Worker();
+
     dns::PendingAnswer answer;
     std::thread thread;
   };
 
   dns::PendingAnswer start(const std::string& host);
-  void join_ended_workers();
 
   const asio::any_io_executor executor_;
   const LookUp look_up_;
-  dns::HostCache hosts_;
-  std::list<Worker> workers_;
+  std::list<Worker> workers_;  ///< only start() uses it
+  dns::HostCache hosts_;       ///< its thread calls start(), so it must end first
 };
 
 }  // namespace sidestep::client
