@@ -64,17 +64,23 @@ void properties(Sender& sender) {
   sender.send("wait_stored off", std::move(unsafe));
 }
 
-void delayed(Sender& sender) {
+/// [PR-155] Old brokers must get only the first message.
+void delayed(Sender& sender, bool has_old_brokers) {
+  const auto send_timed = [&](const std::string& kind, Message message) {
+    MessageInfo info = sender.register_message(kind, message);
+    info.stored = !has_old_brokers;
+    sender.send(info, std::move(message));
+  };
   Message message = sender.message();
   message.delay_level = 1;
   message.tags = "later";
   sender.send("delay level 1", std::move(message));
   Message timed = sender.message();
   timed.delay = 3s;
-  sender.send("delay 3 s", std::move(timed));
+  send_timed("delay 3 s", std::move(timed));
   Message dated = sender.message();
   dated.deliver_at = std::chrono::system_clock::now() + 4s;
-  sender.send("delivery at a time of day", std::move(dated));
+  send_timed("delivery at a time of day", std::move(dated));
 }
 
 void bodies(Sender& sender) {
@@ -107,11 +113,11 @@ void refused(Sender& sender) {
 
 }  // namespace
 
-void send_each_content(Sender& sender) {
+void send_each_content(Sender& sender, bool has_old_brokers) {
   named_queue(sender);
   by_key(sender);
   properties(sender);
-  delayed(sender);
+  delayed(sender, has_old_brokers);
   bodies(sender);
   refused(sender);
 }

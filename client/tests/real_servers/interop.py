@@ -33,8 +33,8 @@ from . import (
 HEAD = """# Results with real servers
 
 `./dev slow interop --write` generates this page from the \
-[interoperability test](../tests/real_servers/README.md). Results listed for the first \
-release also hold for the later one, whose section shows only what is new or different."""
+[interoperability test](../tests/real_servers/README.md). The later release has the same \
+results, except as its section says."""
 VERSIONS = ["4.9.7", "5.4.0"]  # of the servers
 MAX_PRINTED = 20  # complaints of one part of the test
 READ_AGAIN = 15  # s to wait until all stored messages can be read, including delayed ones
@@ -48,7 +48,6 @@ class Run:
         self.program = program
         self.sidestep = sidestep
         self.complaints = []
-        self.timed = not version.startswith("4.")  # older brokers know only delay levels
         self.records = os.path.join(self.release.folder, "records")
         self.folder = None
 
@@ -178,7 +177,7 @@ class Run:
                     f"{self.release.version}, proxy, {kind}",
                     tally.complaints + proxy.complaints(record, kind),
                 )
-                report += [f"Through a proxy, to a {kind} topic:", tables.of_kinds(record, tally)]
+                report += [f"Through a proxy, to a {kind} topic:", tables.of_kinds(record)]
             rows = [
                 self.try_access(case, None, server, "interop_proxy_NORMAL")
                 for case in access.THROUGH_PROXY
@@ -189,8 +188,11 @@ class Run:
         """Sends in every way, and compares what the servers stored. Returns (record, tally)."""
         os.makedirs(self.records, exist_ok=True)
         path = os.path.join(self.records, topic + ".record")
+        command = [self.program, "--name-server", address, "--topic", topic, "--record", path]
+        if self.release.version.startswith("4."):
+            command.append("--old-brokers")
         done = subprocess.run(
-            [self.program, "--name-server", address, "--topic", topic, "--record", path, *options],
+            [*command, *options],
             env={**os.environ, **(guard.ENVIRONMENT if options else {})},
             capture_output=True,
             text=True,
@@ -221,7 +223,7 @@ class Run:
         while True:
             admin.ask("read", topic, path)
             stored = compare.read_lines(path)
-            tally = compare.compare(record, stored, keys, self.timed, max_copies)
+            tally = compare.compare(record, stored, keys, max_copies)
             if not tally.complaints or time.monotonic() > deadline:
                 return tally
             time.sleep(0.5)
@@ -235,7 +237,10 @@ class Run:
         record, tally = self.send_and_read(admin, servers.name_server.address, topic, options)
         where = f"{self.release.version}, {what}"
         self.complain(where, tally.complaints)
-        return tables.of_kinds(record, tally)
+        # Only the timed messages differ between releases, so they get their own paragraph.
+        timed = [send for send in record if "delay" in send]
+        others = [send for send in record if "delay" not in send]
+        return tables.of_kinds(others) + "\n\n" + tables.of_kinds(timed)
 
 
 def say(release, text):

@@ -12,7 +12,7 @@ inline constexpr int kMessagesPerKind = 20;  ///< messages per kind, where one i
 void send_each_way(Sender& sender);
 /// In contents.cpp: to a named queue, by key, with properties, delayed, with small and large
 /// bodies; and messages that must be refused.
-void send_each_content(Sender& sender);
+void send_each_content(Sender& sender, bool has_old_brokers);
 /// In batches.cpp: with automatic batches.
 void send_with_linger(Sender& sender);
 /// In batches.cpp: alone and in batches, with and without a key. The proxy must refuse the messages

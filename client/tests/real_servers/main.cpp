@@ -10,11 +10,11 @@ namespace sidestep::interop {
 
 /// `proxy`: the type of the topic behind a proxy; empty without a proxy.
 void send_kinds(client::Settings settings, const std::string& topic, const std::string& proxy,
-                ResultLog& log) {
+                bool has_old_brokers, ResultLog& log) {
   Sender sender(std::move(settings), topic, log);
   if (proxy.empty()) {
     send_each_way(sender);
-    send_each_content(sender);
+    send_each_content(sender, has_old_brokers);
     send_with_linger(sender);
   } else {
     send_through_proxy(sender, proxy == "FIFO");
@@ -49,6 +49,8 @@ int main(int argc, char** argv) {
   app.add_option("--record", file, "the output file")->required();
   app.add_option("--proxy", proxy, "the name server is a proxy, and the topic has this type")
       ->check(CLI::IsMember({"NORMAL", "FIFO"}));
+  bool has_old_brokers = false;
+  app.add_flag("--old-brokers", has_old_brokers, "the brokers are older than 5.0");
   std::string load;
   app.add_option("--load", load, "send only this load")
       ->check(CLI::IsMember(sidestep::interop::kLoads));
@@ -62,7 +64,7 @@ int main(int argc, char** argv) {
     if (!load.empty())
       sidestep::interop::send_load(std::move(settings), topic, load, log);
     else
-      sidestep::interop::send_kinds(std::move(settings), topic, proxy, log);
+      sidestep::interop::send_kinds(std::move(settings), topic, proxy, has_old_brokers, log);
   } catch (const std::exception& error) {
     std::cerr << "sidestep_interop: " << error.what() << '\n';
     return 1;

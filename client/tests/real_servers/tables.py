@@ -11,20 +11,17 @@ def table(head, rows):
     return "\n".join([line(head), rule, *map(line, rows)])
 
 
-def of_kinds(record, tally):
+def of_kinds(record):
     """Lists the kinds of send whose messages were stored, and those that were refused."""
     # The record is in the order of completion, which varies between runs.
     sends = sorted((line for line in record if "kind" in line), key=lambda send: send["n"])
-
-    def kinds(failed):
+    lines = []
+    for label, failed in ("Stored", False), ("Refused", True):
         names = [
             "named queue" if send["kind"].startswith("queue ") else send["kind"]
             for send in sends
             if (send["outcome"] == "failed") == failed
         ]
-        return "; ".join(dict.fromkeys(names))
-
-    return (
-        f"- Stored ({tally.stored} messages): {kinds(failed=False)}.\n"
-        f"- Refused ({tally.failed} messages): {kinds(failed=True)}."
-    )
+        if names:
+            lines.append(f"- {label} ({len(names)} messages): {'; '.join(dict.fromkeys(names))}.")
+    return "\n".join(lines)

@@ -45,11 +45,10 @@ class Tally:
         self.complaints.append(text)
 
 
-def compare(record, store, keys, timed, max_copies=1):
+def compare(record, store, keys, max_copies=1):
     """Returns a Tally, whose complaints are empty if record and store agree.
 
-    `keys`: key -> [broker, queue] that the Java client chooses.
-    `timed`: the servers deliver a message after any delay."""
+    `keys`: key -> [broker, queue] that the Java client chooses."""
     tally = Tally()
     sends = take_record(record, tally)
     copies = collections.defaultdict(list)
@@ -62,7 +61,7 @@ def compare(record, store, keys, timed, max_copies=1):
         check_count(tally, send, copies.get(n, []), max_copies)
         for message in copies.get(n, []):
             check_content(tally, send, message)
-            check_delay(tally, send, message, timed)
+            check_delay(tally, send, message)
         check_place(tally, send, copies.get(n, []), keys)
     check_order(tally, sends, copies)
     return tally
@@ -120,6 +119,8 @@ def check_count(tally, send, copies, max_copies):
             f"{name}: {send['outcome']}, expected {send['expected']}:"
             f" {send.get('error', '')} {send.get('text', '')}"
         )
+    if "delay" in send and not has_succeeded and "delay_level" not in send["text"]:
+        tally.complain(f"{name}: the error names no remedy: {send['text']}")
     allowed_copies = range(1, max_copies + 1) if should_be_stored else [0]
     if len(copies) not in allowed_copies:
         tally.complain(f"{name}: stored {len(copies)} times")
@@ -141,10 +142,10 @@ def check_content(tally, send, message):
             )
 
 
-def check_delay(tally, send, message, timed):
+def check_delay(tally, send, message):
     name = f"n {send['n']} ({send['kind']})"
     least = LEVELS.get(send.get("delay_level"), 0)
-    if timed and "delay" in send:
+    if "delay" in send:
         least = send["delay"] - EARLY
         if not send["recallable"]:
             tally.complain(f"{name}: the result has no recall handle")

@@ -56,7 +56,7 @@ class Run:
 
         def tally():
             self.admin.ask("read", topic, path)
-            found = compare.compare(record, compare.read_lines(path), keys, False, max_copies)
+            found = compare.compare(record, compare.read_lines(path), keys, max_copies)
             if found.complaints:
                 raise processes.Failed("\n".join(found.complaints[:20]))
             return True
