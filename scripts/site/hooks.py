@@ -5,6 +5,7 @@
   copy of the file, or a listing of the folder, in source/. A link to a missing file is an error.
 - Doxygen's output, which site.sh has built, becomes api/.
 - A line that ends with `<!-- form: NAME -->` becomes tools/playground/NAME.html.
+- A line that ends with `<!-- list: cases -->` becomes a table of the cases of `sidestep check`.
 """
 
 import logging
@@ -16,7 +17,7 @@ import re
 from mkdocs.structure.files import File, Files
 
 from scripts.lint import tree
-from scripts.site import definitions, sources
+from scripts.site import cases, definitions, sources
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../.."))
 API = pathlib.Path(ROOT, "build/site/api")
@@ -109,7 +110,7 @@ def python_markdown(text):
 
 def on_page_markdown(markdown, page, config, files):
     path = page.file.src_uri
-    parts = FENCE.split(markdown)
+    parts = FENCE.split(cases.with_list(markdown, ROOT))
     parts[0::2] = [
         python_markdown(
             LINK.sub(lambda found: site_link(path, found, files, config.extra["repository"]), prose)

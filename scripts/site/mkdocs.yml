@@ -42,6 +42,7 @@ nav:
       - docs/producer.md
       - docs/rule.md
       - docs/test-your-client.md
+      - docs/cases.md
       - docs/test-your-port.md
       - docs/test-in-cpp.md
   - API: api/index.html  # see scripts/site/Doxyfile

@@ -149,14 +149,22 @@ for (const name of Object.keys(SCENARIOS)) {
   part("scenarios").append(Object.assign(element("button", "", name), properties));
 }
 form.addEventListener("click", ({ target }) => {
-  if (!target.matches("button")) return;
-  ACTIONS[target.name](target.value);
+  const button = target.closest("button"); // the search wraps the words that it has found
+  if (!button) return;
+  ACTIONS[button.name](button.value);
   show();
 });
 form.addEventListener("change", () => {
   const { health } = producer;
   start(scenario?.name);
-  if (!scenario) producer.health = health; // a scenario sets up its own brokers
+  // A scenario runs again, and sets up its own brokers.
+  if (!scenario) {
+    producer.health = health;
+    producer.event = {
+      reason: "The rule has changed, so the run starts anew.",
+      result: "The brokers stay as they are.",
+    };
+  }
   show();
 });
 form.addEventListener("submit", (event) => event.preventDefault());

@@ -5,6 +5,7 @@ site_test.py SITE SCREENSHOTS
 
 import functools
 import http.server
+import json
 import pathlib
 import re
 import shutil
@@ -16,6 +17,7 @@ import urllib.parse
 from playwright.sync_api import expect, sync_playwright
 
 SITE, SCREENSHOTS = (pathlib.Path(sys.argv.pop(1)).resolve() for _ in range(2))
+CASES = pathlib.Path(__file__).parents[3] / "tools/check/cases.json"
 PHONE = {"width": 360, "height": 740}
 DESKTOP = {"width": 1400, "height": 900}
 LAPTOP = {"width": 1280, "height": 650}  # what a browser leaves of 768 lines
@@ -149,11 +151,23 @@ class Site(unittest.TestCase):
                         path=SCREENSHOTS / f"{pathlib.Path(page).stem}-{name}.png", full_page=True
                     )
 
-    def stepper(self, viewport=LAPTOP, scheme="light"):
+    def test_the_scorecard_links_to_a_list_of_all_cases(self):
+        cases = json.loads(CASES.read_bytes())
+        tab = self.tab(DESKTOP)
+        self.show(tab, "docs/clients.html")
+        tab.locator("article").get_by_role("link", name=re.compile(r"^\d+ cases$")).click()
+        expect(tab.locator("article td:nth-child(1)")).to_have_text([case["id"] for case in cases])
+        expect(tab.locator("article td:nth-child(2)")).to_have_text(
+            [case["title"] for case in cases]
+        )
+        tab.get_by_role("row", name="one-errs").get_by_role("link").first.click()
+        expect(tab.locator(":target")).to_contain_text("DL-3 MUST")
+
+    def stepper(self, viewport=LAPTOP, scheme="light", query=""):
         """Opens the stepper. Its timers run only when the test moves the clock."""
         tab = self.tab(viewport, scheme)
         tab.clock.install(time=0)
-        tab.goto(self.address + "docs/playground.html")
+        tab.goto(self.address + "docs/playground.html" + query)
         expect(tab.locator("#stepper")).to_have_attribute("aria-busy", "false")
         tab.clock.pause_at(24 * 3600)
         return tab
@@ -269,6 +283,20 @@ class Site(unittest.TestCase):
         tab.get_by_role("button", name="Reset").click()
         self.assertEqual(brokers.all_text_contents(), ["a is fast", "b is fast", "c is fast"])
 
+    def test_the_stepper_says_that_a_change_of_the_rule_ends_the_run(self):
+        tab = self.stepper()
+        for control in tab.get_by_role("radio", name="modern"), tab.get_by_role("checkbox"):
+            tab.get_by_role("button", name="Send a message").click()
+            control.click()
+            self.assertEqual(tab.locator(".chosen").text_content(), "")
+            self.assertIn("starts anew", tab.locator(".reason").text_content())
+
+    def test_a_button_works_when_the_search_has_highlighted_its_text(self):
+        tab = self.stepper(query="?h=reset")
+        tab.get_by_role("button", name="Send a message").click()
+        tab.locator("[name=restart] mark").click()
+        self.assertEqual(tab.locator(".chosen").text_content(), "")
+
     def test_the_stepper_says_that_a_file_is_missing(self):
         for file, cause in ("stepper.wasm", "stepper.wasm .* 404"), ("producer.js", "fetch"):
             with self.subTest(file), self.browser.new_page() as tab:
@@ -317,6 +345,7 @@ class Site(unittest.TestCase):
             ("DL-4", "spec/check.html", "DL-4"),
             ("ST-1", "spec/strict/fault-table.html", "ST-1"),
             ("IX-12", "spec/send.html", "IX-12"),
+            ("DL-4:", "spec/check.html", "DL-4"),  # as in a report
             ("moves-on", "spec/guarantees.html", "GU-4"),
             ("rocketmq-client-go", "docs/clients.html", "rocketmq-client-go"),
         ):
