@@ -68,11 +68,11 @@ class Routes {
     NameServers::Result result = name_servers_.query({topic.name, is_template}, series);
 
     const std::scoped_lock lock(mutex_);
+    if (is_send && !series.timed_out.empty()) topic.has_timed_out = true;
+    if (auto* failure = std::get_if<RouteFailure>(&result)) return std::move(*failure);
     // [TP-8] Another thread was faster. If it has the template's route, its message has created the
     // topic on one broker. With that broker as its route, the topic would never reach the others.
     if (is_for_first_queues && topic.publish_info.ok()) return std::nullopt;
-    if (is_send && !series.timed_out.empty()) topic.has_timed_out = true;
-    if (auto* failure = std::get_if<RouteFailure>(&result)) return std::move(*failure);
     // [TP-8] Else another broker would create the topic while its own ones restart.
     if (is_template && topic.source == Source::own)
       return RouteFailure{RouteQueryFailure::unknown_topic,
