@@ -1,6 +1,8 @@
 #include "tools/test_cluster/request_decoder.h"
 
 #include <boost/algorithm/string/replace.hpp>
+#include <boost/algorithm/string/trim.hpp>
+#include <cctype>
 
 #include "sidestep/protocol/bytes.h"
 #include "sidestep/protocol/header.h"
@@ -12,7 +14,7 @@ constexpr std::size_t kWordSize = 4;  ///< a frame begins with two words
 
 /// The beginning of a frame, with this header in standard JSON.
 std::string standard_head(std::string header, std::size_t body_size) {
-  header.erase(header.find_last_not_of('\0') + 1);
+  boost::trim_if(header, [](unsigned char c) { return c == '\0' || std::isspace(c) != 0; });
   boost::replace_all(header, "\x01", "\\u0001");
   boost::replace_all(header, "\x02", "\\u0002");
   if (header.find("\"opaque\"") == std::string::npos)

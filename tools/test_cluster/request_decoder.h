@@ -9,7 +9,7 @@ namespace sidestep::test_cluster {
 inline constexpr std::int32_t kMissingOpaque = 1'999'999'999;
 
 /// Like protocol::Decoder, but a JSON header may have unescaped separators of properties, and zero
-/// bytes at its end.
+/// bytes before and after its object.
 class RequestDecoder {
  public:
   void feed(std::string_view bytes);
