@@ -12,7 +12,7 @@ import time
 import types
 import zlib
 
-from client import BUSY, NO_TOPIC, SUCCESS, Async, Client, Failed
+from client import BUSY, NO_TOPIC, SUCCESS, Async, Client, Failed, Traces
 
 
 def as_int32(value):
@@ -251,6 +251,19 @@ class ConnectsWithoutATimeout(Client):
         connection = socket.create_connection((host.encode(), port))
         connection.settimeout(self.TIMEOUT)
         return connection
+
+
+class OneLockForAllConnects(Async):
+    """Each request needs the lock, and a connect holds it until it ends."""
+
+    connecting = threading.Lock()
+
+    def connection(self, address):
+        if not self.connecting.acquire(timeout=0.5):
+            raise Failed("the table of connections is locked")
+        with contextlib.ExitStack() as stack:
+            stack.callback(self.connecting.release)
+            return super().connection(address)
 
 
 class FailedSendsKeepTheirPermit(Client):
@@ -718,6 +731,19 @@ class RetryLosesItsTag(Client):
 
 class RetryLosesItsKeys(RetryLosesItsTag):
     LOST = "KEYS"
+
+
+class RetryLosesAProperty(RetryLosesItsTag):
+    LOST = "colour"
+
+
+class RetryLosesTheSpan(RetryLosesItsTag, Traces):
+    LOST = "span-id"
+
+
+class RetryChangesItsOwnKey(Client):
+    def labels(self, send):
+        return super().labels(send) | {"KEYS": f"{send.body}.{len(send.made)}"}
 
 
 class RetryChangesAProperty(Client):

@@ -91,17 +91,18 @@ gives-up-on-slow-brokers | all-slow | DL-23 weak | 6 of 6 sends fail
 *resends-an-unflushed-message | unflushed | DL-23 weak | 24 of 24 sends fail
 unresponsive-broker-uses-up-the-time | one-frozen | DL-22 weak | 1 of 30 sends fail
 unresponsive-broker-uses-up-the-time async | one-grey | DL-22 weak | of 12 sends fail
+*one-lock-for-all-connects | connect-hangs | DL-22 weak | of (48|60) sends fail
 
 # [DL-2, DL-3, DL-4] Retries
 isolated-brokers-are-no-last-resort | rolling-restart | DL-2 weak | of 48 sends fail
-*never-retries | one-killed | DL-4 broken | of 24 sends fail
-retry-takes-the-next-queue | one-killed | DL-4 broken | of (24|120) sends fail
+*never-retries | one-killed | DL-4 broken | of (24|144) sends fail
+retry-takes-the-next-queue | one-killed | DL-4 broken | of (120|144) sends fail
 avoids-queues-instead-of-brokers | down-at-start | DL-4 broken | of 120 sends fail
-retry-prefers-the-failed-broker | one-killed | DL-4 broken | of 24 sends fail
+retry-prefers-the-failed-broker | one-killed | DL-4 broken | of (24|144) sends fail
 never-retries always-the-first-queue never-avoids-a-broker | down-at-start | DL-4 broken | first 6
 never-retries always-the-first-queue never-avoids-a-broker | fair-shares | DL-4 broken | 20 of 20
-third-attempt-revisits-the-first-broker | two-killed | DL-2 weak | of 120 sends fail
-*one-attempt-too-few | two-killed | DL-2 weak | of 120 sends fail
+third-attempt-revisits-the-first-broker | two-killed | DL-2 weak | of 360 sends fail
+*one-attempt-too-few | two-killed | DL-2 weak | of 360 sends fail
 *retry-avoids-only-the-last-broker async | two-killed | DL-2 weak | of 240 sends fail
 *no-retry-with-one-broker | only-broker-blips | DL-3 weak | 1 of 1 sends fail
 no-retry-after-busy | one-busy | DL-3 weak | of 120 sends fail
@@ -121,7 +122,7 @@ only-the-first-queue-of-each-broker | healthy | DL-12 weak | 3 of 12 queues are 
 always-the-first-queue | healthy | DL-12 weak | 1 of 12 queues are used
 *one-cursor-for-all-topics | healthy | DL-12 weak | 6 of 12 queues are used
 counter-sticks | healthy | DL-12 weak | of 12 queues are used, the fullest gets 9
-negative-position-after-the-overflow | healthy | DL-21 broken | of 288 sends fail
+negative-position-after-the-overflow | healthy | DL-21 broken | of 488 sends fail
 room-for-twenty-four-queues | many-queues | DL-12 weak | 24 of 40 queues are used
 next-queue-replaces-an-isolated-broker | fair-shares | DL-12 weak | 8 of 8 queues are used
 *every-process-starts-at-the-first-queue | first-queue | DL-10 weak | processes start at 1 queue
@@ -131,15 +132,15 @@ retry-keeps-the-queue-id | fair-shares | DL-1 broken | a queue that no route off
 sends-to-a-slave | not-writable | DL-1 broken | 1 of 109 sends go to a queue that no
 takes-any-address-of-a-broker | pieces | DL-1 broken | a queue that no route offers
 
-# [DL-9] Keys
+# [DL-9, DL-34, DL-35, DL-36] Keys
 key-is-ignored | keys | DL-9 broken | leave their key's queue
 key-is-hashed-with-a-seed-of-the-process | keys | DL-9 broken | leave their key's queue
-negative-hash-of-a-key | keys | DL-9 broken | of 24 sends fail
-keys-throw | keys | DL-9 broken | 24 of 24 sends fail
-all-keys-share-a-queue | keys | DL-9 weak | the keys go to 1 queue
-order-of-the-route-decides-about-a-key | keys | DL-9 weak | if the route has another order
+negative-hash-of-a-key | keys | DL-36 broken | of 36 sends fail
+keys-throw | keys | DL-36 broken | 36 of 36 sends fail
+all-keys-share-a-queue | keys | DL-35 weak | the keys go to 1 queue
+order-of-the-route-decides-about-a-key | keys | DL-34 weak | if the route has another order
 *retry-ignores-the-key | keys-one-killed | DL-9 broken | leave their key's queue
-*absolute-value-of-the-smallest-hash | rare-keys | DL-9 weak | 24 of 24 sends fail
+*absolute-value-of-the-smallest-hash | rare-keys | DL-36 weak | 24 of 24 sends fail
 
 # [DL-14, DL-19, DL-20, DL-25, DL-30] Duplicates, damaged messages and wasted resources
 *asks-for-an-unknown-topic-in-a-loop | no-queue | DL-30 weak | 4 sends cause route queries
@@ -158,7 +159,7 @@ three-copies-after-the-first-error | one-killed | DL-14 broken | are sent again 
 
 # [DL-8, DL-11, DL-15] Results and retry storms
 *empty-list-divides-by-zero | no-queue | DL-8 weak | 4 of 4 errors are unclear
-error-has-no-text | outage | DL-8 weak | 4 of 4 errors are unclear
+error-has-no-text | outage | DL-8 weak | 74 of 74 errors are unclear
 error-is-reported-as-stored | outage | DL-11 broken | 74 of 184 sends say ok, but no broker
 keeps-a-connection-after-a-timeout | late-responses | DL-11 broken | say ok, but no broker
 stored-is-reported-as-error | response-lost | DL-11 broken | 1 of 49 sends fail, but were confirmed
@@ -437,7 +438,7 @@ class Bugs(Checking):
     def test_grpc_retry_takes_the_next_queue(self):
         program = grpc_client("retry-takes-the-next-queue")
         # Concurrent sends share the counter, so they may be lucky. Then the next step fails.
-        self.expect_caught(program, "one-killed", "DL-4 broken", "of (24|120) sends fail")
+        self.expect_caught(program, "one-killed", "DL-4 broken", "of (120|144) sends fail")
 
     @needs_grpc
     def test_grpc_compresses_twice(self):
@@ -562,7 +563,7 @@ class NoFalseAlarms(Checking):
         self.expect_in_all_reports("a run was weak: 1 of 6 sends fail")
         self.assertIn("bad luck", content(self.path("saved/own.forgiven-1.log")))
         self.assertIn('"id":"own"', content(self.path("saved/own.json")))
-        self.assertEqual(entries_in(self.path("known")), ["own weak failed=1"])
+        self.assertEqual(entries_in(self.path("known")), ["own weak DL-4 failed=1"])
 
     def test_a_first_start_that_fails_is_repeated(self):
         self.expect_good(*only("shutdown"), *client("fails-its-first-start"))
@@ -628,6 +629,20 @@ class NoFalseAlarms(Checking):
         slow = {"do": "state", "servers": ["a", "b", "c"], "state": "slow"}
         send = {"do": "send", "count": 3, "pause": 2000, "expect": ["fast"]}
         self.expect_good(*self.own_case(START, REST, slow, send), *client())
+
+    def test_a_timeout_may_end_during_the_latency_of_a_burst(self):
+        """[DL-14]"""
+        case = self.own_case(START, REST, SEND | {"at_once": True})
+        self.expect_good(*case, *client("misses-late-oks-of-a-burst"))
+        self.expect_caught(client("misses-the-oks-of-a-burst"), "own", "DL-14 broken", "OK", *case)
+
+    def test_a_case_that_is_at_most_weak_has_one_requirement_for_its_failed_sends(self):
+        """Otherwise its entry would depend on whether 89 or 90 % of them fail."""
+        busy = {"do": "state", "servers": ["a"], "state": "busy"}
+        steps = START, busy, SEND | {"count": 120, "pause": 1}
+        case = self.own_case(*steps, requirement="DL-3", at_most="weak")
+        verdict = self.check(1, *case, *client("pauses-after-busy"))["own"]
+        self.assertEqual(list(violations_of(verdict)), ["DL-3 weak"])
 
     def test_blocking_sends_need_not_remember_their_brokers(self):
         self.expect_good(*only("two-killed"), *client("retry-avoids-only-the-last-broker"))
@@ -768,7 +783,7 @@ class KnownFailures(Checking):
         self.check(1, *cases, "--write-known-failures", self.path("new"), *client(*bugs))
         entries = entries_in(self.path("new"))
         self.assertEqual(
-            entries, ["one-killed broken failed=48", "only-broker-blips weak failed=1"]
+            entries, ["one-killed broken DL-4 failed=48", "only-broker-blips weak DL-3 failed=1"]
         )
         known = "--known-failures", self.path("new")
         self.check(0, *cases, *known, *self.all_reports(), *client(*bugs))
@@ -784,8 +799,8 @@ class KnownFailures(Checking):
 
     def test_a_loss_of_data_needs_an_entry_that_names_it(self):
         for word, other, bugs in [
-            ("false-ok", "damaged", ["never-retries", "error-is-reported-as-stored"]),
-            ("damaged", "false-ok", ["retry-appends-to-the-body"]),
+            ("false-ok DL-11", "damaged", ["never-retries", "error-is-reported-as-stored"]),
+            ("damaged DL-19", "false-ok", ["retry-appends-to-the-body"]),
         ]:
             write = "--write-known-failures", self.path("new")
             known = self.known(f"only-broker-blips broken {other}")
@@ -804,7 +819,7 @@ class KnownFailures(Checking):
             gate = *only(case), "--known-failures", self.path(case), *self.all_reports()
             self.check(0, *gate, *client(*bugs))
             self.check(1, *gate, *client(*bugs, regression))
-            self.expect_in_all_reports(f"worse than its entry: {case} weak failed=")
+            self.expect_in_all_reports(f"worse than its entry: {case} weak DL-")
 
     def test_the_margin_is_a_half_and_eight_sends(self):
         """A third of the 120 sends fail."""
@@ -812,30 +827,80 @@ class KnownFailures(Checking):
         for figure, code in ("failed=21", 1), ("", 0), ("failed=22", 0):
             known = self.known(f"one-busy weak {figure}")
             verdicts = self.check(code, *only("one-busy"), *known, *self.all_reports(), *program)
-        words = "within its entry: one-busy weak failed=40 (listed as: one-busy weak failed=22)"
+        words = (
+            "within its entry: one-busy weak DL-3 failed=40 (listed as: one-busy weak failed=22)"
+        )
         for report in self.out, *(content(self.path(k)) for k in ("junit", "markdown", "html")):
             self.assertIn(words, report)
         self.assertEqual(verdicts["one-busy"]["failed_sends"], 40)
         self.assertEqual(verdicts["one-busy"]["entry"], "one-busy weak failed=22")
 
+    def test_an_entry_accepts_no_other_requirement(self):
+        bug = "order-of-the-route-decides-about-a-key"
+        self.check(0, *only("keys"), "--write-known-failures", self.path("new"), *client(bug))
+        self.assertEqual(entries_in(self.path("new")), ["keys weak DL-34 failed=0"])
+        gate = *only("keys"), "--known-failures", self.path("new"), *self.all_reports()
+        self.check(1, *gate, *client(bug, "all-keys-share-a-queue"))
+        self.expect_in_all_reports("worse than its entry: keys weak DL-34 DL-35 failed=0")
+        self.expect_in_all_reports("the keys go to 1 queue")
+        self.expect_in_all_reports("if the route has another order")
+
+    def test_a_requirement_that_only_one_run_violates_is_forgiven_and_listed(self):
+        case = self.own_case(START, SEND | {"count": 24, "grade": "broken"})
+        files = *self.known("own broken DL-4"), "--write-known-failures", self.path("new")
+        program = client("fails-six-sends", "has-two-results-in-the-first-run")
+        self.check(0, *case, *files, *program)
+        self.assertEqual(entries_in(self.path("new")), ["own broken DL-11 DL-4 failed=6"])
+
+    def test_entries_that_rise_together_fail_the_gate(self):
+        """A third of the sends fail in each case: 24."""
+        busy = {"do": "state", "servers": ["a"], "state": "busy"}
+        steps = START, busy, SEND | {"count": 72, "pause": 1}
+        cases = self.own_cases(*(case_of(*steps, id=name) for name in "abcd"))
+        program = client("never-retries", "never-avoids-a-broker")
+
+        def gate(code, *entries):
+            known = self.known("".join(f"{n} weak {e}\n" for n, e in zip("abcd", entries)))
+            self.check(code, *cases, *known, *self.all_reports(), *program)
+
+        gate(1, *3 * ["DL-4 failed=14"], "DL-4 failed=72")
+        self.expect_in_all_reports("have risen from 42 to 72 in the sum of a, b, c")
+        gate(0, *3 * ["DL-4 failed=15"], "DL-4 failed=24")
+        gate(0, *2 * ["DL-4 failed=11"], *2 * ["failed=11"])
+
+    def test_files_of_earlier_builds_keep_their_verdicts(self):
+        """Their entries name no requirements, and their cases name DL-9 for DL-36."""
+        keys = {"topics": ["OrderedTopic"], "keys": ["k1", "k2", "k3", "k7"], "expect": ["stored"]}
+        saved = self.own_case(START, SEND | keys, id="keys", requirement="DL-9")
+        self.check(1, *saved, *self.known(""), *client("keys-throw"))
+        for entry in "keys weak", "keys weak failed=6\nlabels: tag", "keys weak DL-36 failed=6":
+            self.check(0, *saved, *self.known(entry), *client("keys-throw"))
+        bugs = "order-of-the-route-decides-about-a-key", "all-keys-share-a-queue"
+        self.check(0, *only("keys"), *self.known("keys weak failed=0"), *client(*bugs))
+
+    def test_an_error_in_a_list_names_its_line(self):
+        for line in "<<<<<<< HEAD", "Keys Weak", "keys weak DL-":
+            known = self.known(f"# ours\r\npieces weak\r\npieces weak\r\n\r\n{line}\r\n")
+            self.expect_refused(f'known: line 5: "{line}": ', *known, *client())
+
     def test_a_crash_does_not_lower_the_number_of_failed_sends(self):
         known = self.known("one-killed broken failed=40")
         self.check(1, *only("one-killed"), *known, *client("crashes"))
-        self.assertIn("worse than its entry: one-killed broken failed=1144 ", self.out)
+        self.assertIn("worse than its entry: one-killed broken DL-16 failed=1144 ", self.out)
 
     def test_a_crash_after_the_faults_is_worse_than_an_entry(self):
         known = self.known("one-resets broken failed=0")
         self.check(0, *only("one-resets"), *known, *client("leaks-failed-connections"))
         program = client("leaks-failed-connections", "crashes-after-an-outage")
         self.check(1, *only("one-resets"), *known, *program)
-        self.assertIn("worse than its entry: one-resets broken failed=1000", self.out)
+        self.assertIn("worse than its entry: one-resets broken DL-16 DL-20 failed=1000", self.out)
 
     def test_a_short_case_has_a_smaller_margin(self):
         case = self.own_case(START, SEND | {"count": 6})
         for figure, code in ("failed=0", 1), ("failed=1", 0):
             known = self.known(f"own broken {figure}")
             self.check(code, *case, *known, *client("fails-six-sends"))
-            self.assertIn("own weak failed=6", self.out)
+            self.assertIn("own weak DL-4 failed=6", self.out)
 
     def test_an_unsupported_case_needs_an_entry(self):
         arguments = *only("rare-keys", "pieces"), *self.all_reports(), *client("no-keys")
@@ -858,6 +923,8 @@ class KnownFailures(Checking):
         arguments = *self.BLIP, *self.all_reports(), *client("no-labels")
         self.check(1, "--known-failures", self.path("new"), *arguments)
         self.expect_in_all_reports("no message has a tag or key or property any more")
+        self.assertIn("the client loses it", self.out)
+        self.assertNotIn("give each message", self.out.lower())
         self.check(0, *self.known(""), *arguments)
         self.expect_in_all_reports("not tested: no message had a tag or key or property")
         self.check(0, "--write-known-failures", self.path("new"), *arguments)
@@ -867,13 +934,13 @@ class KnownFailures(Checking):
         os.symlink(self.write("list", "# ours\n"), self.path("link"))
         write = "--write-known-failures", self.path("link")
         self.check(0, *self.BLIP, *write, *client("never-retries"))
-        self.assertEqual(entries_in(self.path("list")), ["only-broker-blips weak failed=1"])
+        self.assertEqual(entries_in(self.path("list")), ["only-broker-blips weak DL-3 failed=1"])
 
     def test_a_partial_run_keeps_the_other_entries_and_all_comments(self):
         old = "# ours\nkeys  broken # later\nonly-broker-blips weak failed=9  # why\n\n# end\n"
         write = "--write-known-failures", self.write("list", old)
         self.check(0, *self.BLIP, *write, *client("never-retries", "no-labels"))
-        self.assertEqual(content(self.path("list")), old.replace("failed=9", "failed=1"))
+        self.assertEqual(content(self.path("list")), old.replace("failed=9", "DL-3 failed=1"))
 
     def test_files_and_output_from_windows(self):
         case = self.write("own.json", "\ufeff" + json.dumps([case_of(START, SEND)]))
@@ -939,6 +1006,31 @@ class Command(Checking):
         )
         self.assertIn("1 of 3 cases are done", self.err)
 
+    def test_a_requirement_shows_each_of_its_symptoms(self):
+        program = client("retry-loses-its-tag", "retry-appends-to-the-body")
+        self.check(1, *only("response-lost"), *self.all_reports(), *program)
+        self.expect_in_all_reports("in a retry: the tag TagA")
+        self.expect_in_all_reports("arrive with another body")
+
+    def test_the_advice_for_a_busy_broker_and_its_rules_are_readable(self):
+        program = client("retry-prefers-the-failed-broker")
+        self.check(1, *only("one-busy"), "--html", self.path("html"), *program)
+        self.assertIn("retry at another broker", self.out)
+        rules = content(self.path("html")).partition("The rule of sidestep")[2]
+        self.assertRegex(rules, "<ol><li><b>Standing:</b>.*?<ul><li>Refusing")
+        self.assertNotRegex(rules, r"[`*]")
+
+    def test_a_run_that_cannot_start_leaves_no_earlier_report(self):
+        reports = "report.json", "junit", "markdown", "html"
+        bad_list = "--known-failures", self.write("known", "keys")
+        for arguments in ["--", "no-such-program"], [*bad_list, *client()]:
+            for name in reports:
+                self.write(name, "all is good")
+            self.assertEqual(self.once(*self.all_reports(), *arguments), 2)
+            self.assertEqual([content(self.path(name)) for name in reports], 4 * [""])
+        self.expect_refused("is a list of known", "--html", bad_list[1], *bad_list, *client())
+        self.assertEqual(content(bad_list[1]), "keys")
+
     def test_a_bug_is_printed_once(self):
         cases = only("pieces", "one-killed", "down-at-start", "no-queue")
         self.check(1, *cases, "--markdown", self.path("md"), *client("retry-takes-the-next-queue"))
@@ -991,6 +1083,7 @@ class Command(Checking):
         for name in "junit", "markdown", "html":
             self.assertRegex(content(self.path(name)), r"sends 24 .* \(\d+ of 24 sends fail\)")
             self.assertRegex(content(self.path(name)), r"sends 120 .* \(40 of 120 sends fail\)")
+        self.expect_in_all_reports("48 of 144 sends fail")
         marks = re.findall(r"<title>msg-[^<]*; (ok|error) after", content(self.path("html")))
         self.assertEqual([word for word, _ in itertools.groupby(marks)], ["ok", "error"])
 

@@ -394,6 +394,21 @@ class RetryAddsAndReordersLabels(Client):
         return span | {"retried": "yes", "colour": "blue", "KEYS": "two one ", "TAGS": "TagA"}
 
 
+class Traces(Client):
+    """Each attempt is a span of its own, and some of them are sampled."""
+
+    def labels(self, send):
+        number = int(re.search(r"\d+", send.body)[0])
+        is_sampled = (number + len(send.made)) % 2
+        return super().labels(send) | {"span-id": os.urandom(8).hex(), "sampled": str(is_sampled)}
+
+
+class PadsItsHeaders(Client):
+    def header(self, code, fields):
+        form, header = super().header(code, fields)
+        return form, b"\0" + header + b"\0\n"
+
+
 class NoLabels(Client):
     def labels(self, send):
         return {}

@@ -87,6 +87,9 @@ class Remoting(Altering):
         self.accepted(header={"}}": "}}\0"})
         self.accepted(body="batch", fields={"m": "True"})
 
+    def test_zero_bytes_may_surround_each_header(self):
+        self.expect_good(*self.own_case(*SHORT), *client("pads-its-headers"))
+
     def test_the_report_says_why_a_request_is_unreadable(self):
         self.refused(None, "header: is not valid JSON", header={"}}": ",}}"})
 
@@ -108,10 +111,10 @@ class Remoting(Altering):
         self.damaged("UNIQ_KEY: has no \\x02 before", fields={"i": "WAIT\1trueUNIQ_KEY\1AB\2"})
         self.damaged("TAGS: has no \\x01 after", fields={"i": "WAIT\1true\2TAGS=TagA\2"})
         self.damaged("TAGS: is misspelled", fields={"i": "WAIT\1true\2 TAGS\1TagA\2"})
-        self.damaged("TAGS: is misspelled", fields={"i": "tags\1TagA\2"})
 
     def test_a_property_may_resemble_one_of_rocketmq(self):
         self.accepted(fields={"i": "order_uniq_key\1x\2KEYS\1uniq_key_17\2HASHTAGS\1y\2keys\1z"})
+        self.accepted(fields={"i": "tags\1red\2keys\1z\2"})
 
     def test_compressed_bodies_are_read(self):
         for flag, body in (
@@ -192,6 +195,11 @@ class Grpc(Altering):
         program = grpc_client("retry-loses-its-tag")
         self.expect_caught(program, "response-lost", "DL-19 broken", "in a retry: the tag TagA")
 
+    def test_a_tracer_may_change_its_properties_but_no_fixed_one(self):
+        self.expect_good(*only("response-lost"), *grpc_client("traces"), protocol="gRPC")
+        program = grpc_client("traces", "retry-changes-a-property")
+        self.expect_caught(program, "response-lost", "DL-19 broken", "the property attempt=1")
+
 
 class Retries(Checking):
     """[DL-19]"""
@@ -201,8 +209,19 @@ class Retries(Checking):
             ("retry-loses-its-tag", "the tag TagA"),
             ("retry-loses-its-keys", "the key order-1"),
             ("retry-changes-a-property", "the property attempt=1"),
+            ("retry-loses-a-property", "the property colour=blue"),
         ]:
             self.expect_caught(client(bug), "response-lost", "DL-19 broken", "retry: " + label)
+
+    def test_a_label_that_differs_between_messages_must_not_get_lost(self):
+        for bug, label in [
+            ("retry-loses-the-span", "the property span-id="),
+            ("retry-changes-its-own-key", "the key msg-"),
+        ]:
+            self.expect_caught(client(bug), "response-lost", "DL-19 broken", "retry: " + label)
+
+    def test_a_tracer_may_give_each_attempt_its_own_span(self):
+        self.expect_good(*only("response-lost"), *client("traces"))
 
     def test_a_retry_may_add_and_reorder_labels(self):
         self.expect_good(*only("response-lost"), *client("retry-adds-and-reorders-labels"))

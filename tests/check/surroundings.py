@@ -11,11 +11,12 @@ import signal
 import socket
 import struct
 import sys
+import threading
 import time
 
 from bugs import Accident
 
-from client import Client, Failed, main
+from client import Async, Client, Failed, main
 
 MARKUP = (
     "<script>document.title='hacked'</script><img src=x onerror=alert(1)> ]]> | ```"
@@ -136,6 +137,33 @@ class FailsInTheFirstRun(Accident):
         if is_first("has-failed"):
             raise Failed("bad luck")
         super().accident(send)
+
+
+class HasTwoResultsInTheFirstRun(Accident):
+    BODY = "msg-3"
+
+    def accident(self, send):
+        super().accident(send)
+        if is_first("has-two-results"):
+            self.say(f"ok {send.body}")
+
+
+class MissesTheOksOfABurst(Async):
+    """The six sends after the warm-up are stored together, and then again."""
+
+    DELAY = 0
+    all_are_stored = threading.Barrier(6)
+
+    def store(self, send, queue):
+        if 12 <= int(send.body.removeprefix("msg-")) < 18:
+            time.sleep(self.DELAY)
+            super().store(send, queue)
+            self.all_are_stored.wait()
+        super().store(send, queue)
+
+
+class MissesLateOksOfABurst(MissesTheOksOfABurst):
+    DELAY = 1.1
 
 
 class IsStarvedInFourRuns(IsStarved, TimesOut):

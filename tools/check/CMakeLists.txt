@@ -4,6 +4,7 @@
 add_library(sidestep_check STATIC
   case.cpp
   check.cpp
+  html_text.cpp
   judge.cpp
   known_failures.cpp
   runner.cpp

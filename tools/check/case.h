@@ -141,7 +141,7 @@ struct Case {
   bool grpc_only = false;         ///< a client for remoting is not judged
   bool host_names = false;        ///< all addresses have the host `localhost`
   bool ipv6 = false;              ///< all addresses have the host `[::1]`
-  Grade at_most = Grade::broken;  ///< weak, if few users ever meet the situation of the case
+  Grade at_most = Grade::broken;  ///< weak, if the situation is rare or a design may fail in it
   std::vector<Step> steps;
 
   Hosts hosts() const {

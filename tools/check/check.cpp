@@ -93,13 +93,20 @@ Grade worst_grade(const Verdict& run) {
 
 bool is_good(const Verdict& run) { return !run.has_failed() && !run.judgement.discard; }
 
-/// The mildest of the runs that have failed. Like a grade, a suspicion needs both runs.
+/// The mildest of the runs that have failed. Like a grade, a suspicion and a requirement need both
+/// runs.
 Verdict confirmed(std::vector<Verdict> runs) {
   std::erase_if(runs, std::not_fn(&Verdict::has_failed));
   Verdict mildest = std::ranges::min(runs, {}, [](const Verdict& run) {
     return std::pair(run.judgement.grade, run.judgement.failed_sends);
   });
   mildest.judgement.suspected = worst_grade(std::ranges::min(runs, {}, worst_grade));
+  for (const std::string& id : mildest.judgement.requirements()) {
+    const auto lacks = [&](const Verdict& run) {
+      return !run.judgement.requirements().contains(id);
+    };
+    if (std::ranges::any_of(runs, lacks)) mildest.unconfirmed_requirements.insert(id);
+  }
   return mildest;
 }
 
@@ -132,10 +139,20 @@ std::optional<Verdict> verdict_after(const std::vector<Verdict>& runs, std::size
   return std::nullopt;
 }
 
-Verdict with_forgiven(Verdict verdict, const std::vector<Verdict>& runs) {
+bool is_worse(const Judgement& run, const Judgement& shown) {
+  const Grade grade = run.discard ? run.suspected : run.grade;
+  return (grade >= Grade::weak && grade > shown.grade) ||
+         !std::ranges::includes(shown.requirements(), run.requirements());
+}
+
+/// Adds what all runs of the case have shown.
+Verdict with_runs(Verdict verdict, const std::vector<Verdict>& runs) {
   for (const Verdict& run : runs) {
-    const Grade grade = run.judgement.discard ? run.judgement.suspected : run.judgement.grade;
-    if (grade >= Grade::weak && grade > verdict.judgement.grade) verdict.forgiven.push_back(run);
+    const Requirements violated = run.judgement.requirements();
+    const Requirements& suspected = run.judgement.suspected_requirements;
+    verdict.seen_requirements.insert(violated.begin(), violated.end());
+    verdict.seen_requirements.insert(suspected.begin(), suspected.end());
+    if (is_worse(run.judgement, verdict.judgement)) verdict.forgiven.push_back(run);
     if (run.has_failed())
       verdict.most_failed_sends = std::max(verdict.most_failed_sends, run.judgement.failed_sends);
   }
@@ -204,6 +221,8 @@ std::string describe_failed_probes(const std::vector<Record>& probes) {
 Severity Verdict::severity() const {
   Severity own = severity_of(judgement);
   if (!has_failed()) return own;
+  own.requirements = judgement.requirements();
+  for (const std::string& id : unconfirmed_requirements) own.requirements.erase(id);
   own.failed_sends = judgement.failed_sends;
   own.counted_sends = judgement.counted_sends;
   return own;
@@ -214,8 +233,9 @@ Severity Verdict::worst() const {
   if (own.is_unsupported) return own;
   for (const Verdict& run : forgiven)
     if (run.has_failed()) own.grade = std::max(own.grade, run.judgement.grade);
-  if (own.grade >= Grade::weak)
-    own.failed_sends = std::max(own.failed_sends.value_or(0), most_failed_sends);
+  if (own.grade < Grade::weak) return own;
+  own.requirements.insert(seen_requirements.begin(), seen_requirements.end());
+  own.failed_sends = std::max(own.failed_sends.value_or(0), most_failed_sends);
   return own;
 }
 
@@ -230,9 +250,10 @@ std::vector<Limitation> limitations_of(const std::vector<Verdict>& verdicts,
     limitations.push_back(
         {"dropped-packets", "not available: dropping packets (DL-17, DL-22) needs Linux"});
   if (const std::string missing = missing_labels(kAllLabels, labels); !missing.empty())
-    limitations.push_back({"labels", "not tested: no message had a " + missing +
-                                         " for a retry to keep (DL-19). Give each message a tag, a "
-                                         "key and a property"});
+    limitations.push_back(
+        {"labels", "not tested: no message had a " + missing +
+                       " for a retry to keep (DL-19). If the program sets that, the "
+                       "client loses it. Otherwise give each message a tag, a key and a property"});
   std::set<bool> overlaps;
   for (const Verdict& verdict : verdicts)
     if (const std::optional<bool> overlap = sends_overlap(verdict.record))
@@ -275,7 +296,7 @@ Verdict Check::decide(const Case& c, std::vector<Verdict>& runs) const {
   std::unique_ptr<BackgroundRun> next;
   std::optional<Verdict> verdict;
   while (!verdict) {
-    if (are_runs_interrupted()) return with_forgiven(without_grade(c, "interrupted"), runs);
+    if (are_runs_interrupted()) return with_runs(without_grade(c, "interrupted"), runs);
     const auto current =
         next ? std::move(next) : std::make_unique<BackgroundRun>(c, options_.program);
     // A run this long is unlikely to pass. Its repetition starts now, to save time.
@@ -290,7 +311,7 @@ Verdict Check::decide(const Case& c, std::vector<Verdict>& runs) const {
       next.reset();
       run.definition.host_names = false;
       const std::vector<Verdict> with_host_names = std::exchange(runs, {});
-      return with_forgiven(decide(run.definition, runs), with_host_names);
+      return with_runs(decide(run.definition, runs), with_host_names);
     }
     run.judgement = judge(c, run.record);
     runs.push_back(std::move(run));
@@ -301,7 +322,7 @@ Verdict Check::decide(const Case& c, std::vector<Verdict>& runs) const {
     needless.judgement = judge_data_loss(needless.record);
     if (needless.has_failed()) return needless;
   }
-  return with_forgiven(*std::move(verdict), runs);
+  return with_runs(*std::move(verdict), runs);
 }
 
 /// The other cases may have caused much of the load, and they have ended now.

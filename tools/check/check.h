@@ -16,14 +16,16 @@ struct Verdict {
   Case definition;
   Record record{};
   Judgement judgement{};
-  /// The other runs that were worse than this one, or were discarded and may have been.
+  /// The other runs that were worse than this one in any way, or were discarded and may have been.
   std::vector<Verdict> forgiven{};
-  std::size_t most_failed_sends = 0;  ///< in any of its runs that has failed
+  std::size_t most_failed_sends = 0;        ///< in any of its runs that has failed
+  Requirements unconfirmed_requirements{};  ///< only the run that is shown has violated them
+  Requirements seen_requirements{};         ///< any of its runs has violated them, or may have
 
   bool has_failed() const { return judgement.grade >= Grade::weak; }
-  /// That of the run that shows the result.
+  /// That of the run that shows the result, without its unconfirmed requirements.
   Severity severity() const;
-  /// That of the worst run, even a forgiven one. A discarded run does not count.
+  /// That of the worst run, even a forgiven one. A discarded run adds only its requirements.
   Severity worst() const;
 };
 
@@ -32,8 +34,8 @@ struct Limitation {
   std::string id, text;
 };
 
-/// Those of this machine, and those of the program that has got these verdicts and sent these
-/// labels.
+/// Those of this machine, and those of the program that has got these verdicts. It is known to
+/// give its messages these labels.
 std::vector<Limitation> limitations_of(const std::vector<Verdict>& verdicts,
                                        const std::set<Label>& labels);
 

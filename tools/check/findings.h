@@ -23,6 +23,10 @@ enum class DataLoss : std::uint8_t {
   damaged    ///< [DL-19] a consumer would not get a message as it was sent
 };
 
+struct Finding;
+/// Counts the sends that miss an expectation.
+using Measure = Finding (*)(const SendList&);
+
 /// A measurement, and its witnesses: the sends that violate a requirement, if any.
 struct Finding {
   std::string figure;
@@ -34,6 +38,9 @@ struct Finding {
   /// so no report shows it.
   bool shows_witnesses = true;
   std::optional<DataLoss> data_loss{};
+  /// If the figure is what `measure` gives for `measured`, several steps can share one figure.
+  Measure measure = nullptr;
+  SendList measured{};
 };
 
 inline Finding without_example(Finding finding) {

@@ -13,8 +13,6 @@ namespace {
 
 /// No client gives up an attempt so soon, so a busy machine cannot have spoilt a faster send.
 constexpr Millis kMinTimeout = 200;
-/// What a program that stops sending counts as failed: more than a step of a built-in case has.
-constexpr std::size_t kSendsLostForEver = 1000;
 
 /// Whether the run has ended in the start that comes before the first fault of the case.
 bool has_ended_before_the_fault(const Case& c, const Record& record) {
@@ -149,28 +147,59 @@ Judgement with_counts(Judgement judgement, const Case& c, const Record& record) 
   return judgement;
 }
 
+/// The figure of `finding`, over the sends of all these findings that have its measure.
+std::string figure_across_steps(const Finding& finding, const std::vector<Finding>& findings) {
+  if (finding.measure == nullptr) return finding.figure;
+  SendList sends;
+  for (const Finding& other : findings)
+    if (other.measure == finding.measure)
+      std::ranges::copy(other.measured, std::back_inserter(sends));
+  return finding.measure(sends).figure;
+}
+
+void add_once(std::vector<std::string>& figures, const std::string& figure) {
+  if (std::ranges::count(figures, figure) == 0) figures.push_back(figure);
+}
+
+/// Joins the findings that violate this requirement. The worst is the first.
+Violation violation_of(const std::string& requirement, std::vector<Finding> findings,
+                       const Record& record) {
+  std::erase_if(findings, [&](const Finding& one) { return one.requirement != requirement; });
+  std::vector<std::string> figures;
+  std::vector<std::size_t> sends;
+  for (const Finding& finding : findings) {
+    add_once(figures, figure_across_steps(finding, findings));
+    if (!finding.shows_witnesses) continue;
+    for (const SendRecord* send : reliable_witnesses(finding, record))
+      sends.push_back(record.number_of(*send));
+  }
+  return {requirement, findings.front().grade, support::join(figures, "; "), sends};
+}
+
 /// `findings` has the worst first.
 Judgement judgement_of(const std::vector<Finding>& findings, const Record& record) {
   Judgement judgement;
   std::vector<Violation>& violations = judgement.violations;
   std::vector<std::string> figures_of_violations, suspected_figures, other_figures;
+  std::vector<Finding> reliable;
   for (const Finding& finding : findings) {
     const SendList sure = reliable_witnesses(finding, record);
     if (finding.data_loss) judgement.data_loss.insert(*finding.data_loss);
     if (finding.witnesses.empty()) {
-      if (std::ranges::count(other_figures, finding.figure) == 0)
-        other_figures.push_back(finding.figure);
+      add_once(other_figures, finding.figure);
     } else if (2 * sure.size() < finding.witnesses.size()) {
       // The load explains most of the witnesses.
       judgement.suspected = std::max(judgement.suspected, finding.grade);
+      judgement.suspected_requirements.insert(finding.requirement);
       suspected_figures.push_back(finding.figure);
-    } else if (std::ranges::count(violations, finding.requirement, &Violation::requirement) == 0) {
-      violations.push_back({finding.requirement, finding.grade, finding.figure});
-      if (finding.shows_witnesses)
-        for (const SendRecord* send : sure)
-          violations.back().sends.push_back(record.number_of(*send));
-      figures_of_violations.push_back(finding.figure);
+    } else {
+      reliable.push_back(finding);
     }
+  }
+  for (const Finding& finding : reliable) {
+    if (judgement.requirements().contains(finding.requirement)) continue;
+    violations.push_back(violation_of(finding.requirement, reliable, record));
+    figures_of_violations.push_back(violations.back().figure);
   }
   if (!violations.empty()) {
     judgement.grade = violations.front().grade;
@@ -187,6 +216,12 @@ Judgement judgement_of(const std::vector<Finding>& findings, const Record& recor
 }
 
 }  // namespace
+
+Requirements Judgement::requirements() const {
+  Requirements ids;
+  for (const Violation& violation : violations) ids.insert(violation.requirement);
+  return ids;
+}
 
 std::string describe(Discard discard) {
   return discard == Discard::too_busy ? "the machine was too busy to judge"

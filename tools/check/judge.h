@@ -5,11 +5,18 @@
 
 namespace sidestep::check {
 
+/// What a program that stops sending counts as failed: more than a step of a built-in case has.
+inline constexpr std::size_t kSendsLostForEver = 1000;
+
+/// Ids, such as DL-4.
+using Requirements = std::set<std::string>;
+
 /// A requirement that a run has violated.
 struct Violation {
   std::string requirement;
   Grade grade = Grade::weak;
-  std::string figure;  ///< "3 of 24 sends fail, slowest 3.0 s"
+  /// "3 of 24 sends fail, slowest 3.0 s". Other symptoms follow after semicolons.
+  std::string figure;
   /// The sends that decide the grade, as indices of Record::sends. Empty if no single send is
   /// wrong.
   std::vector<std::size_t> sends{};
@@ -29,6 +36,7 @@ struct Judgement {
   std::optional<Discard> discard{};  ///< with the grade `not_judged`
   /// The worst grade of the failures that do not count, for a reason in Discard.
   Grade suspected = Grade::good;
+  Requirements suspected_requirements{};  ///< of those failures
   /// Of those that could have succeeded. If the program has crashed or hung, the sends that it has
   /// not made count, too.
   std::size_t failed_sends = 0;
@@ -37,6 +45,7 @@ struct Judgement {
 
   /// That of the worst violation; empty if there is none.
   std::string requirement() const { return violations.empty() ? "" : violations[0].requirement; }
+  Requirements requirements() const;
 };
 
 /// "the machine was too busy to judge"

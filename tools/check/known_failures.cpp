@@ -1,10 +1,10 @@
 #include "tools/check/known_failures.h"
 
 #include <iterator>
+#include <regex>
 #include <span>
 #include <sstream>
 
-#include "sidestep/support/json/printable.h"
 #include "sidestep/support/text.h"
 
 namespace sidestep::check {
@@ -21,6 +21,18 @@ bool is_clearly_more(std::size_t failed, std::optional<std::size_t> counted, std
   if (failed > accepted + accepted / 2 + kFewSends) return true;
   const bool is_a_third = counted && 3 * failed >= *counted;
   return is_a_third && failed > 4 * accepted + 2;
+}
+
+/// Whether the entry takes part in joint_rise(). One without requirements keeps the meaning that it
+/// had before entries could name them. The figure of a crash would drown the others.
+bool is_summed(const Severity& entry) {
+  return !entry.requirements.empty() &&
+         entry.failed_sends.value_or(kSendsLostForEver) < kSendsLostForEver;
+}
+
+bool is_requirement(const std::string& word) {
+  static const std::regex kId("DL-[1-9][0-9]{0,2}");
+  return std::regex_match(word, kId);
 }
 
 std::string word_of(DataLoss loss) { return loss == DataLoss::false_ok ? "false-ok" : "damaged"; }
@@ -56,7 +68,9 @@ Severity severity_in(std::span<const std::string> words) {
   const std::string grade = words.empty() ? "" : words.front();
   if (grade == kUnsupportedWord && words.size() == 1) return {.is_unsupported = true};
   if (grade != enum_name(Grade::weak) && grade != enum_name(Grade::broken))
-    throw InvalidInput("weak or broken must follow the case, or else only unsupported");
+    throw InvalidInput(
+        "is no entry: weak or broken must follow the case, in lower case, or else only "
+        "unsupported");
   Severity severity{grade == enum_name(Grade::weak) ? Grade::weak : Grade::broken};
   for (const std::string& word : words.subspan(1)) {
     if (word.starts_with(kFailedPrefix)) {
@@ -64,11 +78,16 @@ Severity severity_in(std::span<const std::string> words) {
       severity.failed_sends = failed_sends_in(word);
       continue;
     }
+    if (is_requirement(word)) {
+      severity.requirements.insert(word);
+      continue;
+    }
     const DataLoss loss =
         word == word_of(DataLoss::false_ok) ? DataLoss::false_ok : DataLoss::damaged;
     if (word != word_of(loss) || severity.grade != Grade::broken)
       throw InvalidInput(
-          "besides failed=N, only false-ok and damaged may follow a grade, which must be broken");
+          "besides failed=N and requirements such as DL-4, only false-ok and damaged may follow a "
+          "grade, which must be broken");
     severity.data_loss.insert(loss);
   }
   return severity;
@@ -81,26 +100,20 @@ bool Severity::is_within(const Severity& limit) const {
   if (failed_sends && limit.failed_sends &&
       is_clearly_more(*failed_sends, counted_sends, *limit.failed_sends))
     return false;
+  if (!limit.requirements.empty() && !std::ranges::includes(limit.requirements, requirements))
+    return false;
   return grade <= limit.grade && std::ranges::includes(limit.data_loss, data_loss);
 }
 
-FailureList read_failure_list(const std::set<std::string>& entries) {
-  FailureList list;
-  for (const std::string& entry : entries) {
-    std::istringstream stream(entry);
-    std::string subject;
-    stream >> subject;
-    const std::vector<std::string> words{std::istream_iterator<std::string>(stream), {}};
-    try {
-      if (subject == kLabelsWord)
-        list.labels.merge(labels_in(words));
-      else if (!list.cases.emplace(subject, severity_in(words)).second)
-        throw InvalidInput("another entry has this case");
-    } catch (const InvalidInput& error) {
-      throw InvalidInput("\"" + printable_line(entry, /*max_bytes=*/200) + "\": " + error.what());
-    }
-  }
-  return list;
+void add_entry(FailureList& list, const std::string& entry) {
+  std::istringstream stream(entry);
+  std::string subject;
+  stream >> subject;
+  const std::vector<std::string> words{std::istream_iterator<std::string>(stream), {}};
+  if (subject == kLabelsWord)
+    list.labels.merge(labels_in(words));
+  else if (!list.cases.emplace(subject, severity_in(words)).second)
+    throw InvalidInput("another entry has this case");
 }
 
 std::set<std::string> entries_of(const FailureList& list) {
@@ -116,9 +129,28 @@ std::string entry_of(const std::string& id, const Severity& severity) {
   if (severity.is_unsupported) return id + " " + std::string(kUnsupportedWord);
   std::string entry = id + " " + enum_name(severity.grade);
   for (const DataLoss loss : severity.data_loss) entry += " " + word_of(loss);
+  for (const std::string& requirement : severity.requirements) entry += " " + requirement;
   if (severity.failed_sends)
     entry += " " + std::string(kFailedPrefix) + std::to_string(*severity.failed_sends);
   return entry;
+}
+
+std::string joint_rise(const KnownFailures& results, const KnownFailures& entries) {
+  constexpr std::size_t kSeveral = 3, kFewSends = 16;
+  std::vector<std::string> ids;
+  std::size_t failed = 0, accepted = 0;
+  // A case that has improved must not make up for the others.
+  for (const auto& [id, result] : results) {
+    const auto entry = entries.find(id);
+    if (entry == entries.end() || !is_summed(entry->second)) continue;
+    if (result.failed_sends <= entry->second.failed_sends) continue;
+    ids.push_back(id);
+    failed += result.failed_sends.value_or(0);
+    accepted += entry->second.failed_sends.value_or(0);
+  }
+  if (ids.size() < kSeveral || failed <= accepted + accepted / 4 + kFewSends) return "";
+  return "the failed sends have risen from " + std::to_string(accepted) + " to " +
+         std::to_string(failed) + " in the sum of " + support::join(ids, ", ");
 }
 
 std::string missing_labels(const std::set<Label>& wanted, const std::set<Label>& sent) {

@@ -1,6 +1,4 @@
 // The failures that a user accepts for now. Spec: spec/check.md, "Known failures".
-//
-// An entry has no requirement, because that varies between runs of the same client.
 #pragma once
 
 #include "tools/check/judge.h"
@@ -11,6 +9,7 @@ namespace sidestep::check {
 struct Severity {
   Grade grade = Grade::good;
   std::set<DataLoss> data_loss{};
+  Requirements requirements{};                 ///< an entry that names none accepts any
   std::optional<std::size_t> failed_sends{};   ///< absent: their number is not compared
   std::optional<std::size_t> counted_sends{};  ///< of a run; an entry has no such number
   bool is_unsupported = false;                 ///< with the grade `good`
@@ -19,7 +18,7 @@ struct Severity {
   bool is_within(const Severity& limit) const;
 };
 
-/// Without the failed sends, so that runs of different cases can be compared.
+/// Without the requirements and the failed sends, so that runs of different cases can be compared.
 inline Severity severity_of(const Judgement& judgement) {
   if (judgement.is_unsupported) return {.is_unsupported = true};
   return {judgement.grade, judgement.data_loss};
@@ -34,12 +33,16 @@ struct FailureList {
   std::set<Label> labels;  ///< the program must go on sending them
 };
 
-/// Each entry has the form `CASE GRADE [false-ok] [damaged] [failed=N]`, `CASE unsupported` or
-/// `labels: [tag] [key] [property]`. Throws InvalidInput that quotes an invalid one.
-FailureList read_failure_list(const std::set<std::string>& entries);
+/// An entry has the form `CASE GRADE [false-ok] [damaged] [DL-N…] [failed=N]`, `CASE unsupported`
+/// or `labels: [tag] [key] [property]`. Throws InvalidInput.
+void add_entry(FailureList& list, const std::string& entry);
 std::set<std::string> entries_of(const FailureList& list);
-/// "one-killed broken false-ok failed=3"
+/// "one-killed broken false-ok DL-4 DL-11 failed=3"
 std::string entry_of(const std::string& id, const Severity& severity);
+
+/// Says that the failed sends of several results have risen too much together, although each may be
+/// within its entry. Empty if they have not.
+std::string joint_rise(const KnownFailures& results, const KnownFailures& entries);
 
 /// The labels that are not among those `sent`, as in "tag or key". Empty if there is none.
 std::string missing_labels(const std::set<Label>& wanted, const std::set<Label>& sent);

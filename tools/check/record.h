@@ -15,12 +15,8 @@ namespace sidestep::check {
 
 /// What a user gives a message besides its body. The key is one for searching, not for the order.
 enum class Label : std::uint8_t { tag, key, property };
-/// Each with its text.
-using Labels = std::set<std::pair<Label, std::string>>;
-
-inline Labels::value_type property_label(const std::string& name, const std::string& value) {
-  return {Label::property, name + "=" + value};
-}
+/// Each has a name, and a property also has a value.
+using Labels = std::map<std::pair<Label, std::string>, std::string>;
 
 /// A message has arrived at a broker. An attempt whose connection is refused, frozen or dropped
 /// does not arrive.

@@ -97,6 +97,7 @@ std::vector<std::string> other_results(const Report& report) {
   if (const std::string why = report.why_inconclusive(); !why.empty())
     lines.push_back("No verdict: " + why);
   lines.push_back(report.lost_labels());
+  lines.push_back(report.rise_of_sum());
   lines.push_back(note_on_exit_code(report));
   std::erase(lines, "");
   return lines;
@@ -175,11 +176,20 @@ std::string Report::lost_labels() const {
   const std::string missing = missing_labels(known_failures.labels, labels.anywhere);
   if (missing.empty()) return "";
   return "worse than the list: no message has a " + missing +
-         " any more. If that is intended, change its line `labels:`.";
+         " any more. If the program still sets that, the client loses it. Otherwise change the "
+         "line `labels:`.";
+}
+
+std::string Report::rise_of_sum() const {
+  KnownFailures results;
+  for (const Verdict& verdict : verdicts) results[verdict.definition.id] = verdict.severity();
+  const std::string rise = joint_rise(results, known_failures.cases);
+  if (rise.empty()) return "";
+  return "worse than the list: " + rise + ". To accept that, pass --write-known-failures.";
 }
 
 bool Report::has_unexpected_result() const {
-  return !lost_labels().empty() ||
+  return !lost_labels().empty() || !rise_of_sum().empty() ||
          std::ranges::any_of(verdicts, [this](const Verdict& one) { return is_unexpected(one); });
 }
 
@@ -223,7 +233,8 @@ std::string Report::why_inconclusive() const {
     if (verdict.judgement.discard == Discard::too_busy) skipped.push_back(id);
     if (verdict.judgement.discard == Discard::torn_result) torn.push_back(id);
     const Grade suspected = verdict.judgement.suspected;
-    const Severity at_worst{.grade = suspected, .failed_sends = verdict.judgement.failed_sends};
+    Severity at_worst{.grade = suspected, .failed_sends = verdict.judgement.failed_sends};
+    if (verdict.judgement.discard) at_worst.requirements = verdict.seen_requirements;
     if (suspected >= fail_on && !at_worst.is_within(accepted(verdict))) in_doubt.push_back(id);
   }
   if (!torn.empty())
@@ -358,6 +369,8 @@ void write_junit(const Report& report, const std::string& file) {
     tests.emplace_back(common::JUnitTest{"check", "verdict"}).failure = "inconclusive: " + why;
   if (const std::string lost = report.lost_labels(); !lost.empty())
     tests.emplace_back(common::JUnitTest{"check", "labels"}).failure = lost;
+  if (const std::string rise = report.rise_of_sum(); !rise.empty())
+    tests.emplace_back(common::JUnitTest{"check", "sum"}).failure = rise;
   common::write_junit("sidestep check", tests, file);
 }
 
@@ -395,6 +408,7 @@ void write_json(const Report& report, const std::string& file) {
   const boost::json::object all{{"protocol", report.is_grpc ? "gRPC" : "remoting"},
                                 {"limitations", limitations},
                                 {"lost_labels", report.lost_labels()},
+                                {"rise_of_sum", report.rise_of_sum()},
                                 {"cases", cases}};
   common::write_file(file, boost::json::serialize(all) + "\n");
 }

@@ -38,6 +38,8 @@ struct Report {
   bool is_unexpected(const Verdict& verdict) const;
   /// The labels of the list that the program has not sent, and the remedy. Empty if it sent all.
   std::string lost_labels() const;
+  /// Says that the failed sends of several cases have risen together. Empty if they have not.
+  std::string rise_of_sum() const;
   /// Whether the check fails.
   bool has_unexpected_result() const;
   /// How a case differs from its entry, or that it needs one. Empty if neither is so.

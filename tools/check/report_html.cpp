@@ -1,10 +1,9 @@
 // The report as one HTML page. It draws each case on a time line.
 #include <pugixml.hpp>
-#include <regex>
 #include <sstream>
 
-#include "sidestep/support/json/printable.h"
 #include "sidestep/support/text.h"
+#include "tools/check/html_text.h"
 #include "tools/check/report.h"
 
 namespace sidestep::check {
@@ -28,20 +27,13 @@ details { border: 1px solid var(--line); border-radius: .4rem; padding: .5rem .7
 summary { cursor: pointer; } a { color: inherit; }
 pre { white-space: pre-wrap; overflow-wrap: anywhere; font: 14px/1.45 ui-monospace, monospace; }
 summary, p { overflow-wrap: anywhere; } summary span { display: block; color: var(--text); }
+td, th { border: 1px solid var(--line); padding: .1rem .4rem; text-align: left; }
+table { border-collapse: collapse; } section { margin: 1rem 0; }
 svg { width: 100%; font-size: 13px; } svg text { fill: var(--text); }
 svg .lane { fill: var(--up); } svg .fault { fill: var(--busy); }
 svg .absent { fill: var(--absent); } svg .other { fill: var(--other); }
 svg .good { fill: var(--good); } svg .bad { fill: var(--bad); }
 )";
-
-/// Appends an element with text of any origin. `style` is a class of kStyle.
-pugi::xml_node add_text(pugi::xml_node parent, const char* tag, const std::string& text,
-                        const char* style = nullptr) {
-  pugi::xml_node node = parent.append_child(tag);
-  if (style != nullptr) node.append_attribute("class") = style;
-  node.append_child(pugi::node_pcdata).set_value(printable(text).c_str());
-  return node;
-}
 
 /// Returns the body, which has `title` as its heading.
 pugi::xml_node begin_page(pugi::xml_document& document, const std::string& title) {
@@ -207,24 +199,6 @@ const char* style_of(Grade grade) {
   return grade == Grade::broken ? "bad" : "skipped";
 }
 
-void add_link(pugi::xml_node parent, const std::string& text, const std::string& id) {
-  add_text(parent, "a", text).append_attribute("href") = ("#" + id).c_str();
-}
-
-/// Links each requirement that the advice names, and adds it to `cited`.
-void add_advice(pugi::xml_node parent, std::string advice, std::set<std::string>& cited) {
-  static const std::regex kRequirement("[A-Z]{2}-\\d+");
-  const pugi::xml_node paragraph = add_text(parent, "p", "Instead: ");
-  std::smatch found;
-  while (std::regex_search(advice, found, kRequirement)) {
-    add_text(paragraph, "span", found.prefix());
-    add_link(paragraph, found.str(), found.str());
-    cited.insert(found.str());
-    advice = found.suffix();
-  }
-  add_text(paragraph, "span", advice);
-}
-
 void add_case(pugi::xml_node body, const Report& report, const Verdict& verdict, bool is_open,
               std::set<std::string>& cited) {
   const Judgement& judgement = verdict.judgement;
@@ -244,9 +218,9 @@ void add_case(pugi::xml_node body, const Report& report, const Verdict& verdict,
   add_text(details, "pre", steps_of(verdict));
   for (const Violation& violation : judgement.violations) {
     add_text(details, "pre", evidence_of(violation, verdict.record));
-    add_text(details, "p",
-             "Required by " + violation.requirement + ": " + report.demand(violation.requirement));
-    add_advice(details, report.advice(violation.requirement), cited);
+    const std::string& id = violation.requirement;
+    add_markdown(details, "Required by " + id + ": " + report.demand(id));
+    add_markdown(details, "Instead: " + report.advice(id), &cited);
   }
 }
 
@@ -260,8 +234,8 @@ void write_html(const Report& report, const std::string& file) {
            "Tall red marks are the sends that decide a grade. Green marks are other successes, and "
            "grey ones other failures. An attempt that no broker reads leaves no mark at a broker. "
            "A server's band is yellow during a fault, and grey while its route offers no queue.");
-  if (const std::string lost = report.lost_labels(); !lost.empty())
-    add_text(body, "p", lost, "bad");
+  for (const std::string& regression : {report.lost_labels(), report.rise_of_sum()})
+    if (!regression.empty()) add_text(body, "p", regression, "bad");
   for (const Limitation& limitation : report.limitations)
     add_text(body, "p", limitation.text, "skipped");
   std::set<std::string> cited;
@@ -270,8 +244,11 @@ void write_html(const Report& report, const std::string& file) {
   for (const Verdict* verdict : report.sorted())
     add_case(body, report, *verdict, examples.contains(verdict), cited);
   if (!cited.empty()) add_text(body, "h2", "The rule of sidestep");
-  for (const std::string& id : cited)
-    add_text(body, "pre", id + ": " + report.requirement(id)).append_attribute("id") = id.c_str();
+  for (const std::string& id : cited) {
+    pugi::xml_node section = body.append_child("section");
+    section.append_attribute("id") = id.c_str();
+    add_markdown(section, "**" + id + ":** " + report.requirement(id));
+  }
   std::ostringstream text;
   document.save(text, "", pugi::format_raw | pugi::format_no_declaration);
   common::write_file(file, text.str());

@@ -5,7 +5,7 @@
 namespace sidestep::check {
 namespace {
 
-constexpr Millis kSafelyInTime = 1000;    ///< [DL-11] no client's timeout is so short
+constexpr Millis kSafelyInTime = 1000;    ///< [DL-11, DL-14] no client's timeout is so short
 constexpr std::size_t kMaxAttempts = 30;  ///< [DL-15] ten for each broker …
 constexpr Millis kStormTime = 3000;       ///< … within the usual timeout
 
@@ -45,13 +45,18 @@ bool fails_though_confirmed(const SendRecord& send) {
          std::ranges::any_of(send.attempts, is_ok_in_time);
 }
 
+/// [DL-14] Whether the send's timeout may have ended during the latency of a burst.
+bool may_be_too_late(const SendRecord& send, const Attempt& attempt) {
+  return attempt.confirmed_at > std::max(attempt.at, send.began + kSafelyInTime);
+}
+
 /// [DL-14] Another attempt after a prompt OK stores a needless duplicate.
 bool retries_after_ok(const Record& record, const SendRecord& send) {
   bool follows_ok = false;
   for (const Attempt& attempt : send.attempts) {
     if (may_be_stale(record, send, attempt)) continue;
     if (follows_ok) return true;
-    follows_ok = is_prompt_ok(attempt);
+    follows_ok = is_prompt_ok(attempt) && !may_be_too_late(send, attempt);
   }
   return false;
 }
@@ -77,17 +82,48 @@ std::string damage_of(const SendRecord& send) {
   return "";
 }
 
-/// [DL-19] A label of the first attempt that a retry lacks; empty if there is none. A stale attempt
-/// is left out, because it may have been sent before those that have arrived earlier.
-std::string label_lost_in_retry(const Record& record, const SendRecord& send) {
-  static const std::map<Label, std::string> kNames{
-      {Label::tag, "the tag "}, {Label::key, "the key "}, {Label::property, "the property "}};
-  const Attempt* first = nullptr;
-  for (const Attempt& attempt : send.attempts) {
-    if (may_be_stale(record, send, attempt)) continue;
-    if (first == nullptr) first = &attempt;
-    for (const auto& label : first->labels)
-      if (!attempt.labels.contains(label)) return kNames.at(label.first) + label.second;
+/// The labels of each attempt. A stale attempt is left out, because it may have been sent before
+/// those that have arrived earlier.
+std::vector<Labels> labels_of_attempts(const Record& record, const SendRecord& send) {
+  std::vector<Labels> labels;
+  for (const Attempt& attempt : send.attempts)
+    if (!may_be_stale(record, send, attempt)) labels.push_back(attempt.labels);
+  return labels;
+}
+
+/// For each label, the values that the first attempts of the messages have.
+using LabelValues = std::map<Labels::key_type, std::multiset<std::string>>;
+
+LabelValues first_values(const Record& record) {
+  LabelValues values;
+  for (const SendRecord& send : record.sends) {
+    const std::vector<Labels> attempts = labels_of_attempts(record, send);
+    if (attempts.empty()) continue;
+    for (const auto& [label, value] : attempts.front()) values[label].insert(value);
+  }
+  return values;
+}
+
+/// [DL-19] A tracer may give each attempt its own span, so a value must stay only if it is fixed:
+/// several messages have it, and none has another one.
+bool is_fixed(const std::multiset<std::string>& values) {
+  return values.size() > 1 && *values.begin() == *values.rbegin();
+}
+
+std::string describe(const Labels::key_type& label, const std::string& value) {
+  const auto& [kind, name] = label;
+  if (kind == Label::property) return "the property " + name + "=" + value;
+  return (kind == Label::tag ? "the tag " : "the key ") + name;
+}
+
+/// [DL-19] A label of the first attempt that a retry has lost or changed; empty if there is none.
+std::string label_lost_in_retry(const std::vector<Labels>& attempts, const LabelValues& values) {
+  for (const Labels& attempt : attempts) {
+    for (const auto& [label, value] : attempts.front()) {
+      const auto kept = attempt.find(label);
+      if (kept == attempt.end() || (kept->second != value && is_fixed(values.at(label))))
+        return describe(label, value);
+    }
   }
   return "";
 }
@@ -104,8 +140,8 @@ SendPredicate has_id_of_earlier_message(const Record& record) {
   };
 }
 
-/// [DL-9] Whether an attempt has another queue than the first one with its topic, key and route.
-/// With `in_any_order`, routes are the same if they offer the same queues.
+/// [DL-9, DL-34] Whether an attempt has another queue than the first one with its topic, key and
+/// route. With `in_any_order`, routes are the same if they offer the same queues.
 SendPredicate leaves_queue_of_key(const Record& record, bool in_any_order) {
   std::map<std::tuple<std::string, std::string, std::vector<MessageQueue>>, MessageQueue>
       first_queues;
@@ -144,8 +180,10 @@ std::vector<Finding> findings_of_data_loss(const Record& record) {
   };
   forbid(DataLoss::damaged, "messages go to another topic", is_in_other_topic);
   forbid_for_reason("messages do not reach consumers as sent", damage_of);
-  forbid_for_reason("messages lose or change something in a retry",
-                    [&](const SendRecord& send) { return label_lost_in_retry(record, send); });
+  const LabelValues values = first_values(record);
+  forbid_for_reason("messages lose or change something in a retry", [&](const SendRecord& send) {
+    return label_lost_in_retry(labels_of_attempts(record, send), values);
+  });
   forbid(DataLoss::damaged, "messages arrive with another body",
          has_attempt(std::not_fn(&Attempt::is_intact)));
   forbid(DataLoss::false_ok, "sends say ok, but no broker has confirmed them", is_ok_unconfirmed);
@@ -179,10 +217,12 @@ std::vector<Finding> findings_of_every_send(const Record& record) {
   forbid("DL-1", "sends go to a queue that no route offers", is_misrouted);
 
   sends = filter(sends, [](const SendRecord& send) { return !send.key.empty(); });
-  forbid("DL-9", "messages leave their key's queue",
-         leaves_queue_of_key(record, /*in_any_order=*/false));
-  forbid("DL-9", "messages leave their key's queue if the route has another order",
-         leaves_queue_of_key(record, /*in_any_order=*/true), Grade::weak);
+  const SendPredicate moves = leaves_queue_of_key(record, /*in_any_order=*/false);
+  forbid("DL-9", "messages leave their key's queue", moves);
+  // If keys move anyway, nothing shows whether the order of the route matters.
+  if (filter(sends, moves).empty())
+    forbid("DL-34", "messages leave their key's queue if the route has another order",
+           leaves_queue_of_key(record, /*in_any_order=*/true), Grade::weak);
   return findings;
 }
 

@@ -32,10 +32,18 @@ Finding with_slowest(Finding finding, const SendList& sends) {
   return finding;
 }
 
-/// [DL-2, DL-3, DL-4, DL-18, DL-21, DL-22, DL-23, DL-24, DL-26, DL-27, DL-28, DL-31] These
+/// [DL-2, DL-3, DL-4, DL-18, DL-21, DL-22, DL-23, DL-24, DL-26, DL-27, DL-28, DL-31, DL-36] These
 /// differ only in their fault, and all demand that no send fails.
 Finding are_stored(const SendList& sends) {
   return with_slowest(count_of(sends, &SendRecord::has_failed, "sends fail"), sends);
+}
+
+Finding use_current_route(const SendList& sends) {
+  return count_of(sends, uses_old_route, "sends use the old route");
+}
+
+Finding have_clear_errors(const SendList& sends) {
+  return with_slowest(count_of(sends, has_unclear_error, "errors are unclear"), sends);
 }
 
 /// [DL-13] A sender with one thread cannot send while it waits.
@@ -114,12 +122,12 @@ Finding are_spread(const SendList& sends, const std::set<MessageQueue>& usable,
                    skips_a_queue(sends, usable) ? LoadTolerance::none : LoadTolerance::all_sends));
 }
 
-/// [DL-9] A few keys cannot fill all queues, but chance does not put them all into one.
+/// [DL-35] A few keys cannot fill all queues, but chance does not put them all into one.
 Finding keys_are_spread(const SendList& sends, const std::string& noun) {
   const std::size_t used = by_queue(sends).size();
   const std::string figure = "the keys go to " + support::counted(used, noun);
   return without_example(
-      at_most_weak({figure, used == 1 ? sends : SendList{}}, "DL-9", LoadTolerance::none));
+      at_most_weak({figure, used == 1 ? sends : SendList{}}, "DL-35", LoadTolerance::none));
 }
 
 /// [DL-10] Looks at the first send of each process.
@@ -155,13 +163,21 @@ bool fails_messages(State state) {
   return !std::set{State::healthy, State::pieces, State::slow, State::unflushed}.contains(state);
 }
 
+/// [DL-36] It was a part of DL-9, which saved cases still name. They must suit the same entry of a
+/// list as the built-in case does.
+std::string requirement_of(const SendMessages& step, const Case& c) {
+  const std::string id = step.requirement.value_or(c.requirement);
+  return id == "DL-9" ? "DL-36" : id;
+}
+
 class StepJudge {
  public:
   StepJudge(const Case& c, std::size_t index, const Record& record)
       : record_(record),
         step_(std::get<SendMessages>(c.steps[index])),
         counts_(record.steps.at(index)),
-        requirement_(step_.requirement.value_or(c.requirement)),
+        requirement_(requirement_of(step_, c)),
+        may_be_broken_(c.at_most == Grade::broken),
         broker_states_(broker_states(c, index)),
         sends_(sends_of_step(record, index)) {}
 
@@ -178,25 +194,26 @@ class StepJudge {
 
  private:
   /// Adds a finding with the step's requirement and grade.
-  void add(const Finding& finding) {
+  void add(Measure measure) {
+    const Finding finding = measure(sends_);
     findings_.push_back({.figure = finding.figure,
                          .witnesses = finding.witnesses,
                          .requirement = requirement_,
-                         .grade = step_.grade});
+                         .grade = step_.grade,
+                         .measure = measure,
+                         .measured = sends_});
   }
 
   void judge(Expect expectation) {
     switch (expectation) {
-      case Expect::stored: return add(are_stored(sends_));
+      case Expect::stored: return add(are_stored);
       case Expect::fast: return findings_.push_back(are_fast(sends_));
       case Expect::one_copy: return findings_.push_back(have_one_copy(sends_));
       case Expect::one_id: return findings_.push_back(have_one_id(sends_));
       case Expect::spread: return judge_spread();
-      case Expect::current_route:
-        return add(count_of(sends_, uses_old_route, "sends use the old route"));
+      case Expect::current_route: return add(use_current_route);
       case Expect::other_start: return findings_.push_back(start_queues_differ(record_));
-      case Expect::clear_error:
-        return add(with_slowest(count_of(sends_, has_unclear_error, "errors are unclear"), sends_));
+      case Expect::clear_error: return add(have_clear_errors);
     }
   }
 
@@ -255,7 +272,7 @@ class StepJudge {
     const bool nearly_all_fail = sends_.size() >= kMinSends &&
                                  100 * failed.witnesses.size() >= kNearlyAllPercent * sends_.size();
     if (!nearly_all_fail || counts_.usable.empty()) return;
-    if (has_two_alternatives()) {
+    if (may_be_broken_ && has_two_alternatives()) {
       Finding finding =
           count_of(sends_, &SendRecord::has_failed, "sends fail, although two brokers are healthy");
       finding.requirement = "DL-4";
@@ -315,6 +332,7 @@ class StepJudge {
   const SendMessages& step_;
   const StepCounts& counts_;
   const std::string requirement_;
+  const bool may_be_broken_;
   const std::vector<State> broker_states_;
   const SendList sends_;
   std::vector<Finding> findings_;

@@ -44,7 +44,7 @@ struct ReportFile {
   void (*write)(const check::Report&, const std::string&);
 };
 
-/// Throws InvalidInput if one of the files cannot be written.
+/// Throws InvalidInput if two of them are the same file.
 std::vector<ReportFile> report_files(const CheckArguments& arguments) {
   std::vector<ReportFile> all = {{"--junit", arguments.junit, check::write_junit},
                                  {"--json", arguments.json, check::write_json},
@@ -52,7 +52,6 @@ std::vector<ReportFile> report_files(const CheckArguments& arguments) {
                                  {"--markdown", arguments.markdown, check::write_markdown}};
   std::erase_if(all, [](const ReportFile& target) { return target.file.empty(); });
   for (const ReportFile& target : all) {
-    common::check_writable_file(target.file);
     for (const ReportFile& other : all)
       if (&other < &target && common::same_file(other.file, target.file))
         throw InvalidInput(target.file + ": " + other.option + " and " + target.option +
@@ -62,11 +61,15 @@ std::vector<ReportFile> report_files(const CheckArguments& arguments) {
 }
 
 check::FailureList failure_list_in(const common::TextFile& file) {
-  try {
-    return check::read_failure_list(entries_in(file));
-  } catch (const InvalidInput& error) {
-    throw common::invalid_file(file, error.what());
-  }
+  check::FailureList list;
+  read_entries(file, [&list](const std::string& entry) {
+    try {
+      check::add_entry(list, entry);
+    } catch (const InvalidInput& error) {
+      throw InvalidInput("\"" + printable_line(entry, /*max_bytes=*/200) + "\": " + error.what());
+    }
+  });
+  return list;
 }
 
 /// With a list of known failures, each case that is not listed must be good.
@@ -145,7 +148,7 @@ int list_cases(const CheckArguments& arguments) {
 int run_check(const CheckArguments& arguments) {
   if (arguments.list) return list_cases(arguments);
   if (arguments.command.empty()) throw CLI::RequiredError("COMMAND");
-  arguments.prepare();
+  arguments.prepare({arguments.json, arguments.html, arguments.markdown});
   const std::vector<ReportFile> files = report_files(arguments);
   check::Report report{.command = support::join(arguments.command, " "),
                        .verdicts = {},
@@ -179,7 +182,10 @@ int run_check(const CheckArguments& arguments) {
   else
     report.verdicts = check::check_at_random(check, random, report.known_failures.cases);
   report.labels = check.labels_of(report.verdicts);
-  report.limitations = check::limitations_of(report.verdicts, report.labels.anywhere);
+  // A listed label that is missing fails the check, and is no mere limitation.
+  std::set<check::Label> labels = report.known_failures.labels;
+  labels.insert(report.labels.anywhere.begin(), report.labels.anywhere.end());
+  report.limitations = check::limitations_of(report.verdicts, labels);
   std::ostream& out = arguments.json == "-" ? std::cerr : std::cout;
   out << check::report_text(report) << std::flush;
   for (const ReportFile& target : files) target.write(report, target.file);

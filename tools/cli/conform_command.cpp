@@ -68,16 +68,17 @@ conform::AdapterOptions adapter_options(const ConformArguments& arguments) {
 
 /// Throws InvalidInput if one of them is invalid.
 std::set<std::string> checked_entries_in(const common::TextFile& list) {
-  std::set<std::string> entries = entries_in(list);
-  for (const std::string& entry : entries) {
+  std::set<std::string> entries;
+  read_entries(list, [&entries](const std::string& entry) {
     if (entry == conform::kTablesFinding)
-      throw common::invalid_file(list, "tables would accept any tables; name yours with --tables");
+      throw InvalidInput("tables would accept any tables; name yours with --tables");
     try {
       static_cast<void>(testing::KnownFailures(std::set{entry}));
     } catch (const testing::InputError& error) {
-      throw common::invalid_file(list, error.what());
+      throw InvalidInput(error.what());
     }
-  }
+    entries.insert(entry);
+  });
   return entries;
 }
 
@@ -182,8 +183,7 @@ void write_markdown(const std::string& file, const std::string& details,
 }
 
 int run_conform(const ConformArguments& arguments) {
-  arguments.prepare();
-  if (!arguments.markdown.empty()) common::check_writable_file(arguments.markdown);
+  arguments.prepare({arguments.markdown});
   // Print the seed now, so that it is logged even if the run is killed.
   if (arguments.has_part("random")) std::cerr << "seed " << arguments.seed << std::endl;
   conform::VerdictOptions options = verdict_options(arguments);

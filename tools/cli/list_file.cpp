@@ -45,11 +45,20 @@ common::TextFile read_list(const std::string& file) {
   return {file, is_missing ? "" : common::read_file(file)};
 }
 
-std::set<std::string> entries_in(const common::TextFile& list) {
+void read_entries(const common::TextFile& list,
+                  const std::function<void(const std::string& entry)>& read) {
   std::set<std::string> entries;
-  for (const std::string& line : lines_in(list.text)) entries.insert(entry_in(line));
-  entries.erase("");
-  return entries;
+  std::size_t number = 0;
+  for (const std::string& line : lines_in(list.text)) {
+    ++number;
+    const std::string entry = entry_in(line);
+    if (entry.empty() || !entries.insert(entry).second) continue;
+    try {
+      read(entry);
+    } catch (const InvalidInput& error) {
+      throw common::invalid_file(list, "line " + std::to_string(number) + ": " + error.what());
+    }
+  }
 }
 
 void write_list(const std::string& file, const std::set<std::string>& entries,

@@ -13,8 +13,10 @@ namespace sidestep::cli {
 /// A file that does not exist has no text. Throws InvalidInput.
 common::TextFile read_list(const std::string& file);
 
-/// The lines without their comments, and with one space between their words.
-std::set<std::string> entries_in(const common::TextFile& list);
+/// Passes each different entry to `read`: a line without its comment, and with one space between
+/// its words. If `read` throws InvalidInput, this adds the file and the line to the error.
+void read_entries(const common::TextFile& list,
+                  const std::function<void(const std::string& entry)>& read);
 
 /// Gives what an entry is about. It replaces an entry with the same subject.
 using SubjectOf = std::function<std::string(const std::string& entry)>;

@@ -80,8 +80,18 @@ void JudgeArguments::add_to(CLI::App& app) {
       ->type_name("MIB");
 }
 
-void JudgeArguments::prepare() const {
-  if (!junit.empty()) common::check_writable_file(junit);
+void JudgeArguments::prepare(std::vector<std::string> reports) const {
+  reports.push_back(junit);
+  std::erase(reports, "");
+  std::erase(reports, "-");
+  for (const std::string& report : reports) {
+    for (const std::string& list : {known_failures_file, new_known_failures_file})
+      if (!list.empty() && common::same_file(report, list))
+        throw InvalidInput(report + ": is a list of known failures, so name another report file");
+    std::error_code ignored;  // the file may be missing, or a pipe
+    std::filesystem::resize_file(report, 0, ignored);
+  }
+  for (const std::string& report : reports) common::check_writable_file(report);
   if (!new_known_failures_file.empty()) common::check_writable_file(new_known_failures_file);
   try {
     if (!out.empty()) common::check_writable_folder(out);

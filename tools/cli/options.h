@@ -66,9 +66,10 @@ struct JudgeArguments {
 
   /// The values that the members have now are shown as the defaults.
   void add_to(CLI::App& app);
+  /// Empties the files of `junit` and the other `reports`, so that no earlier result looks current.
   /// Reports an unwritable file before the run, so that no result is lost. From now on a watchdog
   /// ends the user's program together with this one. Throws InvalidInput.
-  void prepare() const;
+  void prepare(std::vector<std::string> reports) const;
   /// The file of --known-failures. A missing one counts as empty, which is said on stderr.
   common::TextFile known_failures() const;
 };

@@ -92,8 +92,8 @@ def violations_in(case, record):
 
 
 def symptom_of(figure):
-    """The words of a figure, without its numbers and topics."""
-    return re.sub(r"\d+|\w*Topic\w*", "", figure)
+    """The words of a figure's first symptom, without its numbers and topics."""
+    return re.sub(r"\d+|\w*Topic\w*|; .*", "", figure)
 
 
 def topics_without_recovery(record):

@@ -172,7 +172,7 @@ Reply Cluster::receive(const std::string& topic, const MessageQueue& queue,
     attempt.id = message.id;
     attempt.labels = message.labels;
     attempt.damage = message.damage;
-    for (const auto& [label, text] : message.labels) record_.labels.insert(label);
+    for (const auto& [label, value] : message.labels) record_.labels.insert(label.first);
     // A framework may write the body as a string of JSON.
     attempt.is_intact = message.body == body || message.body == '"' + body + '"';
     record_.sends[*send].attempts.push_back(attempt);

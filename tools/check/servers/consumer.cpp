@@ -70,7 +70,10 @@ std::string slip_in(const std::string& entry, const std::string& name) {
     const bool may_be_empty = entry == name && name != property::kUniqueKey;
     return boost::istarts_with(written, name) && !may_be_empty ? "has no \\x01 after its name" : "";
   }
-  if (boost::iequals(written, name) && entry.substr(0, end) != name) return "is misspelled";
+  // A user may have a property `tags` or `keys`, but only the client sets the id.
+  const bool is_meant =
+      name == property::kUniqueKey ? boost::iequals(written, name) : written == name;
+  if (is_meant && entry.substr(0, end) != name) return "is misspelled";
   const bool is_in_value = entry.find(name + protocol::kNameEnd, end) != std::string::npos;
   return is_in_value ? "has no \\x02 before its name" : "";
 }
@@ -99,17 +102,15 @@ std::string damage_of_properties(std::string_view text, const protocol::Properti
 Labels labels_in(const protocol::Properties& properties) {
   Labels labels;
   for (const auto& [name, value] : properties) {
-    // Clients have properties of their own, for the key that keeps the order or for the span of an
-    // attempt.
-    const bool is_of_client =
-        name.starts_with("__") || name == "SHARDING_KEY" || name == "traceparent";
-    if (name == property::kTags) labels.emplace(Label::tag, value);
+    // Clients have properties of their own, for example for the key that keeps the order.
+    const bool is_of_client = name.starts_with("__") || name == "SHARDING_KEY";
+    if (name == property::kTags) labels[{Label::tag, value}] = "";
     if (name == property::kKeys) {
       std::vector<std::string> keys;
       for (const std::string& key : boost::split(keys, value, boost::is_any_of(" ")))
-        if (!key.empty()) labels.emplace(Label::key, key);
+        if (!key.empty()) labels[{Label::key, key}] = "";
     }
-    if (!is_system_property(name) && !is_of_client) labels.insert(property_label(name, value));
+    if (!is_system_property(name) && !is_of_client) labels[{Label::property, name}] = value;
   }
   return labels;
 }

@@ -55,11 +55,11 @@ Labels accept_labels(const std::string& message, const std::string& system) {
   const std::string tag = field_at(system, {System::tag});
   accept_word(tag, "tag", pb::kIllegalMessageTag);
   if (tag.find('|') != std::string::npos) throw Refusal(pb::kIllegalMessageTag, "tag: contains |");
-  if (!tag.empty()) labels.emplace(Label::tag, tag);
+  if (!tag.empty()) labels[{Label::tag, tag}] = "";
   std::size_t size = tag.size();
   for (const std::string& key : all_fields(system, System::keys)) {
     accept_word(key, "keys", pb::kIllegalMessageKey);
-    if (!key.empty()) labels.emplace(Label::key, key);
+    if (!key.empty()) labels[{Label::key, key}] = "";
     size += key.size();
   }
   const std::vector<std::string> entries = all_fields(message, pb::Message::user_properties);
@@ -69,7 +69,7 @@ Labels accept_labels(const std::string& message, const std::string& system) {
     if (is_reserved(name) || has_control_character(name + value))
       throw Refusal(pb::kIllegalMessagePropertyKey,
                     "user_properties." + name + ": is reserved, or has a control character");
-    if (!value.empty()) labels.insert(property_label(name, value));
+    if (!value.empty()) labels[{Label::property, name}] = value;
     size += name.size() + value.size();
   }
   if (entries.size() > kMaxUserProperties || size > kMaxLabelsSize)
