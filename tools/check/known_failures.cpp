@@ -135,6 +135,8 @@ std::string entry_of(const std::string& id, const Severity& severity) {
   return entry;
 }
 
+/// Between unchanged runs of three published clients, such a sum rose by at most four sends. The
+/// loss of one of three attempts raises it by more than half.
 std::string joint_rise(const KnownFailures& results, const KnownFailures& entries) {
   constexpr std::size_t kSeveral = 3, kFewSends = 16;
   std::vector<std::string> ids;
