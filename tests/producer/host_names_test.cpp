@@ -101,14 +101,14 @@ TEST_F(HostNames, AWithdrawnAddressIsNotUsedIfDnsIsOnlySlow) {
   answer.wait();
 }
 
-TEST_F(HostNames, IfTheRememberedAddressFailsALaterConnectGetsTheNewOne) {
+TEST_F(HostNames, IfTheRememberedAddressFailsTheConnectWaitsForTheNewOne) {
   dns_.set({kRefusing});
   EXPECT_EQ(connect(), AttemptOutcome::connect_refused);
   dns_.hang();
   EXPECT_EQ(connect(3s), AttemptOutcome::connect_refused);  // uses up the lookup's 2 s
-  dns_.set({kListening});
-  dns_.hang();
-  EXPECT_TRUE(calls_end_with(AttemptOutcome::response));
+  const auto answer = answer_after(300ms, {kListening});
+  EXPECT_EQ(connect(), AttemptOutcome::response);
+  answer.wait();
 }
 
 TEST_F(HostNames, ANameThatIsGoneIsForgotten) {

@@ -31,17 +31,44 @@ TEST(NameServers, OneThatIsSlowNowAndThenFailsNoSendWhileTheOtherIsDown) {
   }
 }
 
-// [TP-6] A new topic needs two queries.
-TEST(NameServers, SlowOnesCostANewTopicNoSendAfterTheNextRefresh) {
+// [TP-6]
+TEST(NameServers, TwoSlowOnesLeaveANewTopicTheTimeForItsTemplate) {
+  for (core::Millis latency = 100; latency < 1200; latency += 100) {
+    auto [servers, producer] = Scripted<Modern>(kTwoNameServers);
+    servers->routes["TBW102"] = route_of({{"a", 8}});
+    servers->faults["ns1"] = servers->faults["ns2"] = {.latency = latency};
+    EXPECT_NO_THROW(producer.send({"New", "x"})) << latency;
+  }
+}
+
+// [TP-6] [TP-7]
+TEST(NameServers, ThreeSlowOnesCostANewTopicNoSendAfterTheNextRefresh) {
   for (core::Millis latency = 100; latency <= 2800; latency += 100) {
     auto [servers, producer] = Scripted<Modern>(kThreeNameServers);
     servers->routes["TBW102"] = route_of({{"a", 8}});
     for (const char* host : {"ns1", "ns2", "ns3"}) servers->faults[host] = {.latency = latency};
-    if (latency >= 500) {
-      EXPECT_THROW(producer.send({"New", "x"}), SendError) << latency;
+    try {
+      producer.send({"New", "x"});
+    } catch (const SendError&) {
+      EXPECT_GE(latency, 500);
       producer.refresh_routes();
     }
     EXPECT_NO_THROW(producer.send({"New", "x"})) << latency;
+  }
+}
+
+// [TP-6] [TP-7]
+TEST(NameServers, ARefreshOfManyTopicsLeavesASlowOneAndWaitsOnceForAHungOne) {
+  for (const auto& [second, duration] : {std::pair(Reply{}, 2s), std::pair(kHangs, 10 * 2s + 3s)}) {
+    auto [servers, producer] = Scripted<Modern>(kTwoNameServers);
+    for (int i = 0; i < 10; ++i) {
+      servers->routes[std::to_string(i)] = servers->routes["T"];
+      producer.send({std::to_string(i), "x"});
+    }
+    servers->faults = {{"ns1", {.latency = 2000}}, {"ns2", second}};
+    const Time start = servers->time;
+    producer.refresh_routes();
+    EXPECT_EQ(servers->time - start, duration);
   }
 }
 

@@ -3,6 +3,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <string>
 
 #include "client/tests/unit/sim_proxy.h"
@@ -131,6 +132,21 @@ TEST(OldBrokers, AnUpgradeAndADowngradeCountAtOnce) {
   cluster.restart(0, kOld);
   expect_refused(cluster.sim.send(timed()));
   EXPECT_EQ(timed_at(cluster.sim.broker(0)), 1);
+}
+
+// [PR-4] The old broker keeps running.
+TEST(OldBrokers, ANewBrokerAtANewAddressOfTheHostCounts) {
+  Cluster cluster("o");
+  const auto has_moved = std::make_shared<bool>(false);
+  cluster.sim.environment.set_withdrawal([has_moved] { return *has_moved; });
+  expect_refused(cluster.sim.send(timed()));
+  test_cluster::Broker moved(cluster.sim.environment, "a", {"moved", 10911});
+  moved.set_version(kNew);
+  cluster.sim.environment.set_host("host-a", {"moved"});
+  cluster.sim.environment.set_withdrawal({});
+  *has_moved = true;
+  EXPECT_TRUE(cluster.sim.send(timed()).ok());
+  EXPECT_EQ(timed_at(moved), 1);
 }
 
 TEST(OldBrokers, ASendFollowsTheRoute) {

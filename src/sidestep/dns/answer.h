@@ -35,6 +35,7 @@ inline bool has_arrived(const PendingAnswer& answer) {
 struct Addresses {
   std::vector<std::string> ips{};
   boost::system::error_code error{};  ///< if there are none: why; `timed_out` without an answer
+  PendingAnswer answer{};             ///< of their lookup, which may still be in progress
   /// Whether DNS has withdrawn one of them since. It may belong to another server by now, so a
   /// connection that was made with them must get no further request. It does not wait for DNS.
   std::function<bool()> are_outdated = [] { return false; };

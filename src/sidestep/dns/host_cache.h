@@ -99,7 +99,7 @@ class HostCache {
       const Time now = Time::clock::now();
       return now > valid_until && !still_has(name, ips, now);
     };
-    return {answer.ips, answer.error, are_outdated};
+    return {answer.ips, answer.error, lookup.answer, are_outdated};
   }
 
   /// Looks each known host up again. The cache's thread calls this after each kCheckInterval.

@@ -1,6 +1,8 @@
 #include "sidestep/producer/name_servers.h"
 
 #include <algorithm>
+#include <deque>
+#include <functional>
 #include <utility>
 
 #include "sidestep/protocol/requests.h"
@@ -13,8 +15,11 @@ namespace {
 /// [TP-7] How long a refresh waits for a name server. It is what Java gives one.
 constexpr Duration kRefreshTimeout = std::chrono::seconds(3);
 
+/// After a route that has taken longer, the next query looks for a faster name server.
+constexpr Duration kSlow = std::chrono::seconds(1);
+
 /// The shares of a send's time that stay free for the template's query and for the attempts.
-constexpr std::size_t kSharesAfterUnknown = 2;
+constexpr int kSharesAfterUnknown = 2;
 
 }  // namespace
 
@@ -27,28 +32,32 @@ NameServers::NameServers(Remoting& remoting, std::vector<protocol::Address> addr
 /// Asks the servers in turn until one has a route. One that has just restarted knows no topic, so
 /// its "unknown" does not end the query. Java: updateTopicRouteInfoFromNameServer.
 auto NameServers::query(const Question& question, QuerySeries& series) -> Result {
-  const std::size_t count = addresses_.size();
   const std::size_t first = preferred_;
+  const auto is_prompt = [&](std::size_t server) { return !series.timed_out.contains(server); };
+  std::deque<std::size_t> left;
+  while (left.size() < addresses_.size()) left.push_back((first + left.size()) % addresses_.size());
+  std::ranges::stable_partition(left, is_prompt);
+
   RouteFailure failure{RouteQueryFailure::timed_out, "no time is left to ask a name server"};
   Duration fastest_unknown = Duration::max();
-  for (std::size_t asked = 0; asked < count && !is_stopped_; ++asked) {
-    const std::size_t server = (first + asked) % count;
+  for (; !is_stopped_; left.pop_front()) {
     // Otherwise a hung one would delay a refresh again for each deleted topic.
-    const bool was_called_unknown = failure.is_unknown() || question.is_template;
-    if (was_called_unknown && series.timed_out.contains(server)) continue;
+    if (failure.is_unknown() || question.is_template) std::erase_if(left, std::not_fn(is_prompt));
+    if (left.empty()) break;
 
+    const std::size_t server = left.front();
     const Time start = remoting_.now();
-    const std::size_t shares = count - asked + (failure.is_unknown() ? kSharesAfterUnknown : 0);
+    const auto shares = std::ssize(left) + (failure.is_unknown() ? kSharesAfterUnknown : 0);
     const Duration timeout =
-        series.deadline ? (*series.deadline - start) / Duration::rep(shares) : kRefreshTimeout;
+        series.deadline ? (*series.deadline - start) / shares : kRefreshTimeout;
     if (timeout <= Duration::zero()) break;
-    Result result = ask(server, question, start + timeout);
+    Result result = ask(addresses_[server], question, start + timeout);
+    const Duration latency = remoting_.now() - start;
     if (std::holds_alternative<TopicRoute>(result)) {
-      preferred_ = server;
+      preferred_ = latency > kSlow ? server + 1 : server;
       return result;
     }
 
-    const Duration latency = remoting_.now() - start;
     if (latency >= timeout) series.timed_out.insert(server);
     const auto& latest = std::get<RouteFailure>(result);
     if (latest.is_unknown() && latency < fastest_unknown) {
@@ -62,21 +71,11 @@ auto NameServers::query(const Question& question, QuerySeries& series) -> Result
   return failure;
 }
 
-auto NameServers::ask(std::size_t server, const Question& question, Time deadline) -> Result {
+auto NameServers::ask(const protocol::Address& server, const Question& question, Time deadline)
+    -> Result try {
   const protocol::RouteRequest request{question.is_template ? core::kTemplateTopic
                                                             : question.topic};
-  try {
-    const protocol::Address& address = addresses_[server];
-    return read(remoting_.invoke_sync(address, to_command(request), deadline), question);
-  } catch (const TransportError& error) {
-    using enum RouteQueryFailure;
-    const bool is_late = error.outcome == AttemptOutcome::timed_out;
-    return RouteFailure{is_late ? timed_out : connect_failed, error.what()};
-  }
-}
-
-auto NameServers::read(const protocol::Command& response, const Question& question) const
-    -> Result {
+  const protocol::Command response = remoting_.invoke_sync(server, to_command(request), deadline);
   using enum RouteQueryFailure;
   if (response.code == core::kTopicNotExist)
     return RouteFailure{unknown_topic, "it does not know the topic " + question.topic};
@@ -91,6 +90,10 @@ auto NameServers::read(const protocol::Command& response, const Question& questi
   std::ranges::sort(list.brokers);  // [RT-6] each name server has its own order, which is no change
   // An invalid address fails the attempts at its broker, and the others still work.
   return TopicRoute{std::move(list), protocol::masters_of(*route)};
+} catch (const TransportError& error) {
+  using enum RouteQueryFailure;
+  const bool is_late = error.outcome == AttemptOutcome::timed_out;
+  return RouteFailure{is_late ? timed_out : connect_failed, error.what()};
 }
 
 }  // namespace sidestep::producer

@@ -54,8 +54,7 @@ class NameServers {
   void stop() { is_stopped_ = true; }
 
  private:
-  Result ask(std::size_t server, const Question& question, Time deadline);
-  Result read(const protocol::Command& response, const Question& question) const;
+  Result ask(const protocol::Address& server, const Question& question, Time deadline);
 
   Remoting& remoting_;
   const std::vector<protocol::Address> addresses_;

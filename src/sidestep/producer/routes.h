@@ -1,6 +1,7 @@
 // Step 2 of a send: the cached routes, and the thread that keeps them fresh.
 #pragma once
 
+#include <algorithm>
 #include <atomic>
 #include <cstdint>
 #include <map>
@@ -70,9 +71,12 @@ class Routes {
     const std::scoped_lock lock(mutex_);
     if (is_send && !series.timed_out.empty()) topic.has_timed_out = true;
     if (auto* failure = std::get_if<RouteFailure>(&result)) return std::move(*failure);
-    // [TP-8] Another thread was faster. If it has the template's route, its message has created the
+    auto& route = std::get<TopicRoute>(result);
+    // [TP-8] If another thread has got the template's route meanwhile, its message has created the
     // topic on one broker. With that broker as its route, the topic would never reach the others.
-    if (is_for_first_queues && topic.publish_info.ok()) return std::nullopt;
+    const auto is_known = [&](const auto& master) { return topic.masters.contains(master.first); };
+    const bool was_overtaken = is_for_first_queues && topic.publish_info.ok();
+    if (was_overtaken && std::ranges::all_of(route.masters, is_known)) return std::nullopt;
     // [TP-8] Else another broker would create the topic while its own ones restart.
     if (is_template && topic.source == Source::own)
       return RouteFailure{RouteQueryFailure::unknown_topic,
@@ -82,7 +86,6 @@ class Routes {
     if (source == topic.source && number < topic.query_number) return std::nullopt;
 
     // The queues come first, because a function of the user may throw.
-    auto& route = std::get<TopicRoute>(result);
     topic.publish_info.set_queues(std::move(route.list));
     topic.masters = std::move(route.masters);
     topic.source = source;

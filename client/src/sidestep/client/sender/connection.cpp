@@ -74,7 +74,7 @@ void Connection::doubt() {
 
 bool Connection::accepts_requests() const {
   constexpr std::int32_t kLastOpaque = INT32_MAX - 1;  // leaves one for Pool::send_to_all()
-  if (phase_ == Phase::ready && addresses_.are_outdated()) return false;  // [PR-4]
+  if (phase_ == Phase::ready && is_at_former_address()) return false;
   return phase_ < Phase::draining && last_opaque_ < kLastOpaque;
 }
 

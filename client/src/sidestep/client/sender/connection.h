@@ -150,6 +150,8 @@ class Connection : public std::enable_shared_from_this<Connection> {
   bool is_in_doubt() const;
   /// [PR-155] Whether it is for timed messages, and refuses them because of the broker's release.
   bool has_old_broker() const { return has_old_broker_; }
+  /// [PR-4] Whether DNS has withdrawn its address.
+  bool is_at_former_address() const { return addresses_.are_outdated(); }
 
  private:
   using Exchanges = std::map<std::int32_t, Exchange*>;

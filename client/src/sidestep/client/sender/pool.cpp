@@ -53,6 +53,7 @@ bool Pool::has_old_broker(const Endpoint& endpoint) const {
   constexpr Duration kMemoryAfterClose = 100ms;
   const auto known = current_.find(endpoint);
   return known != current_.end() && known->second->has_old_broker() &&
+         !known->second->is_at_former_address() &&
          !known->second->was_closed_before(context_.now() - kMemoryAfterClose);
 }
 

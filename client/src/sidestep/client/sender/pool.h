@@ -18,7 +18,7 @@ class Pool {
   /// [PR-142] The connection for an async batch to a proxy. A few batches fill the proxy's buffer
   /// for one connection, so they have several of their own, and hold up no other request.
   Connection& for_batch(Endpoint endpoint, std::size_t response_bytes);
-  /// [PR-155] Whether the endpoint's connection has found an old broker. An upgrade closes it.
+  /// [PR-155] Whether the endpoint's connection has found an old broker. A restart closes it.
   bool has_old_broker(const Endpoint& endpoint) const;
 
   /// Sends `request` on each connection, and waits for the responses until the deadline.
