@@ -644,6 +644,10 @@ class NoFalseAlarms(Checking):
         verdict = self.check(1, *case, *client("pauses-after-busy"))["own"]
         self.assertEqual(list(violations_of(verdict)), ["DL-3 weak"])
 
+    def test_a_tracer_may_sample_a_rare_retry(self):
+        """[DL-19]"""
+        self.expect_good(*only("one-errs"), *client("samples-one-retry", "never-avoids-a-broker"))
+
     def test_blocking_sends_need_not_remember_their_brokers(self):
         self.expect_good(*only("two-killed"), *client("retry-avoids-only-the-last-broker"))
 
@@ -845,6 +849,10 @@ class KnownFailures(Checking):
         self.expect_in_all_reports("the keys go to 1 queue")
         self.expect_in_all_reports("if the route has another order")
 
+    def test_the_repair_of_moving_keys_may_reveal_that_they_depend_on_the_order(self):
+        known = self.known("keys broken DL-9 failed=0")
+        self.check(0, *only("keys"), *known, *client("order-of-the-route-decides-about-a-key"))
+
     def test_a_requirement_that_only_one_run_violates_is_forgiven_and_listed(self):
         case = self.own_case(START, SEND | {"count": 24, "grade": "broken"})
         files = *self.known("own broken DL-4"), "--write-known-failures", self.path("new")
@@ -865,6 +873,7 @@ class KnownFailures(Checking):
 
         gate(1, *3 * ["DL-4 failed=14"], "DL-4 failed=72")
         self.expect_in_all_reports("have risen from 42 to 72 in the sum of a, b, c")
+        gate(1, *3 * ["DL-4 failed=14"], "DL-4 failed=23")
         gate(0, *3 * ["DL-4 failed=15"], "DL-4 failed=24")
         gate(0, *2 * ["DL-4 failed=11"], *2 * ["failed=11"])
 

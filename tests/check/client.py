@@ -403,6 +403,15 @@ class Traces(Client):
         return super().labels(send) | {"span-id": os.urandom(8).hex(), "sampled": str(is_sampled)}
 
 
+class SamplesOneRetry(Client):
+    has_sampled = False
+
+    def labels(self, send):
+        is_sampled = len(send.made) > 1 and not self.has_sampled
+        self.has_sampled |= is_sampled
+        return super().labels(send) | {"sampled": str(is_sampled)}
+
+
 class PadsItsHeaders(Client):
     def header(self, code, fields):
         form, header = super().header(code, fields)

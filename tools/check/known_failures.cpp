@@ -30,6 +30,25 @@ bool is_summed(const Severity& entry) {
          entry.failed_sends.value_or(kSendsLostForEver) < kSendsLostForEver;
 }
 
+/// A case with more failed sends than its entry has.
+struct Rise {
+  std::string id;
+  std::size_t failed = 0;
+  std::size_t accepted = 0;
+
+  /// By how much it exceeds its part of the margin in joint_rise().
+  double excess() const {
+    return static_cast<double>(failed) - 1.25 * static_cast<double>(accepted);
+  }
+};
+
+/// Keys that move anyway (DL-9) hide whether they depend on the route's order (DL-34), so the
+/// repair of the first must not fail the gate because of the second.
+Requirements with_hidden(Requirements listed) {
+  if (listed.contains("DL-9")) listed.insert("DL-34");
+  return listed;
+}
+
 bool is_requirement(const std::string& word) {
   static const std::regex kId("DL-[1-9][0-9]{0,2}");
   return std::regex_match(word, kId);
@@ -100,7 +119,8 @@ bool Severity::is_within(const Severity& limit) const {
   if (failed_sends && limit.failed_sends &&
       is_clearly_more(*failed_sends, counted_sends, *limit.failed_sends))
     return false;
-  if (!limit.requirements.empty() && !std::ranges::includes(limit.requirements, requirements))
+  if (!limit.requirements.empty() &&
+      !std::ranges::includes(with_hidden(limit.requirements), requirements))
     return false;
   return grade <= limit.grade && std::ranges::includes(limit.data_loss, data_loss);
 }
@@ -139,16 +159,23 @@ std::string entry_of(const std::string& id, const Severity& severity) {
 /// loss of one of three attempts raises it by more than half.
 std::string joint_rise(const KnownFailures& results, const KnownFailures& entries) {
   constexpr std::size_t kSeveral = 3, kFewSends = 16;
-  std::vector<std::string> ids;
-  std::size_t failed = 0, accepted = 0;
-  // A case that has improved must not make up for the others.
+  std::vector<Rise> rises;
   for (const auto& [id, result] : results) {
     const auto entry = entries.find(id);
     if (entry == entries.end() || !is_summed(entry->second)) continue;
-    if (result.failed_sends <= entry->second.failed_sends) continue;
-    ids.push_back(id);
-    failed += result.failed_sends.value_or(0);
-    accepted += entry->second.failed_sends.value_or(0);
+    if (result.failed_sends > entry->second.failed_sends)
+      rises.push_back({id, *result.failed_sends, *entry->second.failed_sends});
+  }
+  // A case that has improved or hardly risen must not make up for the others.
+  std::ranges::stable_sort(rises, std::greater(), &Rise::excess);
+  while (rises.size() > kSeveral && rises.back().excess() < 0) rises.pop_back();
+
+  std::vector<std::string> ids;
+  std::size_t failed = 0, accepted = 0;
+  for (const Rise& rise : rises) {
+    ids.push_back(rise.id);
+    failed += rise.failed;
+    accepted += rise.accepted;
   }
   if (ids.size() < kSeveral || failed <= accepted + accepted / 4 + kFewSends) return "";
   return "the failed sends have risen from " + std::to_string(accepted) + " to " +

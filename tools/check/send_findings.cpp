@@ -91,23 +91,39 @@ std::vector<Labels> labels_of_attempts(const Record& record, const SendRecord& s
   return labels;
 }
 
-/// For each label, the values that the first attempts of the messages have.
-using LabelValues = std::map<Labels::key_type, std::multiset<std::string>>;
+/// What the messages of a run have done with one label.
+struct LabelUse {
+  std::multiset<std::string> first_values;  ///< of the first attempts
+  std::size_t retried = 0;                  ///< messages
+  std::size_t changed = 0;                  ///< messages with another value in a retry
 
-LabelValues first_values(const Record& record) {
-  LabelValues values;
+  /// [DL-19] A tracer may give each attempt its own span, so a value must stay only if it is fixed:
+  /// several messages have it, and none has another one. Even then, a tracer may sample a rare
+  /// attempt, so the change must be the rule.
+  bool is_changed_though_fixed() const {
+    const bool is_fixed =
+        first_values.size() > 1 && *first_values.begin() == *first_values.rbegin();
+    return is_fixed && 2 * changed > retried;
+  }
+};
+using LabelUses = std::map<Labels::key_type, LabelUse>;
+
+LabelUses label_uses(const Record& record) {
+  LabelUses uses;
   for (const SendRecord& send : record.sends) {
     const std::vector<Labels> attempts = labels_of_attempts(record, send);
     if (attempts.empty()) continue;
-    for (const auto& [label, value] : attempts.front()) values[label].insert(value);
+    for (const auto& first : attempts.front()) {
+      const auto changes = [&first](const Labels& attempt) {
+        return attempt.contains(first.first) && attempt.at(first.first) != first.second;
+      };
+      LabelUse& use = uses[first.first];
+      use.first_values.insert(first.second);
+      if (attempts.size() > 1) ++use.retried;
+      if (std::ranges::any_of(attempts, changes)) ++use.changed;
+    }
   }
-  return values;
-}
-
-/// [DL-19] A tracer may give each attempt its own span, so a value must stay only if it is fixed:
-/// several messages have it, and none has another one.
-bool is_fixed(const std::multiset<std::string>& values) {
-  return values.size() > 1 && *values.begin() == *values.rbegin();
+  return uses;
 }
 
 std::string describe(const Labels::key_type& label, const std::string& value) {
@@ -117,11 +133,12 @@ std::string describe(const Labels::key_type& label, const std::string& value) {
 }
 
 /// [DL-19] A label of the first attempt that a retry has lost or changed; empty if there is none.
-std::string label_lost_in_retry(const std::vector<Labels>& attempts, const LabelValues& values) {
+std::string label_lost_in_retry(const std::vector<Labels>& attempts, const LabelUses& uses) {
   for (const Labels& attempt : attempts) {
     for (const auto& [label, value] : attempts.front()) {
       const auto kept = attempt.find(label);
-      if (kept == attempt.end() || (kept->second != value && is_fixed(values.at(label))))
+      const bool is_lost = kept == attempt.end();
+      if (is_lost || (kept->second != value && uses.at(label).is_changed_though_fixed()))
         return describe(label, value);
     }
   }
@@ -180,9 +197,9 @@ std::vector<Finding> findings_of_data_loss(const Record& record) {
   };
   forbid(DataLoss::damaged, "messages go to another topic", is_in_other_topic);
   forbid_for_reason("messages do not reach consumers as sent", damage_of);
-  const LabelValues values = first_values(record);
+  const LabelUses uses = label_uses(record);
   forbid_for_reason("messages lose or change something in a retry", [&](const SendRecord& send) {
-    return label_lost_in_retry(labels_of_attempts(record, send), values);
+    return label_lost_in_retry(labels_of_attempts(record, send), uses);
   });
   forbid(DataLoss::damaged, "messages arrive with another body",
          has_attempt(std::not_fn(&Attempt::is_intact)));
