@@ -214,7 +214,8 @@ void Pipeline::complete(Job& job, SendResult&& result) {
 
 // ---- The other operations ----
 
-/// Returns the mailbox of a new operation, through which its caller can cancel it.
+/// Returns the mailbox of a new operation, through which its caller can cancel it. The caller must
+/// keep no reference, or its thread could destroy the mailbox while that is still in a WaitList.
 Pipeline::SharedMailbox Pipeline::make_mailbox(const std::shared_ptr<Cancellation>& cancellation) {
   auto mailbox = std::make_shared<Mailbox>(*network_);
   if (cancellation) cancellation->mailbox = mailbox;
@@ -237,19 +238,19 @@ void Pipeline::cancel(const std::shared_ptr<Cancellation>& cancellation) {
 }
 
 void Pipeline::find_queues(const std::string& topic, Callback<QueuesResult> callback) {
-  const SharedMailbox mailbox = make_mailbox(callback.cancellation);
-  spawn_in_order(query_queues(topic, mailbox), std::move(callback.done));
+  SharedMailbox mailbox = make_mailbox(callback.cancellation);
+  spawn_in_order(query_queues(topic, std::move(mailbox)), std::move(callback.done));
 }
 
 void Pipeline::flush(Callback<> callback) {
-  const SharedMailbox mailbox = make_mailbox(callback.cancellation);
-  spawn_in_order(wait_for_earlier_sends(mailbox), std::move(callback.done));
+  SharedMailbox mailbox = make_mailbox(callback.cancellation);
+  spawn_in_order(wait_for_earlier_sends(std::move(mailbox)), std::move(callback.done));
 }
 
 void Pipeline::shut_down(Duration limit, Callback<> callback) {
   capacity_.close();
-  const SharedMailbox mailbox = make_mailbox(callback.cancellation);
-  spawn_in_order(stop(mailbox, context_.now() + limit), std::move(callback.done));
+  SharedMailbox mailbox = make_mailbox(callback.cancellation);
+  spawn_in_order(stop(std::move(mailbox), context_.now() + limit), std::move(callback.done));
 }
 
 void Pipeline::set_credentials(Credentials credentials) {
