@@ -167,7 +167,7 @@ const std::vector<Scenario> kScenarios = {
      .blocking_limits = {1, 0.1, 45},
      .async_limits = {1, 0.1, 300}},
     {.name = "no_permission",
-     .description = "the nearer half of the brokers deny permission",
+     .description = "the faster half of the brokers deny permission",
      .setup = {.brokers = 6, .producers = 2, .load = 0.2},
      .events = {{"def", slow(60), 0}, {"abc", reject(core::kNoPermission), 0}},
      .blocking_limits = {0.1, 0.1, 90},
