@@ -39,10 +39,10 @@ def with_anchors(html: str, url: str) -> str:
     return DEFINITION.sub(define, html)
 
 
-def add_to_search(site: str) -> None:
+def add_to_search(site: str, further_entries: list[dict[str, object]]) -> None:
     file = pathlib.Path(site, "search/search_index.json")
     index = json.loads(file.read_bytes())
-    index["docs"] += ENTRIES
+    index["docs"] += ENTRIES + further_entries
     file.write_text(json.dumps(index), encoding="utf-8")
     (worker,) = pathlib.Path(site).glob("assets/javascripts/workers/search.*.js")
     worker.write_bytes(

@@ -143,4 +143,4 @@ def on_post_page(output, page, config):
 
 def on_post_build(config):
     sources.write(ROOT, LINKED_SOURCES, config.site_dir)
-    definitions.add_to_search(config.site_dir)
+    definitions.add_to_search(config.site_dir, cases.search_entries(ROOT))

@@ -124,8 +124,13 @@ function leaveScenario() {
 /** By the name of a button. Each gets the button's value. */
 const ACTIONS = {
   scenario(name) {
+    const wasOff = !fields.latencySwitch.checked;
     fields.latencySwitch.checked = true;
     start(name);
+    if (wasOff) {
+      const notice = "The scenario turns `sendLatencyFaultEnable` on.";
+      producer.event.reason = `${notice} ${producer.event.reason}`;
+    }
   },
   pause: () => (timer === null ? runStep() : pause()),
   restart: () => start(),
@@ -154,14 +159,18 @@ form.addEventListener("click", ({ target }) => {
   ACTIONS[button.name](button.value);
   show();
 });
-form.addEventListener("change", () => {
+form.addEventListener("change", ({ target }) => {
   const { health } = producer;
   start(scenario?.name);
   // A scenario runs again, and sets up its own brokers.
   if (!scenario) {
+    const change =
+      target === fields.latencySwitch
+        ? `\`sendLatencyFaultEnable\` is ${target.checked ? "on" : "off"} now`
+        : "The rule has changed";
     producer.health = health;
     producer.event = {
-      reason: "The rule has changed, so the run starts anew.",
+      reason: `${change}, so the run starts anew.`,
       result: "The brokers stay as they are.",
     };
   }

@@ -47,6 +47,20 @@ TOO_WIDE = """() => {
       !scrolls(e.parentElement))
     .map((e) => e.outerHTML.slice(0, 80));
 }"""
+# A line may end after a hyphen, but not within an id such as DL-13.
+BROKEN_WORDS = """(table) => {
+  const broken = [];
+  const texts = document.createTreeWalker(table, NodeFilter.SHOW_TEXT);
+  while (texts.nextNode()) {
+    for (const word of texts.currentNode.data.matchAll(/\\w+(-\\d+)?/g)) {
+      const range = new Range();
+      range.setStart(texts.currentNode, word.index);
+      range.setEnd(texts.currentNode, word.index + word[0].length);
+      if (range.getClientRects().length > 1) broken.push(word[0]);
+    }
+  }
+  return broken;
+}"""
 PROSE = (
     "() => { const copy = document.querySelector('article').cloneNode(true);"
     " copy.querySelectorAll('code, pre').forEach((e) => e.replaceWith('code')); return"
@@ -162,6 +176,32 @@ class Site(unittest.TestCase):
         )
         tab.get_by_role("row", name="one-errs").get_by_role("link").first.click()
         expect(tab.locator(":target")).to_contain_text("DL-3 MUST")
+
+    def test_a_case_lists_the_requirements_of_its_expectations(self):
+        tab = self.tab(DESKTOP)
+        self.show(tab, "docs/cases.html")
+        for case, requirement in (("one-slow", "DL-13"), ("healthy", "DL-12"), ("keys", "DL-35")):
+            with self.subTest(case):
+                row = tab.locator("tr", has=tab.get_by_role("cell", name=case, exact=True))
+                self.assertIn(requirement, row.get_by_role("link").all_text_contents())
+
+    def test_the_list_of_cases_links_to_the_requirements_of_every_case(self):
+        tab = self.tab(DESKTOP)
+        self.show(tab, "docs/cases.html")
+        link = tab.locator("article").get_by_role("link", name="in every case")
+        self.assertEqual(link.count(), 1)
+        link.click()
+        expect(tab.locator(":target")).to_contain_text("In every case")
+
+    def test_the_list_of_cases_breaks_no_word_on_a_phone(self):
+        for width in PHONE["width"], 375:
+            with self.subTest(width):
+                tab = self.tab({**PHONE, "width": width})
+                self.show(tab, "docs/cases.html")
+                tab.screenshot(path=SCREENSHOTS / f"cases-{width}.png")
+                self.assertEqual(tab.locator("article table").evaluate(BROKEN_WORDS), [])
+                box = tab.locator("article table").bounding_box()
+                self.assertLessEqual(box["x"] + box["width"], width)
 
     def stepper(self, viewport=LAPTOP, scheme="light", query=""):
         """Opens the stepper. Its timers run only when the test moves the clock."""
@@ -291,6 +331,27 @@ class Site(unittest.TestCase):
             self.assertEqual(tab.locator(".chosen").text_content(), "")
             self.assertIn("starts anew", tab.locator(".reason").text_content())
 
+    def test_the_stepper_names_the_setting_that_has_changed(self):
+        tab = self.stepper()
+        for control, words in (
+            (tab.get_by_role("checkbox"), "sendLatencyFaultEnable is off now"),
+            (tab.get_by_role("radio", name="modern"), "The rule has changed"),
+            (tab.get_by_role("checkbox"), "sendLatencyFaultEnable is on now"),
+        ):
+            control.click()
+            self.assertIn(words, tab.locator(".reason").text_content())
+
+    def test_a_scenario_says_that_it_turns_isolation_on(self):
+        tab = self.stepper()
+        words = "turns sendLatencyFaultEnable on"
+        tab.get_by_role("checkbox").uncheck()
+        tab.get_by_role("button", name="A hot queue").click()
+        expect(tab.get_by_role("checkbox")).to_be_checked()
+        self.assertIn(words, tab.locator(".reason").text_content())
+        self.assertIn("Broker a is slow now", tab.locator(".reason").text_content())
+        tab.get_by_role("button", name="A hot queue").click()
+        self.assertNotIn(words, tab.locator(".reason").text_content())
+
     def test_a_button_works_when_the_search_has_highlighted_its_text(self):
         tab = self.stepper(query="?h=reset")
         tab.get_by_role("button", name="Send a message").click()
@@ -356,6 +417,21 @@ class Site(unittest.TestCase):
                 # The first link names the page, and the second its best section.
                 section = tab.locator(".md-search-result__link").nth(1)
                 expect(section).to_have_attribute("href", re.compile(rf"{page}\?.*#{anchor}\b"))
+
+    def test_search_shows_a_case_with_its_own_description_and_leads_to_its_row(self):
+        titles = {case["id"]: case["title"] for case in json.loads(CASES.read_bytes())}
+        tab = self.tab(DESKTOP)
+        for case in "connect-hangs", "one-slow":
+            with self.subTest(case):
+                tab.goto(self.address)
+                tab.get_by_role("textbox", name="Search").press_sequentially(case)
+                hits = tab.locator(f".md-search-result__link[href*='cases.html?h={case}']:visible")
+                expect(hits.first).to_be_visible()
+                shown = " ".join(hits.all_text_contents())
+                self.assertEqual([name for name in titles if titles[name] in shown], [case])
+                hits.last.click()
+                expect(tab.locator("tr:target td").first).to_have_text(case)
+                expect(tab.locator("tr:target")).to_be_in_viewport()
 
     def test_each_local_link_has_a_target(self):
         for page in set(SITE.rglob("*.html")) - {SITE / "404.html"}:
