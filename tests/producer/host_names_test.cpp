@@ -151,6 +151,23 @@ TEST_F(HostNames, ACheckThatHangsOrFailsLeavesAConnectionAlone) {
   EXPECT_TRUE(has_connections(1));
 }
 
+// Only IPv4 reaches the server, and the query for that family fails.
+TEST_F(HostNames, ACheckThatFindsOnlyTheOtherFamilyLeavesAConnectionAlone) {
+  dns_.set({kListening, "::1"});
+  EXPECT_EQ(call(), AttemptOutcome::response);
+  dns_.set({"::1"});
+  ASSERT_TRUE(is_looked_up_within(29s));
+  EXPECT_EQ(call(), AttemptOutcome::response);
+}
+
+TEST_F(HostNames, TheTransportEndsWhileALookupHangs) {
+  dns_.hang();
+  EXPECT_EQ(call(kShort), AttemptOutcome::name_not_resolved);
+  const auto end = std::async(std::launch::async, [this] { transport_.reset(); });
+  EXPECT_EQ(end.wait_for(3s), std::future_status::ready);
+  dns_.fail();
+}
+
 TEST_F(HostNames, AnswersThatAlternateDoNotEndEachOthersConnections) {
   for (const char* other : {"127.0.0.3", "127.0.0.4"}) {
     dns_.set({kListening, other});

@@ -52,10 +52,12 @@ gtest_discover_tests(client_without_openssl_test TEST_PREFIX client.)
 # The tests with threads and real sockets, which ./dev test --tsan runs too.
 add_executable(client_threads_test
   handlers_test.cpp
+  host_names_test.cpp
   lifetime_test.cpp
   resolver_test.cpp
   sockets_test.cpp
-  threads_test.cpp)
+  threads_test.cpp
+  ${PROJECT_SOURCE_DIR}/tests/producer/scripted_dns.cpp)
 target_compile_options(client_threads_test PRIVATE $<$<CONFIG:Release>:-O0>)
 if(SIDESTEP_SANITIZE)
   target_compile_definitions(client_threads_test PRIVATE SIDESTEP_SANITIZED)
@@ -72,5 +74,5 @@ if(SIDESTEP_TLS)
   add_dependencies(client_threads_test global_producer)
 endif()
 target_link_libraries(client_threads_test
-  PRIVATE sidestep_sim sidestep_warnings GTest::gtest_main)
+  PRIVATE sidestep_sim sidestep_warnings GTest::gtest_main ${CMAKE_DL_LIBS})
 gtest_discover_tests(client_threads_test TEST_PREFIX client.)

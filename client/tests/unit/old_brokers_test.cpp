@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "client/tests/unit/sim_proxy.h"
 #include "client/tests/unit/workload.h"
@@ -161,6 +162,41 @@ TEST(OldBrokers, ASendFollowsTheRoute) {
   const SendResult result = cluster.sim.send(timed());
   EXPECT_EQ(result.error.value_or(client::SendError{}).part, "delay");
   EXPECT_LT(result.duration, 5s);
+}
+
+// The new broker leaves the route while it restarts. The program sends ten messages a second.
+TEST(OldBrokers, SendsResumeWithinSecondsOnceANewBrokerIsBack) {
+  for (const int downtime : {2, 10, 45}) {
+    Cluster cluster("on");
+    ASSERT_TRUE(cluster.sim.send(timed()).ok());
+    cluster.sim.broker(1).stop();
+    cluster.route({0});
+    cluster.sim.stream(downtime * 10, 100, timed());
+    cluster.sim.broker(1).start();
+    cluster.route({0, 1});
+    cluster.sim.stream(15, 100, timed());
+    EXPECT_EQ(cluster.sim.send(timed()).queue.broker_name, "b") << downtime << " s";
+    EXPECT_EQ(timed_at(cluster.sim.broker(0)), 0);
+  }
+}
+
+// [PR-17] A broker creates the topic with its first message, and then joins the topic's route.
+TEST(OldBrokers, RefusedSendsDoNotKeepANewTopicFromSpreading) {
+  Cluster cluster("oooo");
+  cluster.sim.name_server.remove_route("T");
+  cluster.route({0, 1, 2, 3}, core::kTemplateTopic);
+  std::vector<std::size_t> holders;
+  for (int second = 0; second < 20; ++second) {
+    EXPECT_FALSE(cluster.sim.send(timed()).ok());
+    EXPECT_TRUE(cluster.sim.send().ok());
+    holders.clear();
+    for (std::size_t i = 0; i < 4; ++i) {
+      if (cluster.sim.broker(i).count() > 0) holders.push_back(i);
+    }
+    cluster.route(holders);
+    cluster.run(1000);
+  }
+  EXPECT_EQ(holders.size(), 4U);
 }
 
 TEST(OldBrokers, OtherMessagesDoNotWaitForTheRelease) {

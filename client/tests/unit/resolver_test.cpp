@@ -5,6 +5,7 @@
 
 #include <atomic>
 #include <boost/asio/co_spawn.hpp>
+#include <boost/asio/detached.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/use_future.hpp>
 #include <future>
@@ -35,6 +36,22 @@ TEST(Resolver, AHungLookupBlocksNoOtherAndIsShared) {
   context.run();
   EXPECT_EQ(results, (std::vector<std::string>{"10.0.0.1", "failed", "failed"}));
   EXPECT_EQ(lookups, 2);
+}
+
+// [PR-23] So a library can be unloaded after the end of its producer, unless DNS is slow.
+TEST(Resolver, TheDestructorWaitsForAShortLookup) {
+  std::atomic<bool> has_ended = false;
+  {
+    boost::asio::io_context context;
+    client::Resolver resolver(context.get_executor(), [&has_ended](const std::string&) {
+      std::this_thread::sleep_for(std::chrono::milliseconds(100));
+      has_ended = true;
+      return dns::Answer{.ips = {"10.0.0.1"}};
+    });
+    co_spawn(context, resolver.resolve("host", std::nullopt), boost::asio::detached);
+    context.poll();
+  }
+  EXPECT_TRUE(has_ended);
 }
 
 /// A resolver that has found the host at 10.0.0.1. Its next lookup ends when the test answers.
