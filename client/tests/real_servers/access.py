@@ -67,13 +67,13 @@ CASES = [
     ),
     Case("an expired certificate", "has expired or is not valid yet; renew it", expired=True),
     Case(
-        "an expired certificate and --insecure",
+        "an expired certificate, --insecure and an unknown topic",
         "no name server knows topic",
         expired=True,
         options=lambda protection: [*without_ca(protection), "--insecure"],
     ),
     Case(
-        "no certificate of its own",
+        "no client certificate",
         "set Tls::certificate_file",
         options=lambda protection: ["--tls", "--ca", protection.file("ca.pem")],
     ),

@@ -33,8 +33,9 @@ from . import (
 HEAD = """# Results with real servers
 
 `./dev slow interop --write` generates this page from the \
-[interoperability test](../tests/real_servers/README.md). The later release has the same \
-results, except as its section says."""
+[interoperability test](../tests/real_servers/README.md). The section on the newer \
+RocketMQ omits the results that equal those of the older one. The lists name the ways of sending \
+that the test has tried."""
 VERSIONS = ["4.9.7", "5.4.0"]  # of the servers
 MAX_PRINTED = 20  # complaints of one part of the test
 READ_AGAIN = 15  # s to wait until all stored messages can be read, including delayed ones
@@ -240,7 +241,8 @@ class Run:
         # Only the timed messages differ between releases, so they get their own paragraph.
         timed = [send for send in record if "delay" in send]
         others = [send for send in record if "delay" not in send]
-        return tables.of_kinds(others) + "\n\n" + tables.of_kinds(timed)
+        lead = f"Timed messages, which need RocketMQ 5.0, to brokers {self.release.version}:"
+        return "\n\n".join([tables.of_kinds(others), lead, tables.of_kinds(timed)])
 
 
 def say(release, text):

@@ -56,6 +56,6 @@ def run_all(run):
         run.complain(run.release.version, ["the stops of the proxies have affected no send"])
     return (
         f"No async send failed in {STOPS} stops by SIGTERM of one of two proxies {PROXY_VERSION}"
-        f" in front of {BROKERS} brokers. The test first waits {WARM_UP} s, because new servers can"
-        " stall, and [hedges then use up the retries](reference.md#duplicates)."
+        f" in front of {BROKERS} brokers. The first stop comes after {WARM_UP} s, because servers"
+        " can stall after their start, and [hedges then use up the retries](reference.md#duplicates)."
     )
