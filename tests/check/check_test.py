@@ -135,17 +135,19 @@ takes-any-address-of-a-broker | pieces | DL-1 broken | a queue that no route off
 # [DL-9, DL-34, DL-35, DL-36] Keys
 key-is-ignored | keys | DL-9 broken | leave their key's queue
 key-is-hashed-with-a-seed-of-the-process | keys | DL-9 broken | leave their key's queue
-negative-hash-of-a-key | keys | DL-36 broken | of 36 sends fail
-keys-throw | keys | DL-36 broken | 36 of 36 sends fail
+negative-hash-of-a-key | keys | DL-36 broken | of 48 sends fail
+keys-throw | keys | DL-36 broken | 48 of 48 sends fail
 all-keys-share-a-queue | keys | DL-35 weak | the keys go to 1 queue
 order-of-the-route-decides-about-a-key | keys | DL-34 weak | if the route has another order
 *retry-ignores-the-key | keys-one-killed | DL-9 broken | leave their key's queue
 *absolute-value-of-the-smallest-hash | rare-keys | DL-36 weak | 24 of 24 sends fail
 
-# [DL-14, DL-19, DL-20, DL-25, DL-30] Duplicates, damaged messages and wasted resources
+# [DL-14, DL-19, DL-20, DL-25, DL-30, DL-37] Duplicates, damaged messages and wasted resources
 *asks-for-an-unknown-topic-in-a-loop | no-queue | DL-30 weak | 4 sends cause route queries
 retry-compresses-again | one-unavailable | DL-19 broken | arrive with another body
 *retry-appends-to-the-body | only-broker-blips | DL-19 broken | 1 of 74 messages arrive with another
+*retry-changes-a-property retry-compresses-again | one-unavailable | DL-19 broken | another body
+retry-changes-a-property retry-compresses-again | one-unavailable | DL-37 broken | attempt=1
 *retry-has-a-new-id | response-lost | DL-25 weak | 1 of 1 messages change their id
 all-messages-share-an-id | response-lost | DL-19 broken | 48 of 49 messages have the id of another
 keeps-the-first-topic | healthy | DL-19 broken | 192 of 572 messages go to another topic
@@ -645,7 +647,7 @@ class NoFalseAlarms(Checking):
         self.assertEqual(list(violations_of(verdict)), ["DL-3 weak"])
 
     def test_a_tracer_may_sample_a_rare_retry(self):
-        """[DL-19]"""
+        """[DL-37]"""
         self.expect_good(*only("one-errs"), *client("samples-one-retry", "never-avoids-a-broker"))
 
     def test_blocking_sends_need_not_remember_their_brokers(self):
@@ -805,6 +807,7 @@ class KnownFailures(Checking):
         for word, other, bugs in [
             ("false-ok DL-11", "damaged", ["never-retries", "error-is-reported-as-stored"]),
             ("damaged DL-19", "false-ok", ["retry-appends-to-the-body"]),
+            ("relabelled DL-37", "false-ok", ["retry-loses-its-tag"]),
         ]:
             write = "--write-known-failures", self.path("new")
             known = self.known(f"only-broker-blips broken {other}")
@@ -813,6 +816,51 @@ class KnownFailures(Checking):
                 entries_in(self.path("new")), [f"only-broker-blips broken {word} failed=0"]
             )
             self.check(0, *self.BLIP, "--known-failures", self.path("new"), *client(*bugs))
+
+    def test_a_listed_label_hides_no_corrupt_body(self):
+        """[DL-19, DL-37] Not even beside shared ids, for which the entry names DL-19."""
+        case = only("one-unavailable")
+        for name, bugs in [
+            ("DL-37", ["retry-changes-a-property"]),
+            ("DL-19 DL-37", ["retry-changes-a-property", "all-messages-share-an-id"]),
+        ]:
+            write = "--write-known-failures", self.path(name)
+            self.check(1, *case, *write, *client(*bugs))
+            self.assertIn("`relabelled DL-37` accepts no other damage", self.out)
+            entry = f"one-unavailable broken relabelled {name} failed=0"
+            self.assertEqual(entries_in(self.path(name)), [entry])
+            gate = *case, "--known-failures", self.path(name)
+            self.check(0, *gate, *client(*bugs))
+            self.check(1, *gate, *client(*bugs, "retry-compresses-again"))
+            self.assertIn("worse than its entry: one-unavailable broken damaged ", self.out)
+
+    def test_a_stored_list_that_calls_a_lost_label_damage_keeps_its_verdict(self):
+        """[DL-37]"""
+        for words, code in [
+            ("damaged DL-19 failed=0", 0),
+            ("damaged failed=0", 0),
+            ("damaged", 0),
+            ("DL-19 failed=0", 1),
+        ]:
+            known = self.known(f"labels: tag key property\none-unavailable broken {words}\n")
+            self.check(code, *only("one-unavailable"), *known, *client("retry-loses-a-property"))
+            self.assertIn("its entry: one-unavailable broken relabelled DL-37 failed=0", self.out)
+
+    def test_a_listed_corrupt_body_hides_no_lost_label_in_another_case(self):
+        known = self.known("one-unavailable broken damaged DL-19 failed=0")
+        gate = *only("one-unavailable", "response-lost"), *known
+        self.check(0, *gate, *client("retry-compresses-again"))
+        self.check(1, *gate, *client("retry-compresses-again", "retry-loses-a-property"))
+        self.assertIn("not in the list: response-lost broken relabelled DL-37", self.out)
+
+    def test_a_list_may_name_only_the_requirements_of_the_specification(self):
+        page = content(os.path.join(ROOT, "spec", "check.md"))
+        ids = re.findall(r"^- \*\*(DL-\d+)\*\*", page, re.MULTILINE)
+        self.check(0, *self.BLIP, *self.known(f"keys weak {' '.join(ids)}"), *client())
+        for number in len(ids) + 1, 99:
+            entry = f"keys weak DL-{number}"
+            words = f'line 1: "{entry}": DL-{number} is not in spec/check.md'
+            self.expect_refused(words, *self.BLIP, *self.known(entry), *client())
 
     def test_a_written_entry_accepts_no_clear_rise_of_failed_sends(self):
         for case, bugs, regression in [
@@ -925,7 +973,7 @@ class KnownFailures(Checking):
         self.check(1, *known, *only("rare-keys"), *client("keys-throw"))
 
     def test_a_program_must_go_on_sending_its_labels(self):
-        """[DL-19]"""
+        """[DL-37]"""
         self.check(0, *self.BLIP, "--write-known-failures", self.path("new"), *client())
         self.assertIn("labels: tag key property\n", content(self.path("new")))
         self.assertNotIn("no message had", self.out)
@@ -1016,10 +1064,26 @@ class Command(Checking):
         self.assertIn("1 of 3 cases are done", self.err)
 
     def test_a_requirement_shows_each_of_its_symptoms(self):
-        program = client("retry-loses-its-tag", "retry-appends-to-the-body")
+        bugs = "retry-loses-its-tag", "retry-appends-to-the-body", "all-messages-share-an-id"
+        program = client(*bugs)
         self.check(1, *only("response-lost"), *self.all_reports(), *program)
         self.expect_in_all_reports("in a retry: the tag TagA")
         self.expect_in_all_reports("arrive with another body")
+        self.expect_in_all_reports("have the id of another one")
+
+    def test_the_headline_of_keys_counts_all_three_steps(self):
+        verdict = self.check(1, *only("keys"), *client("negative-hash-of-a-key"))["keys"]
+        failed = [int(count) for count in re.findall(r"\((\d+) of \d+ sends fail\)", self.out)]
+        self.assertEqual(len(failed), 3, self.out)
+        self.assertRegex(verdict["figures"], f"^{sum(failed)} of 48 sends fail")
+        verdict = self.expect_good(*only("keys"), *client())["keys"]
+        self.assertRegex(verdict["figures"], "^0 of 48 sends fail")
+
+    def test_the_steps_show_each_message_that_a_figure_counts(self):
+        self.check(1, *only("keys"), *client("order-of-the-route-decides-about-a-key"))
+        self.assertIn("36 of 72 messages leave", self.out)
+        counts = re.findall(r"(\d+) (?:messages|of them) with keys", self.out)
+        self.assertEqual(counts, ["24", "12", "12", "24"], self.out)
 
     def test_the_advice_for_a_busy_broker_and_its_rules_are_readable(self):
         program = client("retry-prefers-the-failed-broker")
@@ -1217,7 +1281,11 @@ class Command(Checking):
                 self.write("known", "typo weak"),
             ),
             ("weak or broken must follow", "--known-failures", self.write("bare", "keys")),
-            ("only false-ok and damaged", "--known-failures", self.write("word", "keys broken x")),
+            (
+                "only false-ok, damaged and relabelled",
+                "--known-failures",
+                self.write("word", "keys broken x"),
+            ),
             ("must be broken", "--known-failures", self.write("weak", "keys weak damaged")),
             ("needs a number", "--known-failures", self.write("count", "keys weak failed=-1")),
             ("labels are tag,", "--known-failures", self.write("label", "labels: tags")),

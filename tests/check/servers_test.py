@@ -192,17 +192,18 @@ class Grpc(Altering):
         self.damaged("body: ", system={ENCODING: 2})
 
     def test_a_retry_keeps_the_labels(self):
+        """[DL-37]"""
         program = grpc_client("retry-loses-its-tag")
-        self.expect_caught(program, "response-lost", "DL-19 broken", "in a retry: the tag TagA")
+        self.expect_caught(program, "response-lost", "DL-37 broken", "in a retry: the tag TagA")
 
     def test_a_tracer_may_change_its_properties_but_no_fixed_one(self):
         self.expect_good(*only("response-lost"), *grpc_client("traces"), protocol="gRPC")
         program = grpc_client("traces", "retry-changes-a-property")
-        self.expect_caught(program, "response-lost", "DL-19 broken", "the property attempt=1")
+        self.expect_caught(program, "response-lost", "DL-37 broken", "the property attempt=1")
 
 
 class Retries(Checking):
-    """[DL-19]"""
+    """[DL-37]"""
 
     def test_a_retry_keeps_the_labels(self):
         for bug, label in [
@@ -211,14 +212,14 @@ class Retries(Checking):
             ("retry-changes-a-property", "the property attempt=1"),
             ("retry-loses-a-property", "the property colour=blue"),
         ]:
-            self.expect_caught(client(bug), "response-lost", "DL-19 broken", "retry: " + label)
+            self.expect_caught(client(bug), "response-lost", "DL-37 broken", "retry: " + label)
 
     def test_a_label_that_differs_between_messages_must_not_get_lost(self):
         for bug, label in [
             ("retry-loses-the-span", "the property span-id="),
             ("retry-changes-its-own-key", "the key msg-"),
         ]:
-            self.expect_caught(client(bug), "response-lost", "DL-19 broken", "retry: " + label)
+            self.expect_caught(client(bug), "response-lost", "DL-37 broken", "retry: " + label)
 
     def test_a_tracer_may_give_each_attempt_its_own_span(self):
         self.expect_good(*only("response-lost"), *client("traces"))

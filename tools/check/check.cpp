@@ -252,7 +252,7 @@ std::vector<Limitation> limitations_of(const std::vector<Verdict>& verdicts,
   if (const std::string missing = missing_labels(kAllLabels, labels); !missing.empty())
     limitations.push_back(
         {"labels", "not tested: no message had a " + missing +
-                       " for a retry to keep (DL-19). If the program sets that, the "
+                       " for a retry to keep (DL-37). If the program sets that, the "
                        "client loses it. Otherwise give each message a tag, a key and a property"});
   std::set<bool> overlaps;
   for (const Verdict& verdict : verdicts)

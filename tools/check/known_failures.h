@@ -33,8 +33,8 @@ struct FailureList {
   std::set<Label> labels;  ///< the program must go on sending them
 };
 
-/// An entry has the form `CASE GRADE [false-ok] [damaged] [DL-N…] [failed=N]`, `CASE unsupported`
-/// or `labels: [tag] [key] [property]`. Throws InvalidInput.
+/// An entry has the form `CASE GRADE [false-ok] [damaged] [relabelled] [DL-N…] [failed=N]`,
+/// `CASE unsupported` or `labels: [tag] [key] [property]`. Throws InvalidInput.
 void add_entry(FailureList& list, const std::string& entry);
 std::set<std::string> entries_of(const FailureList& list);
 /// "one-killed broken false-ok DL-4 DL-11 failed=3"

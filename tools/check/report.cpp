@@ -306,8 +306,13 @@ std::string steps_of(const Verdict& verdict) {
   }
   if (record.skipped_steps == 0 && is_a<Stop>(c.steps.back())) return text;
   const auto is_of_recovery = [](const SendRecord& send) { return send.phase == Phase::recovery; };
-  return text + line("All faults end, and the program sends to each of its topics.",
-                     filter(all_sends(record), is_of_recovery));
+  const SendList recovery = filter(all_sends(record), is_of_recovery);
+  const SendList with_keys =
+      filter(recovery, [](const SendRecord& send) { return !send.key.empty(); });
+  // Figures such as "36 of 72 messages" count these, too.
+  std::string amount = support::counted(recovery.size(), "message");
+  if (!with_keys.empty()) amount += ", " + std::to_string(with_keys.size()) + " of them with keys";
+  return text + line("All faults end, and the program sends " + amount + ".", recovery);
 }
 
 std::string evidence_of(const Violation& violation, const Record& record) {

@@ -97,7 +97,7 @@ struct LabelUse {
   std::size_t retried = 0;                  ///< messages
   std::size_t changed = 0;                  ///< messages with another value in a retry
 
-  /// [DL-19] A tracer may give each attempt its own span, so a value must stay only if it is fixed:
+  /// [DL-37] A tracer may give each attempt its own span, so a value must stay only if it is fixed:
   /// several messages have it, and none has another one. Even then, a tracer may sample a rare
   /// attempt, so the change must be the rule.
   bool is_changed_though_fixed() const {
@@ -132,7 +132,7 @@ std::string describe(const Labels::key_type& label, const std::string& value) {
   return (kind == Label::tag ? "the tag " : "the key ") + name;
 }
 
-/// [DL-19] A label of the first attempt that a retry has lost or changed; empty if there is none.
+/// [DL-37] A label of the first attempt that a retry has lost or changed; empty if there is none.
 std::string label_lost_in_retry(const std::vector<Labels>& attempts, const LabelUses& uses) {
   for (const Labels& attempt : attempts) {
     for (const auto& [label, value] : attempts.front()) {
@@ -176,33 +176,40 @@ SendPredicate leaves_queue_of_key(const Record& record, bool in_any_order) {
   return [moved](const SendRecord& send) { return moved.contains(&send); };
 }
 
+const char* requirement_against(DataLoss loss) {
+  if (loss == DataLoss::false_ok) return "DL-11";
+  return loss == DataLoss::damaged ? "DL-19" : "DL-37";
+}
+
 }  // namespace
 
 std::vector<Finding> findings_of_data_loss(const Record& record) {
   std::vector<Finding> findings;
   const auto forbid = [&](DataLoss loss, const std::string& words, const SendPredicate& test) {
     Finding finding = count_of(all_sends(record), test, words);
-    finding.requirement = loss == DataLoss::false_ok ? "DL-11" : "DL-19";
+    finding.requirement = requirement_against(loss);
     finding.load_tolerance = LoadTolerance::none;
     finding.data_loss = loss;
     if (!finding.witnesses.empty()) findings.push_back(finding);
   };
   // The figure has the reason of the first such send.
-  const auto forbid_for_reason = [&](const std::string& words, const auto& reason_of) {
+  const auto forbid_for_reason = [&](DataLoss loss, const std::string& words,
+                                     const auto& reason_of) {
     const auto has_reason = [&](const SendRecord& send) { return !reason_of(send).empty(); };
     const auto first = std::ranges::find_if(record.sends, has_reason);
     if (first == record.sends.end()) return;
-    forbid(DataLoss::damaged, words + ": " + printable_line(reason_of(*first), /*max_bytes=*/100),
-           has_reason);
+    forbid(loss, words + ": " + printable_line(reason_of(*first), /*max_bytes=*/100), has_reason);
   };
   forbid(DataLoss::damaged, "messages go to another topic", is_in_other_topic);
-  forbid_for_reason("messages do not reach consumers as sent", damage_of);
-  const LabelUses uses = label_uses(record);
-  forbid_for_reason("messages lose or change something in a retry", [&](const SendRecord& send) {
-    return label_lost_in_retry(labels_of_attempts(record, send), uses);
-  });
+  forbid_for_reason(DataLoss::damaged, "messages do not reach consumers as sent", damage_of);
   forbid(DataLoss::damaged, "messages arrive with another body",
          has_attempt(std::not_fn(&Attempt::is_intact)));
+  const LabelUses uses = label_uses(record);
+  const auto lost_label = [&](const SendRecord& send) {
+    return label_lost_in_retry(labels_of_attempts(record, send), uses);
+  };
+  forbid_for_reason(DataLoss::relabelled, "messages lose or change something in a retry",
+                    lost_label);
   forbid(DataLoss::false_ok, "sends say ok, but no broker has confirmed them", is_ok_unconfirmed);
   return findings;
 }
