@@ -75,4 +75,4 @@ if(SIDESTEP_TLS)
 endif()
 target_link_libraries(client_threads_test
   PRIVATE sidestep_sim sidestep_warnings GTest::gtest_main ${CMAKE_DL_LIBS})
-gtest_discover_tests(client_threads_test TEST_PREFIX client.)
+gtest_discover_tests(client_threads_test TEST_PREFIX client. NO_PRETTY_VALUES)
