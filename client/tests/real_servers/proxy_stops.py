@@ -57,5 +57,6 @@ def run_all(run):
     return (
         f"No async send failed in {STOPS} stops by SIGTERM of one of two proxies {PROXY_VERSION}"
         f" in front of {BROKERS} brokers. The first stop comes after {WARM_UP} s, because servers"
-        " can stall after their start, and [hedges then use up the retries](reference.md#duplicates)."
+        " can stall after their start, and"
+        " [hedges then use up the retries](reference.md#duplicates)."
     )
