@@ -904,6 +904,13 @@ class FailsSixSends(Client):
         super().send(send)
 
 
+class FailsInTheFirstAndLastStepOfKeys(Client):
+    def send(self, send):
+        if send.body in ("msg-14", "msg-52", "msg-53"):
+            raise Failed("the producer is throttled")
+        super().send(send)
+
+
 class Hangs(Accident):
     def accident(self, send):
         signal.pause()

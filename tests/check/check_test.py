@@ -1079,6 +1079,13 @@ class Command(Checking):
         verdict = self.expect_good(*only("keys"), *client())["keys"]
         self.assertRegex(verdict["figures"], "^0 of 48 sends fail")
 
+    def test_the_headline_of_keys_counts_failures_on_both_sides_of_a_good_step(self):
+        program = client("fails-in-the-first-and-last-step-of-keys")
+        verdict = self.check(1, *only("keys"), *program)["keys"]
+        steps = re.findall(r"\((\d+ of \d+) sends fail\)", self.out)
+        self.assertEqual(steps, ["1 of 24", "2 of 12"], self.out)
+        self.assertRegex(verdict["figures"], "^3 of 36 sends fail")
+
     def test_the_steps_show_each_message_that_a_figure_counts(self):
         self.check(1, *only("keys"), *client("order-of-the-route-decides-about-a-key"))
         self.assertIn("36 of 72 messages leave", self.out)
